@@ -1,5 +1,6 @@
 package zabra.cli;
 
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -18,9 +20,11 @@ import picocli.CommandLine.Spec;
 import zabra.cli.check.ConfigSummary;
 import zabra.network.tls.Certificates;
 import zabra.network.tls.TlsException;
+import zabra.server.StoredMembership;
 import zabra.server.config.LoadedConfig;
 import zabra.server.config.ServerConfig;
 import zabra.server.run.ServerExit;
+import zabra.server.run.StartException;
 
 /** A server in the foreground, as a supervisor wants it. */
 @Command(
@@ -94,15 +98,30 @@ final class ServerCommand implements Callable<Integer> {
         PrintWriter out = spec.commandLine().getOut();
         loaded.warnings().forEach(warning -> out.println("warning: " + warning));
         loaded.settings().forEach(out::println);
-        ServerConfig config = loaded.withFile();
+        ServerConfig config;
         try {
+            config = withStoredMembers(loaded.withFile(), out);
             tellOfCertificates(config, out);
-        } catch (TlsException e) {
+        } catch (TlsException | StartException e) {
             spec.commandLine().getErr().println("zabra: " + e.getMessage());
             return ExitCode.INVALID;
         }
         out.println(ConfigSummary.sentence(config));
         return ExitCode.OK;
+    }
+
+    private static ServerConfig withStoredMembers(ServerConfig config, PrintWriter out)
+            throws StartException {
+        Consumer<String> warn = warning -> out.println("warning: " + warning);
+        try {
+            return StoredMembership.choose(config, warn, warn);
+        } catch (StartException e) {
+            throw e;
+        } catch (IOException e) {
+            // The user who checks need not be the one who runs the server.
+            warn.accept("the stored members cannot be read: " + e.getMessage());
+            return config;
+        }
     }
 
     /**

@@ -180,4 +180,27 @@ class ServerCommandTest {
                                 + " zk1.example.com, the name that others use to connect to this"
                                 + " server");
     }
+
+    @Test
+    void checkUsesTheStoredMembersAsTheServerWould() throws IOException {
+        Files.writeString(directory.resolve("myid"), "1");
+        Path stored =
+                Files.createDirectory(directory.resolve("version-2"))
+                        .resolve("zoo.cfg.dynamic.100000005");
+        Files.writeString(stored, "server.1=a:1:2;2181\nserver.2=b:1:2\nserver.3=c:1:2");
+        Path file =
+                config(
+                        "dataDir="
+                                + directory
+                                + "\n"
+                                + "initLimit=5\n"
+                                + "syncLimit=2\n"
+                                + "standaloneEnabled=false\n"
+                                + "server.1=a:1:2;2181\n");
+        assertThat(Run.of("server", "--check", file.toString()).out())
+                .contains(stored + " are used", "with 3 voters");
+
+        Files.writeString(stored, "server.1=x:1:2\nserver.2=y:1:2");
+        assertThat(Run.of("server", "--check", file.toString()).code()).isEqualTo(ExitCode.INVALID);
+    }
 }

@@ -1,9 +1,9 @@
 package zabra.server;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.function.Consumer;
 import zabra.consensus.quorum.InvalidMembershipException;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
@@ -20,23 +20,27 @@ import zabra.storage.MembershipFiles;
  * were changed while the ensemble ran, the files that the servers stored then are newer, and are
  * used instead.
  */
-final class StoredMembership {
-    private static final Logger LOG = LoggerFactory.getLogger(StoredMembership.class);
+public final class StoredMembership {
 
     private StoredMembership() {}
 
     /**
      * The configuration with the membership that holds.
      *
+     * @param notes gets a line if the stored members are not the configured ones
+     * @param warnings gets a line if this server is not among them
      * @throws StartException if the stored membership cannot be that of this ensemble
      */
-    static ServerConfig choose(ServerConfig config) throws IOException {
-        if (config.ensemble().isEmpty()) {
+    public static ServerConfig choose(
+            ServerConfig config, Consumer<String> notes, Consumer<String> warnings)
+            throws IOException {
+        if (config.ensemble().isEmpty() || !Files.exists(config.dirs().snapshotFiles())) {
             return config;
         }
         EnsembleConfig ensemble = config.ensemble().get();
         Optional<MembershipFiles.Stored> found =
-                new MembershipFiles(new FileSystemDisk(config.dirs().snapshotFiles(), true)).read();
+                new MembershipFiles(new FileSystemDisk(config.dirs().snapshotFiles(), false))
+                        .read();
         if (found.isEmpty() || found.get().version() <= ensemble.membership().version()) {
             return config;
         }
@@ -52,14 +56,14 @@ final class StoredMembership {
                     null);
         }
         if (!current.hasSameMembers(ensemble.membership())) {
-            LOG.info(
-                    "The members were changed while the ensemble ran. So the servers in {} are"
-                            + " used, and not those in the configuration: {}",
-                    stored.file(),
-                    current.members());
+            notes.accept(
+                    "The members were changed while the ensemble ran. So the servers in "
+                            + stored.file()
+                            + " are used, and not those in the configuration: "
+                            + current.members());
         }
         if (!current.members().containsKey(ensemble.sid())) {
-            LOG.warn(
+            warnings.accept(
                     "This server was removed from the ensemble. It follows without a vote until it"
                             + " is added again");
         }

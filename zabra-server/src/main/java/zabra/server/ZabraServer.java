@@ -189,7 +189,7 @@ public final class ZabraServer implements AutoCloseable {
                             config.ensemble().map(EnsembleConfig::membership));
             locks = DirectoryLocks.take(config.dirs());
             VolumeOwner.check(config.dirs(), config.identity());
-            config = StoredMembership.choose(config);
+            config = StoredMembership.choose(config, LOG::info, LOG::warn);
             if (config.ensemble().isPresent()) {
                 pages.checkVoters(config.ensemble().get());
             }

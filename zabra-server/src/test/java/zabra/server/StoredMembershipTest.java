@@ -34,7 +34,10 @@ class StoredMembershipTest {
                                 + CONFIGURED);
         ServerConfig config =
                 ConfigReader.of(Map.of(), new Properties()).read(file, List.of()).config();
-        return StoredMembership.choose(config).ensemble().orElseThrow().membership();
+        return StoredMembership.choose(config, _ -> {}, _ -> {})
+                .ensemble()
+                .orElseThrow()
+                .membership();
     }
 
     private void store(String version, String servers) throws IOException {
