@@ -1,6 +1,7 @@
 package zabra.storage;
 
 import java.io.IOException;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -38,9 +39,10 @@ public final class HistoryLocator {
      * without a gap.
      *
      * @param durable the last transaction on disk
+     * @param damaged gets the file and the place, if the log is damaged
      * @return -1 if there is none, or if reading would cost more than a snapshot
      */
-    public long locate(long zxid, long durable) throws IOException {
+    public long locate(long zxid, long durable, Consumer<String> damaged) throws IOException {
         if (snapshotSizeFactor < 0 || zxid < 0) {
             return -1;
         }
@@ -55,12 +57,17 @@ public final class HistoryLocator {
         try (LogHistory history = LogHistory.around(logs, zxid, SnapshotZxids.of(snapshots))) {
             do {
                 if (!history.next()) {
+                    // The log ends before a durable transaction.
+                    history.checkEnd();
                     return -1;
                 }
                 bytes += history.length() + LogFormat.FRAME_LENGTH;
             } while (history.zxid() < durable && bytes <= bytesMax);
             return history.zxid() == durable && bytes <= bytesMax ? history.base() : -1;
         } catch (StorageException e) {
+            if (e.kind() == StorageException.Kind.DAMAGED) {
+                damaged.accept(e.getMessage());
+            }
             // Something is damaged or missing: a snapshot brings the learner what it needs.
             return -1;
         }

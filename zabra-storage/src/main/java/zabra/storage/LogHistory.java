@@ -168,7 +168,10 @@ final class LogHistory implements Closeable {
         if (!LogFormat.follows(previous, zxid)) {
             String where = describePosition();
             String ends = describeEnded();
+            // ZooKeeper leaves a gap in its log where it has received a state.
+            boolean received = ends.isEmpty() && states.between(previous, zxid) >= 0;
             throw new StorageException(
+                    received ? StorageException.Kind.MISSING : StorageException.Kind.DAMAGED,
                     where
                             + ": transaction "
                             + Zxid.toString(zxid)
@@ -193,6 +196,7 @@ final class LogHistory implements Closeable {
         long between = states.between(previous, zxid);
         if (between >= 0) {
             throw new StorageException(
+                    StorageException.Kind.MISSING,
                     describePosition()
                             + ": transaction "
                             + Zxid.toString(zxid)

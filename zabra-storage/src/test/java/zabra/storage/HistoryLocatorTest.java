@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Where histories part, and the transactions from there: what is found can be read. */
 class HistoryLocatorTest {
@@ -16,13 +18,14 @@ class HistoryLocatorTest {
     private static final long EPOCH3 = 3L << 32;
 
     private final SimulatedDisk disk = new SimulatedDisk();
+    private final List<String> damage = new ArrayList<>();
 
     private void snapshot(long zxid) throws IOException {
         new Snapshots(disk, disk, Snapshots.Compression.NONE).write(Histories.state(zxid, 3, 10));
     }
 
     private long locate(long zxid, long durable) throws IOException {
-        return new HistoryLocator(disk, disk, 0, () -> 0).locate(zxid, durable);
+        return new HistoryLocator(disk, disk, 0, () -> 0).locate(zxid, durable, damage::add);
     }
 
     private List<Long> range(long after, long upTo) throws IOException {
@@ -213,10 +216,10 @@ class HistoryLocatorTest {
         long last = EPOCH2 + 4;
         int record = Histories.payload(EPOCH1 + 1, 20).length + LogFormat.FRAME_LENGTH;
         HistoryLocator never = new HistoryLocator(disk, disk, -1, () -> Long.MAX_VALUE);
-        assertThat(never.locate(EPOCH2 + 3, last)).isEqualTo(-1);
+        assertThat(never.locate(EPOCH2 + 3, last, damage::add)).isEqualTo(-1);
         HistoryLocator half = new HistoryLocator(disk, disk, 0.5, () -> 4L * record);
-        assertThat(half.locate(EPOCH2 + 2, last)).isEqualTo(EPOCH2 + 2);
-        assertThat(half.locate(EPOCH2 + 1, last)).isEqualTo(-1);
+        assertThat(half.locate(EPOCH2 + 2, last, damage::add)).isEqualTo(EPOCH2 + 2);
+        assertThat(half.locate(EPOCH2 + 1, last, damage::add)).isEqualTo(-1);
     }
 
     /** A tree may be large while the only snapshot is the one of the empty beginning. */
@@ -225,7 +228,8 @@ class HistoryLocatorTest {
         List<Long> all = history();
         long large = 100 * disk.size("snapshot.100000005");
         HistoryLocator locator = new HistoryLocator(disk, disk, 0.33, () -> large);
-        assertThat(locator.locate(all.getFirst(), all.getLast())).isEqualTo(all.getFirst());
+        assertThat(locator.locate(all.getFirst(), all.getLast(), damage::add))
+                .isEqualTo(all.getFirst());
     }
 
     @Test
@@ -234,7 +238,7 @@ class HistoryLocatorTest {
         SimulatedDisk broken = disk;
         assertThatThrownBy(() ->
                         new HistoryLocator(broken, new Unreadable(broken), 0, () -> 0)
-                                .locate(EPOCH1 + 1, EPOCH2 + 4))
+                                .locate(EPOCH1 + 1, EPOCH2 + 4, damage::add))
                 .isInstanceOf(IOException.class)
                 .hasMessage("unreadable");
     }
@@ -254,5 +258,23 @@ class HistoryLocatorTest {
         public DiskFile openForRead(String name) throws IOException {
             throw new IOException("unreadable");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"log.100000006", "log.200000001"})
+    void damageIsReported(String log) throws IOException {
+        history();
+        disk.corrupt(log, 60, 0xff);
+        assertThat(locate(EPOCH1 + 2, EPOCH2 + 4)).isEqualTo(-1);
+        assertThat(damage).singleElement().asString().contains(log);
+    }
+
+    @Test
+    void aPurgedLogIsNoDamage() throws IOException {
+        history();
+        disk.delete("snapshot.0");
+        disk.delete("log.100000001");
+        assertThat(locate(EPOCH1 + 2, EPOCH2 + 4)).isEqualTo(-1);
+        assertThat(damage).isEmpty();
     }
 }

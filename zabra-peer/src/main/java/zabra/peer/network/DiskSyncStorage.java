@@ -7,6 +7,8 @@ import java.io.OutputStream;
 import java.util.Arrays;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import zabra.protocol.snapshot.StateImage;
 import zabra.storage.Disk;
 import zabra.storage.HistoryLocator;
@@ -17,6 +19,7 @@ import zabra.tree.DataTree;
 
 /** Reads history from the log files, and makes trees of received states. */
 public final class DiskSyncStorage implements SyncStorage {
+    private static final Logger LOG = LoggerFactory.getLogger(DiskSyncStorage.class);
     private static final int READ_AHEAD_BYTES = 64 << 10;
 
     private final Disk snapshots;
@@ -66,7 +69,14 @@ public final class DiskSyncStorage implements SyncStorage {
 
     @Override
     public long locate(long zxid) throws IOException {
-        return locator.locate(zxid, durable.getAsLong());
+        return locator.locate(
+                zxid,
+                durable.getAsLong(),
+                damage ->
+                        LOG.warn(
+                                "The transaction log is damaged, so a learner gets a snapshot"
+                                        + " instead. Check the disk. {}",
+                                damage));
     }
 
     @Override
