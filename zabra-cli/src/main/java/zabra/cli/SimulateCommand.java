@@ -59,6 +59,11 @@ final class SimulateCommand implements Callable<Integer> {
             description = "virtual time during which faults happen (${DEFAULT-VALUE})")
     private long millis = SimulationOptions.FAULTY_MILLIS_DEFAULT;
 
+    @Option(
+            names = "--lose-disks",
+            description = "let servers lose their disks, and check that the others keep their data")
+    private boolean loseDisks;
+
     @Option(names = "--trace", description = "print everything that happens")
     private boolean trace;
 
@@ -98,7 +103,10 @@ final class SimulateCommand implements Callable<Integer> {
 
     private SimulationOptions options(long each, PrintWriter out) {
         SimulationOptions options =
-                SimulationOptions.of(each).withServers(servers).withFaultyMillis(millis);
+                SimulationOptions.of(each)
+                        .withServers(servers)
+                        .withFaultyMillis(millis)
+                        .withLostDisks(loseDisks);
         return trace ? options.withTrace(out::println) : options;
     }
 }

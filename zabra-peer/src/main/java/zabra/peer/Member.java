@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import zabra.consensus.election.Election;
 import zabra.consensus.quorum.InvalidMembershipException;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.quorum.MembershipRequest;
@@ -27,7 +28,10 @@ import zabra.protocol.ErrorCode;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.quorum.SessionTouch;
+import zabra.protocol.txn.LoggedTxn;
+import zabra.protocol.txn.Txn;
 import zabra.tree.DataTree;
+import zabra.tree.prepare.DigestForecast;
 import zabra.tree.prepare.MembershipChanges;
 
 /**
@@ -46,6 +50,7 @@ final class Member implements EnsembleEffects, Uplink {
     private final PeerEvents events;
     private final Zab zab;
     private final long sid;
+    private final boolean localSessions;
 
     /** States that were received on links and are not installed yet. */
     private final Map<Link, DataTree> received = new LinkedHashMap<>();
@@ -55,6 +60,10 @@ final class Member implements EnsembleEffects, Uplink {
     private Requests requests;
     private Membership inForce;
     private boolean started;
+
+    /** Whether the state that was just received is known to contain this server's history. */
+    private boolean receivedContainsOwn;
+
     private volatile MemberView view = MemberView.LOOKING;
 
     Member(
@@ -67,7 +76,8 @@ final class Member implements EnsembleEffects, Uplink {
             EnsemblePort port,
             PeerEvents events,
             ZabOptions options,
-            ZabState state) {
+            ZabState state,
+            boolean localSessions) {
         this.replica = replica;
         this.tree = tree;
         this.journal = journal;
@@ -77,6 +87,7 @@ final class Member implements EnsembleEffects, Uplink {
         this.port = port;
         this.events = events;
         this.sid = options.sid();
+        this.localSessions = localSessions;
         this.inForce = options.membership();
         this.zab = new Zab(options, state, this);
     }
@@ -148,7 +159,7 @@ final class Member implements EnsembleEffects, Uplink {
                 }
                 zab.onTruncated(outcome.done());
             }
-            case DurableStep.Install(long zxid, DataTree installed, _) -> {
+            case DurableStep.Install(long zxid, DataTree installed, _, _) -> {
                 replaceTree(installed);
                 zab.onSnapshotInstalled(zxid);
             }
@@ -274,6 +285,33 @@ final class Member implements EnsembleEffects, Uplink {
     }
 
     @Override
+    public Fit fit(QuorumMessage.Proposal next) {
+        LoggedTxn txn = next.decoded();
+        if (txn.txn() instanceof Txn.Failed) {
+            return Fit.UNKNOWN;
+        }
+        replica.settle();
+        boolean comparable =
+                txn.hasDigest() && tree.digest() != 0 && txn.zxid() > answers.comparableAfter();
+        return !comparable || DigestForecast.matches(tree, txn) ? Fit.YES : Fit.NO;
+    }
+
+    @Override
+    public Optional<String> compareSnapshot(
+            Link link, long committed, long lastLogged, boolean exact) {
+        StateComparison comparison =
+                new StateComparison(
+                        tree, received.get(link), committed, lastLogged, exact, localSessions);
+        receivedContainsOwn = comparison.containsOwn();
+        return comparison.difference();
+    }
+
+    @Override
+    public void leaderRefused(long leader, String why) {
+        events.leaderRefused(leader, why);
+    }
+
+    @Override
     public void storeAcceptedEpoch(long epoch) {
         journal.perform(new DurableStep.AcceptedEpoch(epoch));
     }
@@ -295,7 +333,7 @@ final class Member implements EnsembleEffects, Uplink {
             throw new IllegalStateException("no state was received on " + link);
         }
         boolean exact = answers.comparableAfter() <= zxid;
-        journal.perform(new DurableStep.Install(zxid, installed, exact));
+        journal.perform(new DurableStep.Install(zxid, installed, exact, receivedContainsOwn));
     }
 
     @Override
@@ -414,6 +452,7 @@ final class Member implements EnsembleEffects, Uplink {
     private final class Inbox implements EnsembleInbox {
         @Override
         public void vote(long from, Notification notification) {
+            events.voted(from, notification.zxid() != Election.NO_DATABASE);
             replica.execute(() -> zab.onVote(from, notification));
         }
 
@@ -458,6 +497,7 @@ final class Member implements EnsembleEffects, Uplink {
         public void snapshotReceived(PeerLink link, DataTree state) {
             replica.execute(() -> {
                 received.put(link, state);
+                receivedContainsOwn = false;
                 zab.onSnapshotReceived(link, membershipIn(state));
                 // If the machine wanted the state, it has taken it.
                 received.remove(link);

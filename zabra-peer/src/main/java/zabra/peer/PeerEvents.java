@@ -57,6 +57,12 @@ public interface PeerEvents {
      */
     default void memberChanged(MemberView view, String why) {}
 
+    /** This member does not join a leader that lacks its committed history. */
+    default void leaderRefused(long leader, String why) {}
+
+    /** A vote came from that server. A server without data only asks who leads. */
+    default void voted(long sid, boolean hasData) {}
+
     /** Who belongs to the ensemble has changed, or a change was proposed. */
     default void membershipChanged(Memberships now) {}
 

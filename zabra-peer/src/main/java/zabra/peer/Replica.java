@@ -123,7 +123,8 @@ public final class Replica {
                                 ensemble.port(),
                                 events,
                                 ensemble.options(),
-                                ensemble.state());
+                                ensemble.state(),
+                                ensemble.clients().localSessions());
         this.consensus =
                 member == null ? new Alone(tree.lastZxid(), new Execution()) : member.zab();
         this.requests =

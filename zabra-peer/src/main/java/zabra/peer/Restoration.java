@@ -43,7 +43,7 @@ public final class Restoration {
         replica.execute(() -> {
             requests.stopServing();
             running = done;
-            journal.perform(new DurableStep.Install(state.lastZxid(), state, true));
+            journal.perform(new DurableStep.Install(state.lastZxid(), state, true, false));
         });
         return done;
     }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.zab.Census;
@@ -33,6 +34,7 @@ final class QuorumWatch {
     private final Reminder idle;
     private final Reminder fewFollowers;
 
+    private final Set<Long> withoutData = ConcurrentHashMap.newKeySet();
     private volatile MemberView view = MemberView.LOOKING;
     private volatile String lookingBecause = "";
 
@@ -65,6 +67,15 @@ final class QuorumWatch {
             lookingBecause = why;
         }
         view = now;
+    }
+
+    /** As {@link zabra.peer.PeerEvents#voted}. Any thread. */
+    void voted(long from, boolean hasData) {
+        if (hasData) {
+            withoutData.remove(from);
+        } else if (members.get().isVoter(from)) {
+            withoutData.add(from);
+        }
     }
 
     /**
@@ -138,6 +149,9 @@ final class QuorumWatch {
             }
             if (other.connected()) {
                 answering.add(other.sid());
+                if (withoutData.contains(other.sid())) {
+                    missing.add(about(other, "it has no data, so it does not vote"));
+                }
             } else {
                 missing.add(about(other, other.problem()));
             }
@@ -159,7 +173,7 @@ final class QuorumWatch {
         MemberView now = view;
         String doing =
                 switch (now.role()) {
-                    case LOOKING -> " They have not elected a leader.";
+                    case LOOKING -> " This server has no leader.";
                     case LEADING -> " This server was elected and waits for followers.";
                     case FOLLOWING, OBSERVING ->
                             " This server gets its state from leader " + now.leader() + ".";

@@ -1,6 +1,7 @@
 package zabra.server;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
@@ -32,6 +33,7 @@ import zabra.storage.EpochFiles;
 import zabra.storage.FileSystemDisk;
 import zabra.storage.MembershipFiles;
 import zabra.storage.Recovery;
+import zabra.storage.ReplacedData;
 import zabra.storage.Snapshots;
 import zabra.storage.StorageException;
 import zabra.storage.TxnLog;
@@ -79,7 +81,13 @@ final class ServerDisks {
         seed = ThreadLocalRandom.current().nextLong();
         tree = emptyTree();
         boolean digests = config.tree().tree().digest();
-        UnfinishedCopy.discard(snapshotDisk, logDisk);
+        Path data = config.dirs().data();
+        Disk home = Files.isWritable(data) ? disk(data) : snapshotDisk;
+        ReplacedData replaced = new ReplacedData(snapshotDisk, logDisk, home, LOG::warn);
+        UnfinishedCopy.discard(
+                snapshotDisk,
+                logDisk,
+                () -> replaced.save("The file \"copying\" marks the data as incomplete"));
         Recovery recovery =
                 new Recovery(
                         snapshotDisk,
@@ -99,6 +107,7 @@ final class ServerDisks {
                         new DurableSteps(
                                 log,
                                 files,
+                                replaced,
                                 epochs,
                                 memberships,
                                 recovery,
@@ -178,9 +187,8 @@ final class ServerDisks {
             if (recovered.snapshotZxid() < 0) {
                 writeFirst(emptyTree());
             }
-            UnfinishedCopy.finish(snapshotDisk);
         } else if (!member.observer()) {
-            UnfinishedCopy.begin(snapshotDisk);
+            files.expectCopy();
             LOG.warn(
                     "No data: this server does not vote until it has copied the state of the"
                             + " others{}",
@@ -273,7 +281,7 @@ final class ServerDisks {
     void performed(DurableStep step, Outcome outcome) {
         switch (step) {
             case DurableStep.Truncate(long zxid, _) when outcome.done() -> durable.set(zxid);
-            case DurableStep.Install(long zxid, _, _) -> durable.set(zxid);
+            case DurableStep.Install(long zxid, _, _, _) -> durable.set(zxid);
             case DurableStep.Admit _ -> durable.compareAndSet(-1, 0);
             default -> {
                 // The history is what it was.

@@ -205,6 +205,23 @@ final class ServerEvents implements PeerEvents {
     }
 
     @Override
+    public void leaderRefused(long leader, String why) {
+        LOG.error(
+                "Leader {} lacks data that this server has: {}. This server keeps its data and does"
+                    + " not join. If the other servers have lost their data, stop all servers, run"
+                    + " zabra backup here, and run zabra restore --replace on each. If the leader"
+                    + " has the right data, stop this server and move its version-2 away. See \"The"
+                    + " quorum is lost for good\" in docs/operations.md",
+                leader,
+                why);
+    }
+
+    @Override
+    public void voted(long sid, boolean hasData) {
+        quorum.voted(sid, hasData);
+    }
+
+    @Override
     public void membershipRefused(String why) {
         LOG.warn("The members of the ensemble were not changed: {}", why);
     }

@@ -79,7 +79,7 @@ class QuorumWatchTest {
         clock.millis += 600_000;
         assertThat(watch.whyIdle())
                 .isEqualTo(
-                        "not serving for 10 min: 2 of 3 voters answer. They have not elected a"
+                        "not serving for 10 min: 2 of 3 voters answer. This server has no"
                                 + " leader. The last attempt ended: leader 3 is gone."
                                 + " Server 2 (10.0.0.2:3888): connection refused.");
         becomes(Role.FOLLOWING, false);
@@ -138,5 +138,15 @@ class QuorumWatchTest {
         assertThat(lost(8, false, Writes.SAFE, 2L, 3L)).startsWith("Observer 8 (10.0.0.9:41234)");
         assertThat(lost(-1, false, Writes.SAFE, 2L, 3L))
                 .isEqualTo("Server at 10.0.0.9:41234 was not let in: connection closed");
+    }
+
+    @Test
+    void namesTheVotersWithoutData() {
+        contacts = List.of(REFUSING, new Contact(3, "10.0.0.3:3888", true, ""));
+        watch.voted(3, false);
+        assertThat(watch.whyIdle())
+                .endsWith("Server 3 (10.0.0.3:3888): it has no data, so it does not vote.");
+        watch.voted(3, true);
+        assertThat(watch.whyIdle()).doesNotContain("Server 3");
     }
 }

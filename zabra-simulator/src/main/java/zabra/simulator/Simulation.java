@@ -39,20 +39,14 @@ public final class Simulation {
     private final List<Machine> machines = new ArrayList<>();
     private final List<SimulatedClient> clients = new ArrayList<>();
     private final Nemesis nemesis;
+    private final DiskLoss diskLoss;
 
     public Simulation(SimulationOptions options) {
         this.options = options;
         Dice dice = new Dice(options.seed());
         trace = new Trace(time, options.trace());
         Dice shape = dice.named("shape");
-        long fastest = shape.between(20L, 500L);
-        Network network =
-                new Network(
-                        time,
-                        dice.named("network"),
-                        trace,
-                        fastest,
-                        fastest + shape.between(50L, 5_000L));
+        Network network = network(dice.named("network"), shape);
         MachineOptions machineOptions = MachineOptions.draw(shape);
         int servers = options.servers() == 0 ? shape.pick(SIZES) : options.servers();
         Membership membership = servers == 1 ? null : Ensembles.draw(servers, shape);
@@ -106,6 +100,19 @@ public final class Simulation {
         }
         List<String> clientNames = clients.stream().map(SimulatedClient::name).toList();
         nemesis = new Nemesis(time, dice, network, machines, clientNames);
+        Dice loss = dice.named("loss");
+        diskLoss =
+                new DiskLoss(
+                        loss,
+                        checks,
+                        machines,
+                        clients,
+                        new Nemesis(time, loss, network, machines, clientNames));
+    }
+
+    private Network network(Dice dice, Dice shape) {
+        long fastest = shape.between(20L, 500L);
+        return new Network(time, dice, trace, fastest, fastest + shape.between(50L, 5_000L));
     }
 
     /** Runs to the end, or to the first rule that is broken. */
@@ -134,6 +141,11 @@ public final class Simulation {
         machines.forEach(Machine::start);
         clients.forEach(SimulatedClient::start);
         nemesis.start();
+        if (options.losesDisks() && machines.size() > 1) {
+            diskLoss.run(
+                    nemesis, options.faultyMillis(), millis -> runUntil(time.nowMillis() + millis));
+            return;
+        }
         runUntil(options.faultyMillis());
         trace.line("simulation", "heals");
         nemesis.stop();

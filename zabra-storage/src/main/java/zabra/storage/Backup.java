@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.zip.Adler32;
+import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipInputStream;
@@ -43,6 +44,13 @@ public final class Backup {
         }
     }
 
+    /** Sees what goes into an archive. */
+    interface Listener {
+        default void snapshot(SnapshotReader.Summary summary) {}
+
+        default void txn(LogHistory at) {}
+    }
+
     private static final String SUMMARY = "backup";
     private static final int SUMMARY_MAX = 256;
 
@@ -53,11 +61,12 @@ public final class Backup {
      *
      * @param snapshots where snapshots and epochs are
      * @param logs where logs are; may be the same
+     * @param running whether a server may be using the directories
      * @param warnings is told of each damaged snapshot that an older one took the place of
      * @throws StorageException where files are damaged, or there is no state of this server's own
      */
     public static Summary write(
-            Disk snapshots, Disk logs, OutputStream out, Consumer<String> warnings)
+            Disk snapshots, Disk logs, boolean running, OutputStream out, Consumer<String> warnings)
             throws IOException {
         if (UnfinishedCopy.isBegun(snapshots)) {
             throw new StorageException(
@@ -67,33 +76,63 @@ public final class Backup {
                             + " back up another server");
         }
         EpochFiles.Epochs before = EpochFiles.peek(snapshots);
-        if (before.accepted() != before.current()) {
+        if (running && before.accepted() != before.current()) {
             throw new StorageException(
                     snapshots.describe("")
-                            + ": this server is starting to follow a new leader: try again, or back"
-                            + " up another server");
+                            + ": this server is starting to follow a new leader: try again, stop it"
+                            + " first, or back up another server");
         }
         // The caller has the stream; only the archive ends here.
         ZipOutputStream zip = new ZipOutputStream(new BufferedOutputStream(out, 64 << 10));
-        SnapshotSearch search = new SnapshotSearch(snapshots);
-        StorageNames.Named snapshot =
-                search.newest(
-                        named -> SnapshotReader.read(snapshots, named.name(), Nobody.INSTANCE));
-        if (snapshot == null) {
-            throw new StorageException(
-                    StorageException.Kind.MISSING,
-                    snapshots.describe("") + ": there is no snapshot, so nothing to back up");
-        }
-        copySnapshot(snapshots, snapshot.name(), zip);
-        Summary summary = copyLog(snapshots, logs, snapshot.zxid(), zip);
-        search.checkReached(summary.lastZxid());
-        search.passedOver().forEach(warnings);
+        Summary summary = copy(snapshots, logs, zip, warnings, new Listener() {});
         if (!EpochFiles.peek(snapshots).equals(before)) {
             throw new StorageException(
                     snapshots.describe("")
                             + ": the server started to follow a new leader during the backup, and"
                             + " may have removed transactions that were already copied: try again");
         }
+        return finish(zip, summary);
+    }
+
+    /** As {@link #write}, for the server itself. It compresses less, because the server waits. */
+    static Summary writeQuickly(
+            Disk snapshots,
+            Disk logs,
+            OutputStream out,
+            Consumer<String> warnings,
+            Listener listener)
+            throws IOException {
+        try (ZipOutputStream zip = new ZipOutputStream(new BufferedOutputStream(out, 64 << 10))) {
+            zip.setLevel(Deflater.BEST_SPEED);
+            return finish(zip, copy(snapshots, logs, zip, warnings, listener));
+        }
+    }
+
+    private static Summary copy(
+            Disk snapshots,
+            Disk logs,
+            ZipOutputStream zip,
+            Consumer<String> warnings,
+            Listener listener)
+            throws IOException {
+        SnapshotSearch search = new SnapshotSearch(snapshots);
+        StorageNames.Named snapshot =
+                search.newest(named ->
+                        listener.snapshot(
+                                SnapshotReader.read(snapshots, named.name(), Nobody.INSTANCE)));
+        if (snapshot == null) {
+            throw new StorageException(
+                    StorageException.Kind.MISSING,
+                    snapshots.describe("") + ": there is no snapshot, so nothing to back up");
+        }
+        copySnapshot(snapshots, snapshot.name(), zip);
+        Summary summary = copyLog(snapshots, logs, snapshot.zxid(), zip, listener);
+        search.checkReached(summary.lastZxid());
+        search.passedOver().forEach(warnings);
+        return summary;
+    }
+
+    private static Summary finish(ZipOutputStream zip, Summary summary) throws IOException {
         zip.putNextEntry(entry(SUMMARY));
         zip.write(summary.text().getBytes(StandardCharsets.US_ASCII));
         zip.closeEntry();
@@ -113,7 +152,8 @@ public final class Backup {
 
     /** Copied record by record, because the file may be in use, and then has zeros at its end. */
     private static Summary copyLog(
-            Disk snapshots, Disk logs, long snapshotZxid, ZipOutputStream zip) throws IOException {
+            Disk snapshots, Disk logs, long snapshotZxid, ZipOutputStream zip, Listener listener)
+            throws IOException {
         byte[] prefix = new byte[LogFormat.PREFIX_LENGTH];
         Adler32 adler = new Adler32();
         long count = 0;
@@ -133,6 +173,7 @@ public final class Backup {
                 zip.write(prefix);
                 zip.write(history.array(), history.offset(), history.length());
                 zip.write(LogFormat.END_OF_RECORD);
+                listener.txn(history);
                 count++;
             }
             checkEnd(history, logs, snapshots);

@@ -31,7 +31,7 @@ public final class LogTruncation {
      *     The leader must then send a whole snapshot
      * @throws IOException where the disk fails: final, the server must stop
      */
-    public boolean truncate(long zxid) throws IOException {
+    public boolean truncate(long zxid, BeforeRemoval before) throws IOException {
         List<StorageNames.Named> tooNew = new ArrayList<>();
         long base = choose(zxid, tooNew);
         if (base < 0) {
@@ -41,6 +41,7 @@ public final class LogTruncation {
         if (cut == null) {
             return false;
         }
+        before.run();
         for (StorageNames.Named snapshot : tooNew) {
             snapshots.delete(snapshot.name());
         }

@@ -60,6 +60,8 @@ public final class Snapshots {
 
     private final AtomicLong generation = new AtomicLong();
 
+    private volatile boolean copying;
+
     /** Snapshots with the image's digest inside. */
     public Snapshots(Disk snapshots, Disk logs, Compression compression) {
         this(snapshots, logs, compression, true);
@@ -130,10 +132,10 @@ public final class Snapshots {
      * Makes {@code zxid} the last of the history; see {@link LogTruncation#truncate}. The log is at
      * rest.
      */
-    public boolean truncate(long zxid) throws IOException {
+    public boolean truncate(long zxid, BeforeRemoval before) throws IOException {
         lock.lock();
         try {
-            boolean done = new LogTruncation(snapshots, logs).truncate(zxid);
+            boolean done = new LogTruncation(snapshots, logs).truncate(zxid, before);
             if (done) {
                 generation.incrementAndGet();
             }
@@ -153,6 +155,12 @@ public final class Snapshots {
             write(empty);
         }
         UnfinishedCopy.finish(snapshots);
+        copying = false;
+    }
+
+    /** Until {@link #admit}, an installed state is an {@link UnfinishedCopy}. */
+    public void expectCopy() {
+        copying = true;
     }
 
     /**
@@ -162,9 +170,13 @@ public final class Snapshots {
      * @param exact whether its digest is that of its last transaction; otherwise the file has none
      * @throws IOException if the disk fails; the server must then stop
      */
-    public void install(StateImage image, boolean exact) throws IOException {
+    public void install(StateImage image, boolean exact, BeforeRemoval before) throws IOException {
         lock.lock();
         try {
+            before.run();
+            if (copying) {
+                UnfinishedCopy.begin(snapshots);
+            }
             String name = StorageNames.received(image.lastZxid(), compression);
             String temporary = name + StorageNames.TMP_SUFFIX;
             boolean done = false;

@@ -7,6 +7,9 @@ import java.io.IOException;
  * copying the history of the others. While it exists, the other files are incomplete: the server
  * may lack transactions that it once had acknowledged. So it must not vote, and deletes them at the
  * next start.
+ *
+ * <p>The file appears only when the leader's state arrives. So an operator can copy files to a
+ * server that waited for a leader in vain.
  */
 public final class UnfinishedCopy {
     private static final String NAME = "copying";
@@ -14,7 +17,7 @@ public final class UnfinishedCopy {
     private UnfinishedCopy() {}
 
     /** Marks; durable when this returns. */
-    public static void begin(Disk snapshots) throws IOException {
+    static void begin(Disk snapshots) throws IOException {
         try (DiskFile mark = snapshots.open(NAME)) {
             mark.sync();
         }
@@ -27,27 +30,31 @@ public final class UnfinishedCopy {
     }
 
     /** The copy is whole, or there is nothing to be copied; durable when this returns. */
-    public static void finish(Disk snapshots) throws IOException {
+    static void finish(Disk snapshots) throws IOException {
         if (snapshots.exists(NAME)) {
             snapshots.delete(NAME);
             snapshots.syncDirectory();
         }
     }
 
-    /** Throws away what was copied, where there is a mark; before anything is read. */
-    public static void discard(Disk snapshots, Disk logs) throws IOException {
+    /**
+     * If there is a mark, deletes the data and then the mark. Call it before recovery. After a
+     * crash at any step, the remaining files can still be read.
+     */
+    public static void discard(Disk snapshots, Disk logs, BeforeRemoval before) throws IOException {
         if (!snapshots.exists(NAME)) {
             return;
         }
-        for (String name : snapshots.list()) {
-            if (StorageNames.looksLikeSnapshot(name) || StorageNames.isReceived(name)) {
-                snapshots.delete(name);
-            }
-        }
-        snapshots.syncDirectory();
+        StateInstallation.complete(snapshots, logs);
+        before.run();
         for (StorageNames.Named log : StorageNames.logs(logs).reversed()) {
             logs.delete(log.name());
+            logs.syncDirectory();
         }
-        logs.syncDirectory();
+        for (StorageNames.Named snapshot : StorageNames.snapshots(snapshots)) {
+            snapshots.delete(snapshot.name());
+        }
+        snapshots.syncDirectory();
+        finish(snapshots);
     }
 }

@@ -45,7 +45,7 @@ class LogTruncationTest {
     void anyZxidOfTheHistoryBecomesItsLast() throws IOException {
         for (long zxid : everything()) {
             SimulatedDisk disk = history();
-            assertThat(new LogTruncation(disk, disk).truncate(zxid)).isTrue();
+            assertThat(new LogTruncation(disk, disk).truncate(zxid, () -> {})).isTrue();
             assertThat(recover(disk).lastZxid()).isEqualTo(zxid);
             assertThat(recover(disk).snapshotZxid()).isLessThanOrEqualTo(zxid);
             // The log goes on from there.
@@ -59,7 +59,7 @@ class LogTruncationTest {
         for (long zxid : new long[] {10, 0x100000000L, 0x100000005L, 0x200000001L}) {
             SimulatedDisk disk = history();
             List<String> before = disk.list();
-            assertThat(new LogTruncation(disk, disk).truncate(zxid)).isFalse();
+            assertThat(new LogTruncation(disk, disk).truncate(zxid, () -> {})).isFalse();
             assertThat(disk.list()).isEqualTo(before);
             assertThat(recover(disk).lastZxid()).isEqualTo(0x100000004L);
         }
@@ -68,12 +68,12 @@ class LogTruncationTest {
     @Test
     void snapshotsThatMayHoldMoreAreDropped() throws IOException {
         SimulatedDisk disk = history();
-        assertThat(new LogTruncation(disk, disk).truncate(7)).isTrue();
+        assertThat(new LogTruncation(disk, disk).truncate(7, () -> {})).isTrue();
         assertThat(disk.list()).containsExactly("log.1", "log.6", "snapshot.0", "snapshot.5");
         // A fuzzy snapshot: named 5, with transactions up to 8 inside.
         SimulatedDisk fuzzy = history();
         fuzzy.rename("snapshot.8", "snapshot.5");
-        assertThat(new LogTruncation(fuzzy, fuzzy).truncate(7)).isTrue();
+        assertThat(new LogTruncation(fuzzy, fuzzy).truncate(7, () -> {})).isTrue();
         assertThat(fuzzy.list()).containsExactly("log.1", "log.6", "snapshot.0");
     }
 
@@ -81,7 +81,7 @@ class LogTruncationTest {
     void withoutASnapshotToStartFromNothingIsCut() throws IOException {
         SimulatedDisk disk = history();
         disk.delete("snapshot.0");
-        assertThat(new LogTruncation(disk, disk).truncate(4)).isFalse();
+        assertThat(new LogTruncation(disk, disk).truncate(4, () -> {})).isFalse();
         assertThat(recover(disk).lastZxid()).isEqualTo(0x100000004L);
     }
 
@@ -94,7 +94,7 @@ class LogTruncationTest {
                     disk.failAfter(fail);
                     boolean done = false;
                     try {
-                        done = new LogTruncation(disk, disk).truncate(zxid);
+                        done = new LogTruncation(disk, disk).truncate(zxid, () -> {});
                     } catch (IOException e) {
                         // The power fails here.
                     }
@@ -117,7 +117,7 @@ class LogTruncationTest {
             snapshot(snapshots, 0);
             Histories.write(logs, SMALL, 1, 9);
             snapshot(snapshots, 8);
-            assertThat(new LogTruncation(snapshots, logs).truncate(7)).isTrue();
+            assertThat(new LogTruncation(snapshots, logs).truncate(7, () -> {})).isTrue();
             snapshots.crash(new SplittableRandom(seed));
             logs.crash(new SplittableRandom(seed));
             assertThat(

@@ -167,7 +167,7 @@ final class DirectoryCheck {
             if (occupant.isPresent()) {
                 others.freezeNewestLog();
             }
-            UnfinishedCopy.discard(snapshots, logs);
+            UnfinishedCopy.discard(snapshots, logs, () -> {});
             Trial trial = new Trial(config.map(known -> known.tree().tree()).orElse(EVERYTHING));
             trial.recovered =
                     config.map(known -> new Recovery(snapshots, logs, known.storage().recovery()))

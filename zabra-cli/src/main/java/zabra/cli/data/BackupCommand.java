@@ -14,6 +14,7 @@ import zabra.cli.terminal.ProgressLine;
 import zabra.protocol.Zxid;
 import zabra.server.config.DataDirs;
 import zabra.storage.Backup;
+import zabra.storage.DirectoryLock;
 import zabra.storage.FileSystemDisk;
 import zabra.storage.StorageException;
 
@@ -70,6 +71,7 @@ public final class BackupCommand implements Callable<Integer> {
                     Backup.write(
                             new FileSystemDisk(dirs.snapshotFiles(), false),
                             new FileSystemDisk(dirs.logFiles(), false),
+                            mayRun(dirs),
                             progress.watch(attended, "Wrote"),
                             warning -> err.println("warning: " + warning));
             progress.clear();
@@ -91,6 +93,17 @@ public final class BackupCommand implements Callable<Integer> {
                             + " directory, or its dataLogDir with --log. If the server has no"
                             + " dataLogDir and has not written anything yet, use --log="
                             + dirs.data());
+        }
+    }
+
+    /** ZooKeeper takes no lock, so only a directory that Zabra has used can be known to be idle. */
+    private static boolean mayRun(DataDirs dirs) {
+        try {
+            return DirectoryLock.logs(dirs.snapshotFiles()).isEmpty()
+                    || DirectoryLock.holder(dirs.snapshotFiles()).isPresent();
+        } catch (IOException e) {
+            // This user may not open the lock file.
+            return true;
         }
     }
 

@@ -1,6 +1,7 @@
 package zabra.consensus.zab;
 
 import java.util.List;
+import java.util.Optional;
 import zabra.consensus.Effects;
 import zabra.consensus.quorum.Memberships;
 import zabra.protocol.quorum.Notification;
@@ -48,6 +49,38 @@ public interface EnsembleEffects extends Effects {
      * @param zxid the learner's last transaction
      */
     void locate(Link link, long zxid);
+
+    // ---- comparing the leader's history with this server's
+
+    /** Whether a transaction was made for the tree that this server has. */
+    enum Fit {
+        YES,
+        NO,
+        /** The transaction changes nothing and has no digest. The next one may tell. */
+        UNKNOWN
+    }
+
+    /** Checks a transaction before it is logged. All changes before it are delivered. */
+    default Fit fit(QuorumMessage.Proposal next) {
+        return Fit.YES;
+    }
+
+    /**
+     * Compares the state that was received on this link with the tree. Called before {@link
+     * #installSnapshot}.
+     *
+     * @param committed the history of this server is committed up to here
+     * @param lastLogged the end of that history
+     * @param exact whether the state contains nothing of later transactions
+     * @return a difference that shows that the leader lacks committed transactions, if there is one
+     */
+    default Optional<String> compareSnapshot(
+            Link link, long committed, long lastLogged, boolean exact) {
+        return Optional.empty();
+    }
+
+    /** For operators: this server does not join a leader that lacks its committed history. */
+    default void leaderRefused(long leader, String why) {}
 
     // ---- durable steps
 

@@ -45,6 +45,8 @@ final class History {
     /** The installed state may contain parts of later transactions. */
     private boolean blurred;
 
+    private boolean disputed;
+
     History(ZabOptions options, ZabState recovered, Roster roster, EnsembleEffects effects) {
         this.effects = effects;
         this.roster = roster;
@@ -69,6 +71,38 @@ final class History {
      */
     boolean isVoting() {
         return voting;
+    }
+
+    /** Whether this server has transactions of its own that a leader could lack. */
+    boolean hasData() {
+        return voting && lastLogged > 0;
+    }
+
+    /** The last transaction in the log that is known to be committed; 0 for none. */
+    long committed() {
+        long epoch = Zxid.epoch(lastLogged);
+        if (epoch == 0) {
+            // Only a standalone server writes in epoch 0, and it commits all that it logs.
+            return lastLogged;
+        }
+        long change = roster.current().version();
+        boolean logged =
+                Zxid.epoch(change) == epoch && Zxid.counter(change) != 0 && change <= lastLogged;
+        return logged ? Math.max(committed, change) : committed;
+    }
+
+    /** A leader has other data. Equal zxids prove nothing until a whole state is installed. */
+    void dispute() {
+        disputed = true;
+    }
+
+    boolean isDisputed() {
+        return disputed;
+    }
+
+    /** Checks the leader's next transaction against the delivered ones. */
+    EnsembleEffects.Fit fit(Proposal next) {
+        return effects.fit(next);
     }
 
     /** Whether it may vote without data once no voter has any. */
@@ -161,7 +195,10 @@ final class History {
             effects.deliver(zxid);
             trim();
         }
-        committed = Math.max(committed, zxid);
+        // ZooKeeper may name a state by the start of an epoch, which is not a transaction.
+        if (Zxid.counter(zxid) != 0) {
+            committed = Math.max(committed, zxid);
+        }
         roster.committed(zxid);
     }
 
@@ -246,6 +283,7 @@ final class History {
 
     void installed(long zxid) {
         report(new Step.Installed(zxid));
+        disputed = false;
         lastLogged = zxid;
         durable = zxid;
         delivered = zxid;

@@ -36,6 +36,9 @@ import zabra.protocol.quorum.QuorumMessage.UpToDate;
  * NEWLEADER is acknowledged.
  */
 final class JoiningLeader implements Phase {
+    /** To remove more transactions, this server wants to compare the leader's state first. */
+    private static final int TRUNCATED_MAX = 100;
+
     private final Member member;
     private final History history;
     private final long leader;
@@ -59,7 +62,7 @@ final class JoiningLeader implements Phase {
     /** Whether another server still leads. This leader's messages have to wait then. */
     private boolean prospective;
 
-    /** A truncation failed, so this server needs the whole state. */
+    /** Whether this server has connected again to ask for the whole state. */
     private boolean needsState;
 
     private long reach;
@@ -124,8 +127,12 @@ final class JoiningLeader implements Phase {
         if (whom != leader || stage != LearningStage.DIALING) {
             return;
         }
+        dialAgain(" cannot be reached at its quorum port");
+    }
+
+    private void dialAgain(String why) {
         if (!dialing.failed()) {
-            fail(" cannot be reached at its quorum port");
+            fail(why);
         }
     }
 
@@ -159,7 +166,7 @@ final class JoiningLeader implements Phase {
         if (stage == LearningStage.INTRODUCED) {
             // A proxy may have accepted the connection before the leader listens.
             stage = LearningStage.DIALING;
-            dialFailed(leader);
+            dialAgain(" closes the connection without an answer; its log may say why");
         } else {
             fail(" is gone: connection closed");
         }
@@ -257,8 +264,16 @@ final class JoiningLeader implements Phase {
     private void onFirst(QuorumMessage message) throws Breach {
         switch (message) {
             case Diff(long zxid) -> {
+                if (needsState && zxid == 0 && history.hasData()) {
+                    refuse("it has no transactions");
+                    return;
+                }
                 if (needsState || history.lastLogged() < 0) {
                     throw new Breach("it sent DIFF to a server that needs the whole state");
+                }
+                if (history.isDisputed()) {
+                    askForState();
+                    return;
                 }
                 reach = zxid;
                 synchronize();
@@ -271,12 +286,15 @@ final class JoiningLeader implements Phase {
                                     + ", the last here is "
                                     + Zxid.toString(history.lastLogged()));
                 }
-                stage = LearningStage.TRUNCATING;
-                history.truncate(zxid);
+                truncate(zxid);
             }
             case Snap(long zxid) -> {
                 if (zxid < 0 || Zxid.epoch(zxid) > epoch) {
                     throw new Breach("it sent SNAP " + Zxid.toString(zxid) + " in epoch " + epoch);
+                }
+                if (zxid < required()) {
+                    refuseEndingAt(zxid);
+                    return;
                 }
                 snapshot = zxid;
                 stage = LearningStage.RECEIVING;
@@ -285,10 +303,62 @@ final class JoiningLeader implements Phase {
         }
     }
 
+    /** The last transaction of this server that the leader must have. */
+    private long required() {
+        if (!history.hasData()) {
+            return 0;
+        }
+        // A Zabra leader never removes a transaction of its own epoch.
+        boolean own = ranges && Zxid.epoch(history.lastLogged()) == epoch;
+        return own ? history.lastLogged() : history.committed();
+    }
+
+    private void truncate(long zxid) {
+        if (zxid < required()) {
+            refuseEndingAt(zxid);
+        } else if (!needsState
+                && (history.isDisputed() || history.lastLogged() - zxid > TRUNCATED_MAX)) {
+            askForState();
+        } else {
+            stage = LearningStage.TRUNCATING;
+            history.truncate(zxid);
+        }
+    }
+
+    private void refuseEndingAt(long zxid) {
+        refuse(
+                "it would take this server back from "
+                        + Zxid.toString(history.lastLogged())
+                        + " to "
+                        + Zxid.toString(zxid));
+    }
+
+    private void refuse(String why) {
+        history.dispute();
+        member.refusals().refuse(leader, why);
+    }
+
+    private void askForState() {
+        needsState = true;
+        waiting.clear();
+        link.close();
+        link = null;
+        dialAnew();
+    }
+
     @Override
     public void snapshotReceived(Link from, Optional<Membership> membership) {
         if (from.equals(link) && stage == LearningStage.RECEIVING) {
             hearing.heard();
+            Optional<String> difference =
+                    history.hasData()
+                            ? member.effects()
+                                    .compareSnapshot(link, required(), history.lastLogged(), ranges)
+                            : Optional.empty();
+            if (difference.isPresent()) {
+                refuse(difference.get());
+                return;
+            }
             member.roster().replaced(membership);
             stage = LearningStage.INSTALLING;
             history.install(link, snapshot, ranges);
@@ -397,11 +467,7 @@ final class JoiningLeader implements Phase {
                     synchronize();
                     handleWaiting();
                 } else {
-                    needsState = true;
-                    waiting.clear();
-                    link.close();
-                    link = null;
-                    dialAnew();
+                    askForState();
                 }
             }
             case INSTALLING -> {

@@ -56,8 +56,20 @@ final class Looking implements Phase {
 
     @Override
     public void decided(long elected) {
+        History history = member.history();
+        long epoch = member.voting().election().vote().peerEpoch();
         if (elected == member.options().sid()) {
             member.lead(callers.take());
+        } else if (history.hasData() && epoch < history.currentEpoch()) {
+            // A quorum has accepted the current epoch of this server, and seems to have forgotten
+            // it. If this server connected, the leader would move to a higher epoch and hide that.
+            member.refusals()
+                    .refuse(
+                            elected,
+                            "it is in epoch "
+                                    + epoch
+                                    + ", and this server was in epoch "
+                                    + history.currentEpoch());
         } else {
             close();
             member.follow(elected);

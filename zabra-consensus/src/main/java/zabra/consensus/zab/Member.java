@@ -25,6 +25,8 @@ interface Member {
 
     Departure departure();
 
+    Refusals refusals();
+
     default long now() {
         return pace().now();
     }

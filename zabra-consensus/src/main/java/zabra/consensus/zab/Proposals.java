@@ -34,6 +34,9 @@ final class Proposals {
     private long received;
     private long committed;
 
+    /** Whether the leader is known to have the same data as this server. */
+    private boolean compared;
+
     /**
      * @param history ends where the leader's transactions will begin
      * @param ranges whether a commit covers all before it
@@ -47,6 +50,7 @@ final class Proposals {
         this.snapshot = snapshot;
         received = history.lastLogged();
         committed = received;
+        compared = snapshot >= 0;
     }
 
     void propose(Proposal proposal) throws Breach {
@@ -64,11 +68,30 @@ final class Proposals {
             throw new Breach(
                     "it proposed " + Zxid.toString(zxid) + " after " + Zxid.toString(received));
         }
+        if (!compared) {
+            compare(proposal);
+        }
         received = zxid;
         pending.add(proposal);
         if (stage == Stage.LIVE) {
             history.append(proposal);
         }
+    }
+
+    /** An ensemble that has lost its data uses the same zxids again, for other transactions. */
+    private void compare(Proposal first) throws Breach {
+        if (stage != Stage.LIVE) {
+            history.deliverEarly(history.lastLogged());
+        }
+        EnsembleEffects.Fit fit = history.fit(first);
+        if (fit == EnsembleEffects.Fit.NO) {
+            history.dispute();
+            throw new Breach(
+                    "its transaction "
+                            + Zxid.toString(first.zxid())
+                            + " does not fit the data of this server");
+        }
+        compared = fit == EnsembleEffects.Fit.YES;
     }
 
     /** A proposal and its commit in one message, for an observer. */

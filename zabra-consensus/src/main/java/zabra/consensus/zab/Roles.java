@@ -16,6 +16,7 @@ final class Roles implements Member {
     private final Voting voting;
     private final Departure departure = new Departure(this);
     private final Prospects prospects = new Prospects(this);
+    private final Refusals refusals = new Refusals(this);
     private final Looking first = new Looking(this);
     private Phase phase = first;
     private Role role = Role.LOOKING;
@@ -93,6 +94,11 @@ final class Roles implements Member {
     @Override
     public Departure departure() {
         return departure;
+    }
+
+    @Override
+    public Refusals refusals() {
+        return refusals;
     }
 
     @Override

@@ -48,6 +48,7 @@ final class Voting {
     /** The epoch of the elected leader is established. */
     void established(long epoch) {
         election.refresh(epoch);
+        member.refusals().clear();
     }
 
     void keep(long from, Notification notification) {

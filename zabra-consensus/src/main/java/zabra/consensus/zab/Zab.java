@@ -71,6 +71,9 @@ public final class Zab implements Consensus {
 
     /** A vote came from that server. */
     public void onVote(long from, Notification notification) {
+        if (roles.refusals().ignores(notification)) {
+            return;
+        }
         roles.phase().voted(from, notification);
         if (roles.phase().keepsVotes()) {
             roles.voting().keep(from, notification);

@@ -140,7 +140,7 @@ final class EnsembleTest {
 
     /** As a leader leaves it that was frozen or cut off before anybody heard of its epoch. */
     @Test
-    void whatNobodyElseHasIsTruncatedWhereItBeganAnEpoch() {
+    void whatNobodyElseHasIsReplacedByTheStateWhereItBeganAnEpoch() {
         Ensemble ensemble = new Ensemble(3, 0);
         ensemble.start(1, 2, 2, z(1, 1), z(1, 2));
         ensemble.start(2, 2, 2, z(1, 1), z(1, 2));
@@ -150,7 +150,7 @@ final class EnsembleTest {
         Ensemble.Server stale = ensemble.start(3, 2, 2, z(1, 1), z(1, 2), z(2, 1), z(2, 2));
         ensemble.run(3_000);
         assertThat(stale.zxids()).containsExactly(z(1, 1), z(1, 2), z(3, 1));
-        assertThat(stale.snapshots).isEmpty();
+        assertThat(stale.snapshots).hasSize(1);
         assertThat(stale.serving).isTrue();
     }
 

@@ -1,7 +1,6 @@
 package zabra.consensus.zab;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static zabra.consensus.zab.Recorder.txn;
 import static zabra.consensus.zab.Recorder.z;
 
@@ -302,6 +301,7 @@ final class LearningTest {
         link.says(new Diff(z(2, 1)), txn(2, 1), new Commit(z(2, 1)));
         follower.zab.onClosed(link);
         follower.asked();
+        follower.epochsBehind = -1;
         // It is told who leads, but does not listen before it knows what it has.
         follower.vote(2, PeerState.FOLLOWING, 3, 1);
         follower.vote(3, PeerState.LEADING, 3, 1);
@@ -324,10 +324,9 @@ final class LearningTest {
         RecordedLink again = follower.new RecordedLink();
         follower.zab.onDialed(3, again);
         again.says(EPOCH_2);
-        assertThatIllegalStateException()
-                .isThrownBy(() -> again.says(new Trunc(z(1, 2))))
-                .withMessageContaining("0x100000002")
-                .withMessageContaining("0x200000001");
+        again.says(new Trunc(z(1, 2)));
+        assertThat(follower.asked()).endsWith("link2 close", "role LOOKING");
+        assertThat(follower.zab.lookingBecause()).contains("from 0x200000001 to 0x100000002");
     }
 
     @Test
@@ -405,5 +404,86 @@ final class LearningTest {
         follower.asked();
         follower.zab.toLeader(question);
         assertThat(follower.asked()).hasSize(1);
+    }
+
+    private void hearOfTheLeader() {
+        follower.vote(2, PeerState.FOLLOWING, 3, 1);
+        follower.vote(3, PeerState.LEADING, 3, 1);
+    }
+
+    private void dialAgain() {
+        link = follower.new RecordedLink();
+        follower.zab.onDialed(3, link);
+        link.says(EPOCH_2);
+    }
+
+    @Test
+    void doesNotConnectToALeaderOfAnEarlierEpochAndSaysSo() {
+        follower = new Recorder(1, new ZabState(z(1, 2), z(1, 2), 3, 3));
+        follower.epochsBehind = 2;
+        follower.zab.start();
+        for (int i = 0; i < 5; i++) {
+            hearOfTheLeader();
+        }
+        assertThat(follower.asked()).containsExactly("role LOOKING", "role LOOKING");
+
+        follower.pass(Recorder.TICK);
+        hearOfTheLeader();
+        assertThat(follower.asked())
+                .containsExactly(
+                        "refused 3: it is in epoch 1, and this server was in epoch 3",
+                        "role LOOKING");
+    }
+
+    @Test
+    void anOutdatedVoteCostsNoPause() {
+        follower.epochsBehind = 1;
+        follower.zab.start();
+        hearOfTheLeader();
+        follower.epochsBehind = 0;
+        hearOfTheLeader();
+        assertThat(follower.asked()).containsExactly("role LOOKING", "role FOLLOWING", "dial 3");
+    }
+
+    @Test
+    void refusesALeaderThatLacksTransactionsOfItsOwnEpoch() {
+        follower = new Recorder(1, new ZabState(z(2, 9), z(2, 9), 2, 2));
+        follower.follow().says(EPOCH_2_RANGES, new Trunc(z(2, 8)));
+        assertLeft();
+    }
+
+    @Test
+    void keepsWhatItWroteAsAStandaloneServer() {
+        follower = new Recorder(1, new ZabState(9, 9, 0, 0));
+        promise(EPOCH_2);
+        link.says(new Snap(0));
+        assertLeft();
+    }
+
+    @Test
+    void comparesTheWholeStateBeforeALongTruncation() {
+        follower = new Recorder(1, new ZabState(z(1, 500), z(1, 500), 1, 1));
+        promise(EPOCH_2);
+        link.says(new Trunc(z(1, 3)));
+        assertThat(follower.asked()).containsExactly("link1 close", "dial 3");
+    }
+
+    @Test
+    void logsNothingOfAnotherHistoryWithEqualZxids() {
+        follower.fit = EnsembleEffects.Fit.NO;
+        follower.difference = Optional.of("another /app");
+        promise(EPOCH_2);
+        link.says(new Diff(z(1, 3)), txn(1, 3), new Commit(z(1, 3)));
+        assertThat(follower.asked()).containsExactly("link1 close", "role LOOKING");
+
+        hearOfTheLeader();
+        dialAgain();
+        link.says(new Diff(z(1, 3)));
+        dialAgain();
+        link.says(new Snap(z(1, 3)));
+        follower.zab.onSnapshotReceived(link, Optional.empty());
+        assertThat(follower.asked())
+                .endsWith("link3 ACKEPOCH 0x0 -1", "link3 close", "role LOOKING");
+        assertThat(follower.zab.lookingBecause()).endsWith("another /app");
     }
 }

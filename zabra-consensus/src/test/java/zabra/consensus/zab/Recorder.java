@@ -3,6 +3,7 @@ package zabra.consensus.zab;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.quorum.Memberships;
@@ -26,6 +27,12 @@ final class Recorder implements EnsembleEffects {
 
     /** What digests may be held against; -1 before anything was said. */
     long comparableAfter = -1;
+
+    /** How far the epoch in the votes for a leader is below this server's. */
+    int epochsBehind;
+
+    Fit fit = Fit.YES;
+    Optional<String> difference = Optional.empty();
 
     /** What operators were told. */
     final List<LostLearner> lost = new ArrayList<>();
@@ -97,7 +104,8 @@ final class Recorder implements EnsembleEffects {
     }
 
     void vote(long from, PeerState state, long leader, long round) {
-        zab.onVote(from, Notification.of(state, leader, 0, round, 0, membership.text()));
+        long epoch = state == PeerState.LOOKING ? 0 : zab.currentEpoch() - epochsBehind;
+        zab.onVote(from, Notification.of(state, leader, 0, round, epoch, membership.text()));
     }
 
     /** Leads, elected by all. */
@@ -334,5 +342,21 @@ final class Recorder implements EnsembleEffects {
     @Override
     public void reached(long token) {
         asked.add("reached " + token);
+    }
+
+    @Override
+    public Fit fit(Proposal next) {
+        return fit;
+    }
+
+    @Override
+    public Optional<String> compareSnapshot(
+            Link link, long committed, long lastLogged, boolean exact) {
+        return difference;
+    }
+
+    @Override
+    public void leaderRefused(long leader, String why) {
+        asked.add("refused " + leader + ": " + why);
     }
 }

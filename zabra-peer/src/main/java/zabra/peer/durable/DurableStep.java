@@ -30,8 +30,11 @@ public sealed interface DurableStep {
      * @param tree belongs to the journal until the step is reported
      * @param exact whether it has nothing of later transactions, so that its digest is that of
      *     {@code zxid}
+     * @param containsOld whether it is known to contain the history that it replaces. Otherwise
+     *     that history is saved first
      */
-    record Install(long zxid, DataTree tree, boolean exact) implements DurableStep {}
+    record Install(long zxid, DataTree tree, boolean exact, boolean containsOld)
+            implements DurableStep {}
 
     /** Stores who belongs to the ensemble. */
     record Belongs(Memberships now) implements DurableStep {}

@@ -9,6 +9,7 @@ import zabra.protocol.snapshot.StateImage;
 import zabra.storage.EpochFiles;
 import zabra.storage.MembershipFiles;
 import zabra.storage.Recovery;
+import zabra.storage.ReplacedData;
 import zabra.storage.Snapshots;
 import zabra.storage.TxnLog;
 import zabra.tree.DataTree;
@@ -17,6 +18,7 @@ import zabra.tree.DataTree;
 public final class DurableSteps {
     private final TxnLog log;
     private final Snapshots snapshots;
+    private final ReplacedData replaced;
     private final EpochFiles epochs;
     private final MembershipFiles memberships;
     private final Recovery recovery;
@@ -26,6 +28,7 @@ public final class DurableSteps {
     /**
      * @param log the server's transaction log
      * @param snapshots its snapshots
+     * @param replaced saves the data before a step removes it
      * @param epochs loaded before the first step
      * @param memberships who belongs to the ensemble
      * @param recovery of the same disks, to load a tree again
@@ -35,6 +38,7 @@ public final class DurableSteps {
     public DurableSteps(
             TxnLog log,
             Snapshots snapshots,
+            ReplacedData replaced,
             EpochFiles epochs,
             MembershipFiles memberships,
             Recovery recovery,
@@ -42,6 +46,7 @@ public final class DurableSteps {
             Supplier<DataTree> emptyTree) {
         this.log = log;
         this.snapshots = snapshots;
+        this.replaced = replaced;
         this.epochs = epochs;
         this.memberships = memberships;
         this.recovery = recovery;
@@ -67,8 +72,12 @@ public final class DurableSteps {
                 yield Outcome.DONE;
             }
             case DurableStep.Truncate(long zxid, boolean reload) -> truncate(zxid, reload);
-            case DurableStep.Install(long zxid, DataTree tree, boolean exact) -> {
-                install(zxid, tree.image(), exact);
+            case DurableStep.Install(
+                            long zxid,
+                            DataTree tree,
+                            boolean exact,
+                            boolean containsOld) -> {
+                install(zxid, tree.image(), exact, containsOld);
                 yield Outcome.DONE;
             }
             case DurableStep.Belongs(Memberships now) -> {
@@ -87,7 +96,8 @@ public final class DurableSteps {
 
     private Outcome truncate(long zxid, boolean reload) throws IOException {
         log.rest();
-        if (!snapshots.truncate(zxid)) {
+        String why = "The leader does not have the transactions after " + Zxid.toString(zxid);
+        if (!snapshots.truncate(zxid, () -> replaced.save(why))) {
             return Outcome.REFUSED;
         }
         log.continueAfter(zxid);
@@ -109,7 +119,8 @@ public final class DurableSteps {
         return tree;
     }
 
-    private void install(long zxid, StateImage image, boolean exact) throws IOException {
+    private void install(long zxid, StateImage image, boolean exact, boolean containsOld)
+            throws IOException {
         if (image.lastZxid() != zxid) {
             throw new IllegalStateException(
                     "a state of "
@@ -118,7 +129,8 @@ public final class DurableSteps {
                             + Zxid.toString(zxid));
         }
         log.rest();
-        snapshots.install(image, exact);
+        String why = "A snapshot of " + Zxid.toString(zxid) + " replaces the data";
+        snapshots.install(image, exact, containsOld ? () -> {} : () -> replaced.save(why));
         log.continueAfter(zxid);
     }
 }

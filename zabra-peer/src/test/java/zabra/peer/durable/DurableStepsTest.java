@@ -21,6 +21,7 @@ import zabra.storage.EpochFiles;
 import zabra.storage.MembershipFiles;
 import zabra.storage.Recovery;
 import zabra.storage.RecoveryOptions;
+import zabra.storage.ReplacedData;
 import zabra.storage.SimulatedDisk;
 import zabra.storage.Snapshots;
 import zabra.storage.StorageException;
@@ -41,6 +42,7 @@ class DurableStepsTest {
     /** The disk part of a server, its tree, and what a start makes of them. */
     private static final class Server {
         final SimulatedDisk disk;
+        final SimulatedDisk home = new SimulatedDisk("home");
         final DataTree tree = new DataTree(TreeOptions.DEFAULT);
         final TxnLog log;
         final Snapshots snapshots;
@@ -66,6 +68,7 @@ class DurableStepsTest {
                     new DurableSteps(
                             log,
                             snapshots,
+                            new ReplacedData(disk, disk, home, _ -> {}),
                             epochs,
                             new MembershipFiles(disk),
                             recovery,
@@ -214,7 +217,7 @@ class DurableStepsTest {
             Server server = history();
             server.steps.perform(new DurableStep.AcceptedEpoch(4));
             DataTree tree = received(at);
-            assertThat(server.steps.perform(new DurableStep.Install(at, tree, true)))
+            assertThat(server.steps.perform(new DurableStep.Install(at, tree, true, false)))
                     .isEqualTo(Outcome.DONE);
             server.tree.become(tree);
             assertThat(server.znodes()).containsKey("n" + Long.toHexString(at) + "received5");
@@ -231,7 +234,8 @@ class DurableStepsTest {
         Server server = history();
         assertThatThrownBy(() ->
                         server.steps.perform(
-                                new DurableStep.Install(EPOCH2 + 4, received(EPOCH2 + 5), true)))
+                                new DurableStep.Install(
+                                        EPOCH2 + 4, received(EPOCH2 + 5), true, false)))
                 .isInstanceOf(IllegalStateException.class);
         assertThat(restarted(server).tree.lastZxid()).isEqualTo(EPOCH2 + 3);
     }
@@ -267,7 +271,7 @@ class DurableStepsTest {
     @Test
     void aCrashInAnInstallationLeavesTheOldStateOrTheNew() throws IOException {
         for (long at : List.of(EPOCH1 + 2, EPOCH1 + 4, EPOCH2 + 2, EPOCH2 + 9)) {
-            assertThat(afterCrashes(new DurableStep.Install(at, received(at), true)))
+            assertThat(afterCrashes(new DurableStep.Install(at, received(at), true, false)))
                     .contains(history().znodes(), znodesOf(received(at)))
                     .isSubsetOf(history().znodes(), znodesOf(received(at)));
         }
@@ -289,5 +293,17 @@ class DurableStepsTest {
         assertThat(afterCrashes(new DurableStep.Truncate(EPOCH1 + 6, true)))
                 .contains(allowed.getFirst(), allowed.getLast())
                 .isSubsetOf(allowed);
+    }
+
+    @Test
+    void dataIsSavedUnlessTheNewStateContainsIt() throws IOException {
+        Server server = history();
+        server.steps.perform(new DurableStep.Truncate(EPOCH2 + 1, false));
+        server.steps.perform(new DurableStep.Install(EPOCH2 + 4, received(EPOCH2 + 4), true, true));
+        server.steps.perform(
+                new DurableStep.Install(EPOCH2 + 5, received(EPOCH2 + 5), true, false));
+        assertThat(server.home.list())
+                .map(name -> name.replaceFirst("-znodes.*", ""))
+                .containsExactly("replaced-1-zxid-200000003", "replaced-2-zxid-200000004");
     }
 }

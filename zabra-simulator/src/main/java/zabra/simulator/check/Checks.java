@@ -5,23 +5,28 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import zabra.consensus.quorum.Membership;
 import zabra.protocol.OpCode;
 import zabra.protocol.Zxid;
 import zabra.protocol.quorum.QuorumMessage;
+import zabra.protocol.txn.LoggedTxn;
 import zabra.tree.DataTree;
 
 /** All checks of a simulation, and what they share: the history, and what each server holds. */
 public final class Checks {
     private final boolean ensemble;
     private final History history;
+    private final LastCopyStays lastCopy = new LastCopyStays();
     private final Map<String, Ledger> ledgers = new TreeMap<>();
     private final List<Check> all = new ArrayList<>();
 
     /** Every transaction that a server ever logged; no server need have it any more. */
     private final Map<Long, Logged> logged = new TreeMap<>();
+
+    private boolean oneHistory = true;
 
     /**
      * @param previous the transaction before it; 0 for none. It is the same in every log, because
@@ -66,6 +71,25 @@ public final class Checks {
         return history;
     }
 
+    public LastCopyStays lastCopy() {
+        return lastCopy;
+    }
+
+    /** The last transaction with a digest that is committed and on that server's disk. */
+    public Optional<LoggedTxn> lastCommitted(String server) {
+        Ledger ledger = ledger(server);
+        return ledger.log.headMap(ledger.durable, true).descendingKeySet().stream()
+                .map(history::txn)
+                .filter(txn -> txn != null && txn.hasDigest())
+                .findFirst();
+    }
+
+    /** Servers lose their disks and vote without data. The rules of one history end here. */
+    public void disksLost() {
+        oneHistory = false;
+        all.clear();
+    }
+
     private Ledger ledger(String server) {
         return ledgers.computeIfAbsent(server, Ledger::new);
     }
@@ -104,6 +128,9 @@ public final class Checks {
      */
     public void recovered(
             String server, long base, NavigableMap<Long, byte[]> log, long accepted, long current) {
+        if (!oneHistory) {
+            return;
+        }
         Ledger ledger = ledger(server);
         long last = log.isEmpty() ? base : log.lastKey();
         for (long zxid : ledger.log.headMap(ledger.durable, true).keySet()) {
@@ -181,6 +208,9 @@ public final class Checks {
     }
 
     public void installed(String server, long zxid) {
+        if (!oneHistory) {
+            return;
+        }
         Ledger ledger = ledger(server);
         NavigableMap<Long, byte[]> state = upTo(zxid);
         ledger.log.clear();
@@ -202,6 +232,9 @@ public final class Checks {
 
     /** The server shows clients its state, which is that of {@code zxid}. */
     public void shows(String server, long zxid, DataTree tree) {
+        if (!oneHistory) {
+            return;
+        }
         Ledger ledger = ledger(server);
         long after = Math.min(Math.min(ledger.shown, history.last()), zxid);
         history.extend(server, after, zxid, ledger.log.subMap(after, false, zxid, true));

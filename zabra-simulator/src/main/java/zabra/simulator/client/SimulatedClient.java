@@ -132,6 +132,14 @@ public final class SimulatedClient {
         session = null;
     }
 
+    /** Starts again without a session, and forgets what it has seen. */
+    public void restart() {
+        leave();
+        forgetSession();
+        parents = 0;
+        redial();
+    }
+
     // ---- the connection
 
     private void dial() {

@@ -1,8 +1,11 @@
 package zabra.simulator.machine;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
 import zabra.simulator.check.Checks;
 import zabra.simulator.check.Violation;
 import zabra.simulator.world.Dice;
@@ -10,10 +13,17 @@ import zabra.simulator.world.Incarnation;
 import zabra.simulator.world.Network;
 import zabra.simulator.world.Trace;
 import zabra.simulator.world.VirtualTime;
+import zabra.storage.Backup;
+import zabra.storage.Disk;
 import zabra.storage.DiskFile;
+import zabra.storage.Recovery;
+import zabra.storage.RecoveryOptions;
+import zabra.storage.ReplacedData;
 import zabra.storage.SimulatedDisk;
 import zabra.storage.StorageException;
+import zabra.storage.TrialDisk;
 import zabra.tree.DataTree;
+import zabra.tree.TreeOptions;
 
 /** A machine: a disk, and now and then a server process on it. */
 public final class Machine {
@@ -26,7 +36,7 @@ public final class Machine {
     private final MachineOptions options;
     private final Checks checks;
     private final Tampering tampering;
-    private final SimulatedDisk disk;
+    private SimulatedDisk disk;
 
     private int incarnations;
     private Incarnation life;
@@ -115,10 +125,7 @@ public final class Machine {
             if (!disk.exists(file)) {
                 return -1;
             }
-            byte[] text = new byte[(int) disk.size(file)];
-            try (DiskFile opened = disk.openForRead(file)) {
-                opened.read(0, text, 0, text.length);
-            }
+            byte[] text = bytes(file);
             return Long.parseLong(new String(text, StandardCharsets.US_ASCII).strip());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -181,6 +188,43 @@ public final class Machine {
             end(dice.nextBoolean());
             disk.crash(dice);
         }
+    }
+
+    /** The machine goes down, and gets an empty disk. */
+    public void loseDisk() {
+        crash();
+        trace.line(name, "loses its disk");
+        disk = new SimulatedDisk(name);
+    }
+
+    /** The digests of the data on the disk and of each saved copy. Changes nothing. */
+    public List<Long> readableDigests() {
+        List<Long> digests = new ArrayList<>();
+        try (TrialDisk trial = new TrialDisk(disk)) {
+            digests.add(digest(trial));
+            for (ReplacedData.Copy copy : ReplacedData.copies(disk)) {
+                SimulatedDisk restored = new SimulatedDisk(copy.name());
+                Backup.restore(new ByteArrayInputStream(bytes(copy.name())), restored, restored);
+                digests.add(digest(restored));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return digests;
+    }
+
+    private long digest(Disk files) throws IOException {
+        DataTree tree = new DataTree(TreeOptions.DEFAULT);
+        new RecoveredTree(name, tree).from(new Recovery(files, files, RecoveryOptions.DEFAULT));
+        return tree.digest();
+    }
+
+    private byte[] bytes(String file) throws IOException {
+        byte[] bytes = new byte[(int) disk.size(file)];
+        try (DiskFile opened = disk.openForRead(file)) {
+            opened.read(0, bytes, 0, bytes.length);
+        }
+        return bytes;
     }
 
     /** Power fails at some change of the disk that is about to come, or after it. */

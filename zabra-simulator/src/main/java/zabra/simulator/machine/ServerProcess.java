@@ -36,6 +36,7 @@ import zabra.storage.HistoryLocator;
 import zabra.storage.MembershipFiles;
 import zabra.storage.Recovery;
 import zabra.storage.RecoveryOptions;
+import zabra.storage.ReplacedData;
 import zabra.storage.Snapshots;
 import zabra.storage.TxnLog;
 import zabra.tree.ChunkLayout;
@@ -118,8 +119,10 @@ final class ServerProcess {
         membership = alone ? null : new LiveMembership(place.self(), memberships);
         DiskFailure failure = machine::diskFailed;
         TxnLog log = new TxnLog(files, options.log());
+        ReplacedData replaced = new ReplacedData(files, files, files, machine::trace);
         DurableSteps steps =
-                new DurableSteps(log, snapshots, epochs, members, recovery, true, this::newTree);
+                new DurableSteps(
+                        log, snapshots, replaced, epochs, members, recovery, true, this::newTree);
         SimulatedJournal journal =
                 new SimulatedJournal(life, log, steps, machine::syncMicros, this::synced, failure);
         SimulatedSnapshots saving =
@@ -308,7 +311,7 @@ final class ServerProcess {
     private void beginning(DurableStep step) {
         switch (step) {
             case DurableStep.Truncate(long zxid, _) -> checks.cutting(name, zxid);
-            case DurableStep.Install(long zxid, _, _) -> checks.cutting(name, zxid);
+            case DurableStep.Install(long zxid, _, _, _) -> checks.cutting(name, zxid);
             case DurableStep.AcceptedEpoch _,
                     DurableStep.CurrentEpoch _,
                     DurableStep.Admit _,
@@ -333,7 +336,7 @@ final class ServerProcess {
                     checks.notCut(name);
                 }
             }
-            case DurableStep.Install(long zxid, _, _) -> {
+            case DurableStep.Install(long zxid, _, _, _) -> {
                 durable = zxid;
                 checks.installed(name, zxid);
             }
@@ -437,6 +440,9 @@ final class ServerProcess {
         @Override
         public void append(Proposal txn) {
             checks.appending(name, txn.zxid(), txn.txn().toByteArray());
+            if (!alone && peer.view().leader() == machine.place().sid()) {
+                checks.lastCopy().proposed(name, txn.decoded(), tree);
+            }
             journal.append(txn);
         }
 

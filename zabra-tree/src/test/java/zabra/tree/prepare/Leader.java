@@ -107,6 +107,9 @@ final class Leader {
         JuteWriter out = new JuteWriter();
         prepared.write(out);
         LoggedTxn txn = LoggedTxn.read(new JuteReader(out.toByteArray()));
+        if (txn.hasDigest()) {
+            assertThat(DigestForecast.matches(tree, txn)).as("forecast of %s", txn).isTrue();
+        }
         tree.apply(txn, TreeListener.NONE);
         if (txn.hasDigest()) {
             assertThat(tree.digest()).as("digest after %s", txn).isEqualTo(txn.digest());

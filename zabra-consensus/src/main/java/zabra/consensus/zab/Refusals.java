@@ -1,0 +1,48 @@
+package zabra.consensus.zab;
+
+import zabra.protocol.quorum.Notification;
+
+/**
+ * Keeps this server away from a leader that lacks its committed history. Such a leader exists after
+ * other voters have lost their data.
+ *
+ * <p>An outdated vote looks the same. So the server tries again, first at once and then after
+ * growing pauses, and it reports only a refusal that repeats. During a pause it ignores the votes
+ * for that leader, but takes part in other elections.
+ */
+final class Refusals {
+    private static final int REPORTED_FROM = 3;
+    private static final int PAUSE_TICKS_MAX = 128;
+
+    private final Member member;
+    private int count;
+    private int pauseTicks;
+    private long leader;
+    private long pauseEnd = Long.MIN_VALUE;
+
+    Refusals(Member member) {
+        this.member = member;
+    }
+
+    /** Ends the calling phase, which must not do anything afterwards. */
+    void refuse(long refused, String why) {
+        leader = refused;
+        pauseEnd = member.now() + member.ticks(pauseTicks);
+        pauseTicks = Math.clamp(2L * pauseTicks, 1, PAUSE_TICKS_MAX);
+        if (++count >= REPORTED_FROM) {
+            member.effects().leaderRefused(refused, why);
+        }
+        member.look("leader " + refused + " is behind this server: " + why);
+    }
+
+    boolean ignores(Notification vote) {
+        return member.now() < pauseEnd && vote.leader() == leader;
+    }
+
+    /** This server is part of an established epoch. */
+    void clear() {
+        count = 0;
+        pauseTicks = 0;
+        pauseEnd = Long.MIN_VALUE;
+    }
+}

@@ -1,0 +1,92 @@
+package zabra.simulator;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.LongConsumer;
+import zabra.protocol.txn.LoggedTxn;
+import zabra.simulator.check.Checks;
+import zabra.simulator.client.SimulatedClient;
+import zabra.simulator.machine.Machine;
+import zabra.simulator.world.Dice;
+
+/**
+ * A run in which servers lose their disks: any number of them, but not all. The emptied servers
+ * often start first, and begin another history. Then the usual faults go on.
+ */
+final class DiskLoss {
+    private static final long ALONE_MILLIS_MAX = 15_000;
+    private static final long HEALED_MILLIS = 5_000;
+
+    private final Dice dice;
+    private final Checks checks;
+    private final List<Machine> machines;
+    private final List<SimulatedClient> clients;
+    private final Nemesis nemesis;
+
+    DiskLoss(
+            Dice dice,
+            Checks checks,
+            List<Machine> machines,
+            List<SimulatedClient> clients,
+            Nemesis nemesis) {
+        this.dice = dice;
+        this.checks = checks;
+        this.machines = machines;
+        this.clients = clients;
+        this.nemesis = nemesis;
+    }
+
+    /**
+     * @param before does the harm until the disks are lost
+     * @param pass lets that many milliseconds pass
+     */
+    void run(Nemesis before, long faultyMillis, LongConsumer pass) {
+        // After a short life, the second history often reaches the zxids of the first.
+        long life = dice.between(0L, dice.oneIn(2) ? faultyMillis / 5 : faultyMillis);
+        pass.accept(life);
+        before.stop();
+        List<Machine> survivors = new ArrayList<>(machines);
+        List<Machine> emptied = new ArrayList<>();
+        int lost = dice.oneIn(2) ? machines.size() - 1 : dice.between(1, machines.size() - 1);
+        while (emptied.size() < lost) {
+            emptied.add(survivors.remove(dice.between(0, survivors.size() - 1)));
+        }
+        Map<Machine, LoggedTxn> committed = new LinkedHashMap<>();
+        for (Machine survivor : survivors) {
+            checks.lastCommitted(survivor.name()).ifPresent(txn -> committed.put(survivor, txn));
+        }
+        checks.disksLost();
+        emptied.forEach(Machine::loseDisk);
+        startFirst(emptied, survivors, pass);
+        nemesis.start();
+        pass.accept((faultyMillis - life) / 2);
+        nemesis.stop();
+        pass.accept(HEALED_MILLIS);
+        committed.forEach((survivor, txn) ->
+                checks.lastCopy().check(survivor.name(), txn, survivor.readableDigests()));
+    }
+
+    private void startFirst(List<Machine> emptied, List<Machine> survivors, LongConsumer pass) {
+        long alone = dice.between(0L, ALONE_MILLIS_MAX);
+        for (Machine survivor : survivors) {
+            if (dice.oneIn(3)) {
+                survivor.pause(alone * 1000);
+            } else {
+                survivor.crash();
+            }
+        }
+        if (!dice.oneIn(4)) {
+            clients.forEach(SimulatedClient::restart);
+        }
+        // Each restart raises the epoch.
+        int starts = dice.between(1, 4);
+        for (int i = 0; i < starts; i++) {
+            emptied.forEach(Machine::kill);
+            emptied.forEach(Machine::start);
+            pass.accept(alone / starts);
+        }
+        survivors.forEach(Machine::start);
+    }
+}
