@@ -63,13 +63,7 @@ final class Looking implements Phase {
         } else if (history.hasData() && epoch < history.currentEpoch()) {
             // A quorum has accepted the current epoch of this server, and seems to have forgotten
             // it. If this server connected, the leader would move to a higher epoch and hide that.
-            member.refusals()
-                    .refuse(
-                            elected,
-                            "it is in epoch "
-                                    + epoch
-                                    + ", and this server was in epoch "
-                                    + history.currentEpoch());
+            member.refusals().refuseEpoch(elected, epoch);
         } else {
             close();
             member.follow(elected);

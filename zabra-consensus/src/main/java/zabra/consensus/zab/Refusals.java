@@ -12,6 +12,7 @@ import zabra.protocol.quorum.Notification;
  */
 final class Refusals {
     private static final int REPORTED_FROM = 3;
+    private static final int REPORTED_LATE_FROM = 5;
     private static final int PAUSE_TICKS_MAX = 128;
 
     private final Member member;
@@ -26,10 +27,24 @@ final class Refusals {
 
     /** Ends the calling phase, which must not do anything afterwards. */
     void refuse(long refused, String why) {
+        refuse(refused, why, REPORTED_FROM);
+    }
+
+    /** The same, for a leader whose votes name an epoch below this server's. */
+    void refuseEpoch(long refused, long epoch) {
+        long own = member.history().currentEpoch();
+        // A healthy leader names the previous epoch until it has synchronized a quorum.
+        refuse(
+                refused,
+                "it is in epoch " + epoch + ", and this server was in epoch " + own,
+                epoch == own - 1 ? REPORTED_LATE_FROM : REPORTED_FROM);
+    }
+
+    private void refuse(long refused, String why, int reportedFrom) {
         leader = refused;
         pauseEnd = member.now() + member.ticks(pauseTicks);
         pauseTicks = Math.clamp(2L * pauseTicks, 1, PAUSE_TICKS_MAX);
-        if (++count >= REPORTED_FROM) {
+        if (++count >= reportedFrom) {
             member.effects().leaderRefused(refused, why);
         }
         member.look("leader " + refused + " is behind this server: " + why);

@@ -486,4 +486,17 @@ final class LearningTest {
                 .endsWith("link3 ACKEPOCH 0x0 -1", "link3 close", "role LOOKING");
         assertThat(follower.zab.lookingBecause()).endsWith("another /app");
     }
+
+    @Test
+    void aLeaderThatMayStillSynchronizeIsReportedLater() {
+        follower.epochsBehind = 1;
+        follower.zab.start();
+        for (int i = 0; i < 4; i++) {
+            hearOfTheLeader();
+            follower.pass(4 * Recorder.TICK);
+        }
+        assertThat(follower.asked()).containsOnly("role LOOKING");
+        hearOfTheLeader();
+        assertThat(follower.asked()).first().asString().startsWith("refused 3");
+    }
 }
