@@ -179,4 +179,18 @@ class CheckCommandTest {
         assertThat(check("--wait=5", directory)).isEqualTo(2);
         assertThat(check("--as=servers", "localhost")).isEqualTo(2);
     }
+
+    @Test
+    void linesThatZooKeeperIgnoresAndZabraAppliesAreNamed() throws Exception {
+        check(
+                config(
+                        "dataDir=" + data(),
+                        "zookeeper.extendedTypesEnabled=true",
+                        "readonlymode.enabled=true"));
+        assertThat(out.toString().replaceAll("\\s+", " "))
+                .contains(
+                        "line 2: zookeeper.extendedTypesEnabled takes effect here; ZooKeeper"
+                                + " ignores",
+                        "line 3: readonlymode.enabled takes effect here");
+    }
 }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -95,13 +96,20 @@ public final class ConfigReader {
             if (known != null) {
                 settings.put(known, given);
             } else if (name.startsWith(Known.Names.PREFIX) && !families.takeProperty(given)) {
-                settings.warn(
-                        "-D"
-                                + name
-                                + (isOfFile(name.substring(Known.Names.PREFIX.length()))
-                                        ? " has no effect: ZooKeeper reads it only from the file"
-                                        : " is not a known property" + meant(name)));
+                fromOtherProperty(given, settings, families);
             }
+        }
+    }
+
+    private static void fromOtherProperty(Given given, Settings settings, Families families) {
+        Optional<Given> respelled = OtherSpellings.respell(given);
+        if (respelled.isPresent()) {
+            settings.warn(given.origin() + OtherSpellings.warning(respelled.get()));
+            put(respelled.get(), settings, families);
+        } else if (isOfFile(OtherSpellings.withoutPrefix(given.name()))) {
+            settings.warn(given.origin() + " has no effect: ZooKeeper reads it only from the file");
+        } else {
+            settings.warn(given.origin() + " is not a known property" + meant(given.name()));
         }
     }
 
@@ -148,7 +156,10 @@ public final class ConfigReader {
         if (known != null) {
             settings.put(known, given);
         } else if (!families.take(given)) {
-            settings.problem(unknown(given) + "; correct or remove it");
+            OtherSpellings.respell(given)
+                    .ifPresentOrElse(
+                            respelled -> put(respelled, settings, families),
+                            () -> settings.problem(unknown(given) + "; correct or remove it"));
         }
     }
 

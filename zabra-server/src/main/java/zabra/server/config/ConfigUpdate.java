@@ -99,7 +99,7 @@ public final class ConfigUpdate {
 
     private static boolean hasMembers(String text) throws IOException {
         for (String line : ConfigFile.lines(text)) {
-            if (Families.isOfMembership(ConfigFile.key(line))) {
+            if (isOfMembership(ConfigFile.key(line))) {
                 return true;
             }
         }
@@ -117,7 +117,7 @@ public final class ConfigUpdate {
         boolean named = false;
         for (String line : ConfigFile.lines(text)) {
             String key = ConfigFile.key(line);
-            boolean moved = key.equals(POINTER) || Families.isOfMembership(key);
+            boolean moved = key.equals(POINTER) || isOfMembership(key);
             if (moved && !named) {
                 edited.append(pointer);
                 named = true;
@@ -167,5 +167,9 @@ public final class ConfigUpdate {
         } finally {
             Files.deleteIfExists(temporary);
         }
+    }
+
+    private static boolean isOfMembership(String key) {
+        return Families.isOfMembership(key) || OtherSpellings.isOfMembership(key);
     }
 }

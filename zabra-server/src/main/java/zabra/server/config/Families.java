@@ -45,7 +45,7 @@ final class Families {
 
     /** Takes a system property of a family; false where it is of none that may be one. */
     boolean takeProperty(Given given) {
-        return takeAuthentication(given, given.name().substring(Known.Names.PREFIX.length()));
+        return takeAuthentication(given, OtherSpellings.withoutPrefix(given.name()));
     }
 
     private boolean takeAuthentication(Given given, String name) {

@@ -5,12 +5,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import zabra.server.config.Known.Applied;
 
 /**
- * Takes the lines of {@code zoo.cfg}. A line that ZooKeeper ignores has no effect here either, so
- * that nothing changes for who comes from there; each gets a warning that says how to have what it
- * asks for.
+ * Takes the lines of {@code zoo.cfg}. Each line that ZooKeeper ignores gets a warning that says
+ * whether it has an effect here.
  */
 final class ZooCfg {
     private final Path file;
@@ -33,7 +33,10 @@ final class ZooCfg {
             throws ConfigException {
         ZooCfg lines = new ZooCfg(file, settings, families);
         for (Given given : entries(file)) {
-            lines.take(given);
+            Optional<Given> respelled = OtherSpellings.respell(given);
+            respelled.ifPresent(
+                    line -> settings.warn(given.place() + OtherSpellings.warning(line)));
+            lines.take(respelled.orElse(given));
         }
         return lines.unknown;
     }
@@ -85,7 +88,7 @@ final class ZooCfg {
                 onlyProperty
                         ? "ZooKeeper reads it only from its command line, as -D" + given.name()
                         : "ZooKeeper does not see it behind the byte-order mark of the file";
-        boolean counts = !AppliedKeys.lowersProtection(key);
+        boolean counts = !given.behindMark() || !AppliedKeys.lowersProtection(key);
         settings.warn(
                 given.place()
                         + (counts ? " takes effect here; " : " has no effect here either; ")

@@ -137,4 +137,11 @@ class ConfigUpdateTest {
         assertThat(write(1, "200000000")).isTrue();
         assertThat(next).doesNotExist();
     }
+
+    @Test
+    void serverLinesWithThePrefixMoveToo() throws IOException {
+        Files.writeString(file(), WRITTEN.replace("server.", "zookeeper.server."));
+        assertThat(write(1, "100000000")).isTrue();
+        assertThat(file()).content().contains("dynamicConfigFile=").doesNotContain("server.1");
+    }
 }

@@ -50,7 +50,7 @@ final class ReadConfig {
         return this;
     }
 
-    private LoadedConfig read() throws ConfigException {
+    LoadedConfig read() throws ConfigException {
         Path file = directory.resolve("zoo.cfg");
         try {
             Files.writeString(file, text, StandardCharsets.ISO_8859_1);

@@ -75,12 +75,12 @@ class ZooCfgTest {
     }
 
     @Test
-    void prefixedNamesHaveNoEffectInAFile() {
+    void prefixedNamesThatLowerAProtectionOrNeverAppliedHaveNoEffect() {
         ReadConfig reading =
                 reading(
                         "zookeeper.skipACL=yes",
                         "zookeeper.forceSync=no",
-                        "zookeeper.4lw.commands.whitelist=*",
+                        "zookeeper.superUser=me",
                         "zookeeper.sasl.client=true",
                         "zookeeper.sslQuorum=true",
                         "zookeeper.some.client=x");
@@ -95,13 +95,9 @@ class ZooCfgTest {
     }
 
     @Test
-    void theManualsFriendlyNamesHaveNoEffectInAFile() {
-        ReadConfig reading = reading("throttledOpWaitTime=5", "connectionMaxTokens=5");
-        assertThat(reading.config()).isEqualTo(reading().config());
-        assertThat(reading.warnings())
-                .contains(
-                        "zoo.cfg:3: throttledOpWaitTime has no effect: ZooKeeper ignores this name"
-                                + " in a file; to apply it, write throttled_op_wait_time");
+    void aPrefixedNameMayRestoreAProtection() {
+        ReadConfig reading = reading("zookeeper.skipACL=no").property("zookeeper.skipACL", "yes");
+        assertThat(reading.config().auth().skipAcl()).isFalse();
     }
 
     @Test
@@ -118,25 +114,6 @@ class ZooCfgTest {
                 .containsExactly(
                         "zoo.cfg:3: jute.maxbuffer has no effect, because of"
                                 + " -Djute.maxbuffer=4000000, as in ZooKeeper");
-    }
-
-    @Test
-    void whatZooKeeperIgnoresLowersNoProtection() {
-        ReadConfig reading =
-                reading("readonlymode.enabled=true", "znode.container.maxNeverUsedIntervalMs=5");
-        assertThat(reading.config()).isEqualTo(reading().config());
-        assertThat(reading.warnings())
-                .contains(
-                        "zoo.cfg:3: readonlymode.enabled has no effect here either; ZooKeeper reads"
-                            + " it only from its command line, as -Dreadonlymode.enabled; to apply"
-                            + " it, set ZABRA_SET_READONLYMODE_ENABLED");
-        assertThat(
-                        reading()
-                                .env("ZABRA_SET_READONLYMODE_ENABLED", "true")
-                                .config()
-                                .words()
-                                .allows("isro"))
-                .isTrue();
     }
 
     @ParameterizedTest
@@ -253,16 +230,15 @@ class ZooCfgTest {
     void keysOfTheFileAloneAreNoProperties() {
         ReadConfig reading =
                 reading()
-                        .property("zookeeper.server.1", "a:1:2:observer")
-                        .property("zookeeper.group.1", "1")
+                        .property("zookeeper.server.principal", "zookeeper/a")
                         .property("zookeeper.dynamicConfigFile", "/no/such")
-                        .property("zookeeper.dataDir", "/other")
-                        .property("zookeeper.metricsProvider.httpPort", "5");
+                        .property("zookeeper.dataDir", "/other");
+
         assertThat(reading.config()).isEqualTo(reading().config());
         assertThat(reading.warnings())
-                .hasSize(5)
+                .hasSize(3)
                 .contains(
-                        "-Dzookeeper.server.1 has no effect: ZooKeeper reads it only from the"
+                        "-Dzookeeper.dataDir has no effect: ZooKeeper reads it only from the"
                                 + " file");
     }
 }
