@@ -1,0 +1,88 @@
+package zabra.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.InputStream;
+import java.net.URISyntaxException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import zabra.network.client.ClientPortOptions;
+import zabra.peer.durable.RecoveredMembership;
+import zabra.protocol.ErrorCode;
+import zabra.server.config.ConfigReader;
+import zabra.server.config.ServerConfig;
+import zabra.storage.Backup;
+import zabra.storage.EpochFiles;
+import zabra.storage.FileSystemDisk;
+import zabra.storage.MembershipFiles;
+
+/**
+ * Each release has left a sample: the data directory of a voter after two epochs, and a backup of
+ * it. Every later version must open both.
+ */
+class ReleasedMemberDataTest {
+    @TempDir Path data;
+
+    private Path sample(String release) throws URISyntaxException {
+        return Path.of(getClass().getResource("releases/" + release).toURI());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"c3034e4, 0", "80b47c2, 1"})
+    void itsDataDirectoryOpens(String release, int storedVoters) throws Exception {
+        Path written = sample(release).resolve("data");
+        try (Stream<Path> files = Files.walk(written)) {
+            for (Path file : files.skip(1).toList()) {
+                Files.copy(file, data.resolve(written.relativize(file).toString()));
+            }
+        }
+        FileSystemDisk disk = new FileSystemDisk(data.resolve("version-2"), false);
+        assertThat(new EpochFiles(disk).load(0)).isEqualTo(new EpochFiles.Epochs(2, 2));
+        assertThat(
+                        new MembershipFiles(disk)
+                                .read()
+                                .map(stored -> RecoveredMembership.current(stored).voters().size())
+                                .orElse(0))
+                .isEqualTo(storedVoters);
+        assertServed();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"c3034e4", "80b47c2"})
+    void itsBackupIsRestored(String release) throws Exception {
+        FileSystemDisk disk = new FileSystemDisk(data.resolve("version-2"), true);
+        try (InputStream in = Files.newInputStream(sample(release).resolve("backup.zip"))) {
+            assertThat(Backup.restore(in, disk, disk).lastZxid()).isEqualTo(0x200000007L);
+        }
+        assertServed();
+    }
+
+    private void assertServed() throws Exception {
+        ServerConfig config =
+                ConfigReader.of(Map.of(), new Properties())
+                        .read(
+                                null,
+                                List.of(
+                                        "dataDir=" + data,
+                                        "cluster.name=sample",
+                                        "admin.enableServer=false"))
+                        .config()
+                        .withClientPort(
+                                new ClientPortOptions(ClientPortOptions.ANY_FREE, "127.0.0.1", -1));
+        try (ZabraServer server = ZabraServer.start(config);
+                WireClient client = WireClient.open(server.clientPort())) {
+            assertThat(client.exists("/n14")).isZero();
+            assertThat(client.exists("/later0")).isZero();
+            assertThat(client.exists("/n0")).isEqualTo(ErrorCode.NONODE.code());
+            assertThat(client.create("/owned/x", 0)).isEqualTo(ErrorCode.NOAUTH.code());
+        }
+    }
+}
