@@ -20,7 +20,7 @@
 {{- end -}}
 {{- $scales := contains "member.scaling=kubernetes" (dig "data" "zoo.cfg" "" $config) -}}
 {{- if and (ne $before (int .Values.replicas)) (not (and $scales .Values.scaling)) -}}
-{{- $advice := ternary "Upgrade first with the old number: from then on it can be changed" "Set scaling to true" .Values.scaling -}}
+{{- $advice := ternary "Upgrade first with the old number: from then on it can be changed" "Set scaling to true" (.Values.scaling | default false) -}}
 {{- fail (printf "replicas: the ensemble has %d voters, and its servers cannot change their number to %d yet: servers with different lists could elect two leaders. %s" $before (int .Values.replicas) $advice) -}}
 {{- end -}}
 {{- end -}}

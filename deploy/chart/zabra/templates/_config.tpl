@@ -38,7 +38,9 @@ metricsProvider.httpPort=7000
 {{- $observers := int .Values.observers.replicas }}
 {{- if or .Values.scaling (gt $replicas 1) (gt $observers 0) }}
 quorumListenOnAllIPs=true
+{{- if hasKey .Values "stopWaitSeconds" }}
 member.stopWaitSeconds={{ int .Values.stopWaitSeconds }}
+{{- end }}
 {{- if and (eq $replicas 1) (not .Values.scaling) }}
 standaloneEnabled=false
 {{- end }}

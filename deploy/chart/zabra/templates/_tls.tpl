@@ -1,28 +1,37 @@
+{{/* The values of tls with their defaults. After an upgrade with --reuse-values from an older chart, they may be missing. */}}
+{{- define "zabra.tls" -}}
+{{- $defaults := dict "secret" "" "mode" "require" "certManager" (dict "issuer" "" "kind" "Issuer") -}}
+{{- mergeOverwrite $defaults (.Values.tls | default dict) | toYaml -}}
+{{- end -}}
+
 {{/* Name of the Secret with tls.crt, tls.key and ca.crt; empty without TLS. */}}
 {{- define "zabra.tlsSecret" -}}
-{{- if .Values.tls.secret -}}
-{{- .Values.tls.secret -}}
-{{- else if .Values.tls.certManager.issuer -}}
+{{- $tls := include "zabra.tls" . | fromYaml -}}
+{{- if $tls.secret -}}
+{{- $tls.secret -}}
+{{- else if $tls.certManager.issuer -}}
 {{- include "zabra.fullname" . }}-tls
 {{- end -}}
 {{- end -}}
 
 {{/* How pages are asked for: HTTPS, or empty for plain text, which is the rule as long as some servers may have no certificate. */}}
 {{- define "zabra.scheme" -}}
-{{- if and (include "zabra.tlsSecret" .) (ne .Values.tls.mode "allow") -}}HTTPS{{- end -}}
+{{- $tls := include "zabra.tls" . | fromYaml -}}
+{{- if and (include "zabra.tlsSecret" .) (ne $tls.mode "allow") -}}HTTPS{{- end -}}
 {{- end -}}
 
 {{/* Keys of zoo.cfg: what a server takes, and what it speaks when it connects to another. */}}
 {{- define "zabra.tlsConfig" -}}
+{{- $tls := include "zabra.tls" . | fromYaml -}}
 {{- if include "zabra.tlsSecret" . }}
 tls.certificate=/tls/tls.crt
 tls.key=/tls/tls.key
 tls.authority=/tls/ca.crt
-{{- if ne .Values.tls.mode "require" }}
+{{- if ne $tls.mode "require" }}
 client.portUnification=true
 portUnification=true
 {{- end }}
-{{- if eq .Values.tls.mode "allow" }}
+{{- if eq $tls.mode "allow" }}
 sslQuorum=false
 {{- end }}
 {{- end }}

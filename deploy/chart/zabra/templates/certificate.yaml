@@ -1,4 +1,5 @@
-{{- if .Values.tls.certManager.issuer -}}
+{{- $tls := include "zabra.tls" . | fromYaml -}}
+{{- if $tls.certManager.issuer -}}
 {{- $full := include "zabra.fullname" . -}}
 {{- $pods := list -}}
 {{- range $i := until (int .Values.replicas) -}}
@@ -18,8 +19,8 @@ metadata:
 spec:
   secretName: {{ include "zabra.tlsSecret" . }}
   issuerRef:
-    name: {{ .Values.tls.certManager.issuer }}
-    kind: {{ .Values.tls.certManager.kind }}
+    name: {{ $tls.certManager.issuer }}
+    kind: {{ $tls.certManager.kind }}
   commonName: {{ $full }}
   privateKey:
     algorithm: ECDSA

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.marcnuri.helm.Helm;
 import com.marcnuri.helm.TemplateCommand;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,10 +28,14 @@ final class Chart {
      * @param values as in a file of values; empty for the defaults
      */
     static List<JsonNode> render(String kubeVersion, String values) {
+        return render(helm(), kubeVersion, values);
+    }
+
+    private static List<JsonNode> render(Helm helm, String kubeVersion, String values) {
         Path file = null;
         try {
             TemplateCommand command =
-                    helm().template()
+                    helm.template()
                             .withName("zabra")
                             .withNamespace("default")
                             .withKubeVersion(kubeVersion);
@@ -56,6 +61,27 @@ final class Chart {
      * @param copy an empty directory
      */
     static JsonNode test(Path copy, String values) {
+        return render(copyTo(copy), NEW_CLUSTER, values).stream()
+                .filter(object -> object.path("kind").asText().equals("Pod"))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("no test"));
+    }
+
+    /**
+     * The objects after {@code helm upgrade --reuse-values}, which uses the defaults of the
+     * installed chart instead of those of the new one.
+     *
+     * @param copy an empty directory
+     */
+    static List<JsonNode> upgraded(Path copy, String release, String values) throws IOException {
+        Helm helm = copyTo(copy);
+        try (InputStream old = Chart.class.getResourceAsStream("values-" + release + ".yaml")) {
+            Files.write(copy.resolve("values.yaml"), old.readAllBytes());
+        }
+        return render(helm, NEW_CLUSTER, values);
+    }
+
+    private static Helm copyTo(Path copy) {
         Path chart = Deploy.path("chart/zabra");
         try (Stream<Path> files = Files.walk(chart)) {
             for (Path file : (Iterable<Path>) files::iterator) {
@@ -69,13 +95,7 @@ final class Chart {
                     Files.copy(file, target);
                 }
             }
-            Path file = Files.writeString(copy.resolve("given.yaml"), values);
-            String rendered =
-                    new Helm(copy).template().withName("zabra").withValuesFile(file).call();
-            return Deploy.objects(rendered).stream()
-                    .filter(object -> object.path("kind").asText().equals("Pod"))
-                    .findFirst()
-                    .orElseThrow(() -> new AssertionError("no test"));
+            return new Helm(copy);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

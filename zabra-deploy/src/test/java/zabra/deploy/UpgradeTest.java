@@ -1,0 +1,65 @@
+package zabra.deploy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** {@code helm upgrade --reuse-values} from each released chart. */
+final class UpgradeTest {
+    @TempDir Path copy;
+
+    private static String zooCfg(List<JsonNode> objects) {
+        return Deploy.find(objects, "ConfigMap", "zabra").at("/data/zoo.cfg").asText();
+    }
+
+    /** Pods of the old version read the new ConfigMap if they restart during the rollout. */
+    @ParameterizedTest
+    @ValueSource(strings = {"c3034e4", "80b47c2"})
+    void onlyTheImageChangesAndNotTheConfiguration(String release) throws IOException {
+        List<JsonNode> objects = Chart.upgraded(copy, release, "");
+        try (InputStream old = getClass().getResourceAsStream("zoo-" + release + ".cfg")) {
+            assertThat(zooCfg(objects))
+                    .isEqualToIgnoringNewLines(
+                            new String(old.readAllBytes(), StandardCharsets.UTF_8));
+        }
+        assertThat(
+                        Deploy.find(objects, "StatefulSet", "zabra")
+                                .at("/spec/template/spec/containers/0/image")
+                                .asText())
+                .isEqualTo("zabra:" + productVersion());
+    }
+
+    @Test
+    void tlsGetsItsDefaultsWhereTheOldChartHadNone() throws IOException {
+        List<JsonNode> objects =
+                Chart.upgraded(copy, "c3034e4", "tls: {certManager: {issuer: ours}}");
+        assertThat(zooCfg(objects)).contains("tls.certificate=").doesNotContain("portUnification");
+        assertThat(Deploy.find(objects, "Certificate", "zabra").at("/spec/issuerRef/kind").asText())
+                .isEqualTo("Issuer");
+    }
+
+    @Test
+    void theChartHasTheVersionOfTheProduct() throws IOException {
+        assertThat(
+                        Deploy.objects(Deploy.path("chart/zabra/Chart.yaml"))
+                                .getFirst()
+                                .path("version")
+                                .asText())
+                .isEqualTo(productVersion());
+    }
+
+    private static String productVersion() throws IOException {
+        return Files.readString(Deploy.path("../pom.xml"))
+                .replaceFirst("(?s).*?<revision>([0-9.]+).*", "$1");
+    }
+}

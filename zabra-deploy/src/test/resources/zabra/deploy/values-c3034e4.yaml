@@ -1,0 +1,62 @@
+# The default values of the chart in release c3034e4.
+replicas: 3
+observers:
+  replicas: 0
+  resources: {}
+  nodeSelector: {}
+  tolerations: []
+image:
+  repository: zabra
+  tag: ""
+  digest: ""
+  pullPolicy: IfNotPresent
+  pullSecrets: []
+fullnameOverride: ""
+clusterName: ""
+config: {}
+resources:
+  requests:
+    cpu: 250m
+    memory: 1Gi
+  limits:
+    memory: 1Gi
+heap:
+  percent: 60
+jvmFlags: []
+storage:
+  persistent: true
+  size: 20Gi
+  className: ""
+  annotations: {}
+service:
+  type: ClusterIP
+  annotations: {}
+disruptionBudget:
+  enabled: true
+antiAffinity: hard
+spreadByZone: true
+nodeSelector: {}
+tolerations: []
+priorityClassName: ""
+podAnnotations: {}
+podLabels: {}
+terminationGracePeriodSeconds: 60
+startupMinutes: 30
+maintenance: false
+networkPolicy:
+  enabled: false
+  clientsFrom: []
+  metricsFrom: []
+metrics:
+  enabled: true
+  podMonitor:
+    enabled: false
+    interval: 30s
+    labels: {}
+  rules:
+    enabled: false
+    labels: {}
+  dashboard:
+    enabled: false
+    labels:
+      grafana_dashboard: "1"
