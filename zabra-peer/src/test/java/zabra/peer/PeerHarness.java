@@ -30,6 +30,8 @@ final class PeerHarness {
     /** Transactions that made another state here than where they were prepared. */
     final List<Long> mismatches = new ArrayList<>();
 
+    final List<Throwable> failures = new ArrayList<>();
+
     /** What operators are told, in words. */
     final List<String> told = new ArrayList<>();
 
@@ -50,7 +52,11 @@ final class PeerHarness {
      * @param ensemble null for a server that stands alone
      */
     PeerHarness(PeerOptions options, int serverId, Ensemble ensemble) {
-        DataTree tree = new DataTree(TreeOptions.DEFAULT);
+        this(options, PrepareOptions.DEFAULT, serverId, ensemble);
+    }
+
+    PeerHarness(PeerOptions options, PrepareOptions prepare, int serverId, Ensemble ensemble) {
+        DataTree tree = new DataTree(new TreeOptions(prepare.extendedTypes(), false, true));
         Clock clock =
                 new Clock() {
                     @Override
@@ -83,6 +89,11 @@ final class PeerHarness {
                     }
 
                     @Override
+                    public void connectionFailed(String address, Throwable cause) {
+                        failures.add(cause);
+                    }
+
+                    @Override
                     public void clientAhead(String address, long clientZxid, long serverZxid) {
                         told.add(address + " saw " + clientZxid + ", here is " + serverZxid);
                     }
@@ -103,7 +114,7 @@ final class PeerHarness {
                         new TreeLock(),
                         new Acls(List.of(new IpAuthProvider(), new DigestAuthProvider()), false),
                         options,
-                        PrepareOptions.DEFAULT,
+                        prepare,
                         serverId,
                         ensemble,
                         new Peer.Ports(clock, journal, snapshots, new Random(1), events));
