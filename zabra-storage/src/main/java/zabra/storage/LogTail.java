@@ -160,11 +160,11 @@ public record LogTail(Kind kind, long end, String reason) {
             long claimedEnd = (long) claimed + LogFormat.FRAME_LENGTH;
             boolean plausible = claimed >= LogFormat.PAYLOAD_MIN;
             if (bytes[length - 1] == LogFormat.END_OF_RECORD
-                    && sum(LogFormat.PREFIX_LENGTH, length - LogFormat.FRAME_LENGTH) == crc) {
+                    && hasSum(LogFormat.PREFIX_LENGTH, length - LogFormat.FRAME_LENGTH, crc)) {
                 return damaged(
                         base, "the last record's length is damaged, but its content is intact");
             }
-            if (plausible && sum(LogFormat.PREFIX_LENGTH, claimed) == crc) {
+            if (plausible && hasSum(LogFormat.PREFIX_LENGTH, claimed, crc)) {
                 return claimedEnd > length
                         ? new LogTail(
                                 Kind.END_BYTE_MISSING,
@@ -184,12 +184,12 @@ public record LogTail(Kind kind, long end, String reason) {
             return new LogTail(Kind.TORN, base, reason);
         }
 
-        private long sum(int offset, int count) {
+        private boolean hasSum(int offset, int count, long crc) {
             if (count < 0 || offset + (long) count > bytes.length) {
-                return -1;
+                return false;
             }
             summed += count;
-            return LogFormat.adler(adler, bytes, offset, count);
+            return LogFormat.adler(adler, bytes, offset, count) == crc;
         }
 
         /** Looks for complete records and marks at every offset after the first. */
@@ -216,7 +216,7 @@ public record LogTail(Kind kind, long end, String reason) {
             return count >= LogFormat.PAYLOAD_MIN
                     && count <= length - at - LogFormat.FRAME_LENGTH
                     && bytes[at + LogFormat.PREFIX_LENGTH + count] == LogFormat.END_OF_RECORD
-                    && sum(at + LogFormat.PREFIX_LENGTH, count) == crc;
+                    && hasSum(at + LogFormat.PREFIX_LENGTH, count, crc);
         }
 
         /** Whether a sector between the bad record's begin and {@code to} looks unwritten. */

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 final class PemFile {
     private static final Pattern BLOCK =
             Pattern.compile(
-                    "-----BEGIN ([A-Z0-9 ]+)-----([^-]*(?:-(?!----)[^-]*)*)-----END \\1-----");
+                    "-----BEGIN ([A-Z0-9 ]+)-----([^-]*+(?:-(?!----)[^-]*+)*+)-----END \\1-----");
 
     private final List<X509Certificate> certificates = new ArrayList<>();
     private final List<PrivateKey> keys = new ArrayList<>();

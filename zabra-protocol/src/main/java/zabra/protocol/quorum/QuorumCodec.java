@@ -35,6 +35,7 @@ import zabra.protocol.quorum.QuorumMessage.Snap;
 import zabra.protocol.quorum.QuorumMessage.Sync;
 import zabra.protocol.quorum.QuorumMessage.Trunc;
 import zabra.protocol.quorum.QuorumMessage.UpToDate;
+import zabra.protocol.txn.MembershipTxn;
 import zabra.protocol.txn.RequestRecord;
 
 /**
@@ -295,7 +296,11 @@ public final class QuorumCodec {
                             + " with transaction "
                             + Zxid.toString(inside));
         }
-        return Slice.of(txn);
+        Slice whole = Slice.of(txn);
+        // The replica decodes a reconfig when it arrives. A damaged one must only close the
+        // connection.
+        MembershipTxn.text(whole);
+        return whole;
     }
 
     private static List<SessionTouch> touches(JuteReader data) {

@@ -107,8 +107,8 @@ public final class TxnCodec {
                             in.readInt(),
                             in.readLong());
             case DELETE, DELETE_CONTAINER -> new Txn.Delete(op, readPath(in));
-            case SET_DATA, RECONFIG ->
-                    new Txn.SetData(op, readPath(in), in.readSlice(), in.readInt());
+            case SET_DATA -> new Txn.SetData(op, readPath(in), in.readSlice(), in.readInt());
+            case RECONFIG -> new Txn.SetData(op, readPath(in), readMembers(in), in.readInt());
             case SET_ACL -> new Txn.SetAcl(readPath(in), Acl.readList(in), in.readInt());
             case CHECK -> new Txn.Check(readPath(in), in.readInt());
             case CREATE_SESSION -> new Txn.CreateSession(in.readInt());
@@ -125,6 +125,14 @@ public final class TxnCodec {
             throw new MarshallingException("transaction without a path");
         }
         return path;
+    }
+
+    private static Slice readMembers(JuteReader in) {
+        Slice members = in.readSlice();
+        if (members == null) {
+            throw new MarshallingException("reconfig without members");
+        }
+        return members;
     }
 
     /**

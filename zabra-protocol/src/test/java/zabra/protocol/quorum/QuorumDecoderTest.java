@@ -15,8 +15,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import zabra.protocol.Id;
 import zabra.protocol.JuteReader;
+import zabra.protocol.JuteWriter;
 import zabra.protocol.MarshallingException;
+import zabra.protocol.OpCode;
+import zabra.protocol.txn.LoggedTxn;
 import zabra.protocol.txn.RequestRecord;
+import zabra.protocol.txn.Txn;
 
 /** Packets nobody should send. */
 class QuorumDecoderTest {
@@ -237,5 +241,16 @@ class QuorumDecoderTest {
         }
         assertThat(accepted).isGreaterThan(500);
         assertThat(refused).isGreaterThan(500);
+    }
+
+    @Test
+    void aReconfigWithoutMembersIsRefused() {
+        JuteWriter txn = new JuteWriter();
+        new LoggedTxn(1, 1, 1, 1, new Txn.SetData(OpCode.RECONFIG, "/zookeeper/config", null, -1))
+                .write(txn);
+        JuteWriter packet = new JuteWriter();
+        QuorumCodec.write(packet, new QuorumMessage.Proposal(1, txn.toByteArray()));
+        assertThatThrownBy(() -> new QuorumDecoder(1000).feed(packet.array(), 0, packet.position()))
+                .isInstanceOf(MarshallingException.class);
     }
 }
