@@ -54,7 +54,7 @@ final class ReadExecutor {
         int record = in.position();
         try {
             if (op == OpCode.SET_WATCHES || op == OpCode.SET_WATCHES2) {
-                setWatches(connection, op, in, scratch, out);
+                setWatches(connection, op, in, identities, scratch, out);
                 endReply(out, beginReply(out, xid), ErrorCode.OK);
             } else {
                 int frame = beginReply(out, xid);
@@ -273,11 +273,12 @@ final class ReadExecutor {
             ClientConnection watcher,
             OpCode op,
             JuteReader in,
+            List<Id> identities,
             ReadScratch scratch,
             JuteWriter out) {
         SetWatches request = SetWatches.read(in, op);
         new WatchReplay(
-                        WatchReplay.Znodes.of(tree, scratch.view),
+                        WatchReplay.Znodes.of(tree, scratch.view, acls, identities),
                         watches,
                         watcher,
                         (type, path) -> Frames.writeEvent(out, type, path, WatchReplay.REPLAY_ZXID),

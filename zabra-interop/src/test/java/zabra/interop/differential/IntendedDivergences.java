@@ -1,8 +1,12 @@
 package zabra.interop.differential;
 
 import java.util.List;
+import java.util.stream.Stream;
 import zabra.interop.wire.Request;
+import zabra.protocol.JuteReader;
+import zabra.protocol.MarshallingException;
 import zabra.protocol.OpCode;
+import zabra.protocol.SetWatches;
 
 /**
  * Requests that Zabra answers otherwise than Apache ZooKeeper on purpose. The generator makes none
@@ -22,6 +26,9 @@ import zabra.protocol.OpCode;
  *       depends on timing; so bursts are single requests where quotas refuse.
  *   <li>A list of watches that is null is found there only after the lists before it were replayed;
  *       so only the first one is null here.
+ *   <li>SET_WATCHES sends events there for znodes that the client may not read.
+ *   <li>A write behind a SET_ACL may be checked there against the old ACL, which depends on timing;
+ *       so a SET_ACL ends its burst.
  *   <li>A ping is answered there in its turn; here it may overtake what waits for the disk, which
  *       clients expect of pings.
  *   <li>A part of a multi whose list of ACLs, or an id in it, is null fails the whole multi there,
@@ -44,5 +51,21 @@ final class IntendedDivergences {
     /** True if the servers answer this request differently on purpose. */
     static boolean covers(Request request) {
         return TYPES.contains(request.type());
+    }
+
+    /** The paths for which a setWatches may send events. Empty for other requests. */
+    static List<String> mustBeReadable(Request request) {
+        OpCode op = OpCode.of(request.type());
+        if (op != OpCode.SET_WATCHES && op != OpCode.SET_WATCHES2) {
+            return List.of();
+        }
+        try {
+            SetWatches watches = SetWatches.read(new JuteReader(request.body()), op);
+            return Stream.of(watches.data(), watches.exist(), watches.child())
+                    .flatMap(List::stream)
+                    .toList();
+        } catch (MarshallingException e) {
+            return List.of();
+        }
     }
 }

@@ -30,6 +30,9 @@ final class StepGenerator {
     private final Deque<Step> queued = new ArrayDeque<>();
     private int xid;
 
+    /** A setWatches that is sent next, if the last burst shows that its paths are readable. */
+    private Request replay;
+
     StepGenerator(long seed, Profile profile, Rig reference, int slotCount) {
         this.random = new SplittableRandom(seed);
         this.profile = profile;
@@ -93,9 +96,21 @@ final class StepGenerator {
         List<Integer> xids = new ArrayList<>();
         while (burst.size() < count) {
             Request request = requests.next(reference.lastZxid(slot));
+            List<String> paths = IntendedDivergences.mustBeReadable(request);
+            if (!paths.isEmpty()) {
+                replay = request;
+                for (String path : paths) {
+                    burst.add(Request.read(OpCode.EXISTS, path, false));
+                    xids.add(nextXid());
+                }
+                break;
+            }
             if (!IntendedDivergences.covers(request)) {
                 burst.add(request);
                 xids.add(nextXid());
+            }
+            if (request.type() == OpCode.SET_ACL.code()) {
+                break;
             }
         }
         if (burst.stream().anyMatch(request -> request.type() == OpCode.PING.code())) {
@@ -153,7 +168,28 @@ final class StepGenerator {
             for (int i = 0; i < replies.size(); i++) {
                 learn(burst.requests().get(i), replies.get(i));
             }
+            if (replay != null && replies.size() == burst.requests().size()) {
+                queueReplay(step.slot(), replies);
+            }
         }
+        replay = null;
+    }
+
+    private void queueReplay(int slot, List<Frame> replies) {
+        if (replies.reversed().stream()
+                .limit(IntendedDivergences.mustBeReadable(replay).size())
+                .anyMatch(reply -> reply.err() == ErrorCode.NOAUTH.code())) {
+            return;
+        }
+        // Behind a sync, the replica answers it.
+        queued.addFirst(
+                random.nextBoolean()
+                        ? single(slot, replay, false)
+                        : new Step.Burst(
+                                slot,
+                                List.of(nextXid(), nextXid()),
+                                List.of(Request.ofPath(OpCode.SYNC, "/"), replay),
+                                false));
     }
 
     private void learn(Request request, Frame reply) {

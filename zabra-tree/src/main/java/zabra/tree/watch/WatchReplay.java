@@ -1,8 +1,11 @@
 package zabra.tree.watch;
 
 import java.util.List;
+import zabra.protocol.Acl;
+import zabra.protocol.Id;
 import zabra.tree.DataTree;
 import zabra.tree.ZnodeView;
+import zabra.tree.acl.Acls;
 
 /**
  * Brings back the watches of a client that lost its connection, and tells it what it missed: for
@@ -10,7 +13,8 @@ import zabra.tree.ZnodeView;
  * #REPLAY_ZXID}, or it is registered again. Persistent watches are only registered.
  *
  * <p>Runs wholly inside the tree lock, so that no change falls between the look and the
- * registration. Events are not checked against ACLs, and a path in two lists may tell twice.
+ * registration. Every event except NodeDeleted needs READ on the znode, and an event that is not
+ * sent still uses up its watch. A path in two lists may give two events.
  */
 public final class WatchReplay {
     /** A replayed event belongs to no transaction. */
@@ -27,9 +31,17 @@ public final class WatchReplay {
         /** When the children of the znode found last changed. */
         long pzxid();
 
-        /** Reads {@code tree} through {@code view}. */
-        static Znodes of(DataTree tree, ZnodeView view) {
+        /** Whether the client may read the znode found. */
+        boolean isReadable();
+
+        /** Reads {@code tree} through {@code view}, for a client with these identities. */
+        static Znodes of(DataTree tree, ZnodeView view, Acls acls, List<Id> identities) {
             return new Znodes() {
+                @Override
+                public boolean isReadable() {
+                    return acls.allows(view.acl(), Acl.READ, identities);
+                }
+
                 @Override
                 public boolean find(String path) {
                     return tree.find(path, view);
@@ -120,6 +132,8 @@ public final class WatchReplay {
     }
 
     private void tell(EventType type, String path) {
-        missed.event(type, path);
+        if (type == EventType.NODE_DELETED || znodes.isReadable()) {
+            missed.event(type, path);
+        }
     }
 }

@@ -29,6 +29,11 @@ class WatchReplayTest {
                     private long[] found;
 
                     @Override
+                    public boolean isReadable() {
+                        return true;
+                    }
+
+                    @Override
                     public boolean find(String path) {
                         found = tree.get(path);
                         return found != null;
@@ -112,6 +117,11 @@ class WatchReplayTest {
         Watches open = new Watches((acl, identities) -> true);
         new WatchReplay(
                         new WatchReplay.Znodes() {
+                            @Override
+                            public boolean isReadable() {
+                                return true;
+                            }
+
                             @Override
                             public boolean find(String path) {
                                 return true;
