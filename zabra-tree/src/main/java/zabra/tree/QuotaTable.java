@@ -6,9 +6,9 @@ import java.util.Map;
 
 /** The quotas in force: those whose limits znode exists, by the path they limit. */
 final class QuotaTable implements Quotas {
-    private static final String ROOT = "/zookeeper/quota";
-    private static final String LIMITS = "/zookeeper_limits";
-    private static final String STATS = "/zookeeper_stats";
+    static final String ROOT = "/zookeeper/quota";
+    static final String LIMITS = "/zookeeper_limits";
+    static final String STATS = "/zookeeper_stats";
 
     private final Map<String, Quota> quotas = new HashMap<>();
 

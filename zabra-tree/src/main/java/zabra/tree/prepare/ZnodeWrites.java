@@ -8,6 +8,7 @@ import zabra.protocol.OpCode;
 import zabra.protocol.Paths;
 import zabra.protocol.Slice;
 import zabra.protocol.txn.Txn;
+import zabra.tree.QuotaZnodes;
 import zabra.tree.acl.Acls;
 
 /**
@@ -111,6 +112,9 @@ final class ZnodeWrites {
             return Failures.of(ErrorCode.NOCHILDRENFOREPHEMERALS);
         }
         Slice data = op.data();
+        if (!QuotaZnodes.mayHave(path, data)) {
+            return Failures.of(ErrorCode.BADARGUMENTS);
+        }
         ErrorCode room = quotas.ofCreate(path, data == null ? 0 : data.length());
         if (room != ErrorCode.OK) {
             return Failures.of(room);
@@ -244,6 +248,9 @@ final class ZnodeWrites {
         }
         if (!acls.allows(znode.acl, Acl.WRITE, request.identities())) {
             return Failures.of(ErrorCode.NOAUTH);
+        }
+        if (!QuotaZnodes.mayHave(op.path(), op.data())) {
+            return Failures.of(ErrorCode.BADARGUMENTS);
         }
         int length = op.data() == null ? 0 : op.data().length();
         ErrorCode room = quotas.ofSetData(op.path(), length - znode.dataLength());

@@ -3,11 +3,19 @@ package zabra.tree.prepare;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.NullSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import zabra.protocol.Acl;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.OpCode;
+import zabra.protocol.Slice;
+import zabra.protocol.txn.LoggedTxn;
+import zabra.protocol.txn.Txn;
+import zabra.tree.TreeListener;
 
 class PreparerQuotaTest {
     private static final String LIMITS = "/zookeeper/quota/q/zookeeper_limits";
@@ -105,7 +113,9 @@ class PreparerQuotaTest {
     void softLimitsRefuseNothingAndNeitherDoTextsThatAreNone() {
         limit(leader, "count=1,bytes=1");
         assertThat(create("/q/a", 5)).isEqualTo(ErrorCode.OK);
-        limit(leader, "what?");
+        // An older server may have stored it.
+        Txn stored = new Txn.SetData(OpCode.SET_DATA, LIMITS, Slice.of(new byte[] {'?'}), 9);
+        leader.tree.apply(new LoggedTxn(0, 0, ++leader.zxid, 0, stored), TreeListener.NONE);
         assertThat(create("/q/b", 5)).isEqualTo(ErrorCode.OK);
     }
 
@@ -116,5 +126,71 @@ class PreparerQuotaTest {
         assertThat(lenient.create("/q/a", 0)).isEqualTo(ErrorCode.OK);
         lenient.applyAll();
         assertThat(lenient.create("/q/b", 0)).isEqualTo(ErrorCode.OK);
+    }
+
+    /** ZooKeeper 3.9.7 refuses each of these texts. */
+    @ParameterizedTest
+    @NullSource
+    @ValueSource(
+            strings = {
+                " ",
+                "x",
+                "count",
+                "count=",
+                "=",
+                "=1",
+                "count=x",
+                "foo=x",
+                ",count=1",
+                "count= 1",
+                "count=1\n",
+                "count=99999999999999999999",
+                "count=1.5"
+            })
+    void invalidQuotaZnodesAreRefused(String text) {
+        byte[] data = text == null ? null : text.getBytes(StandardCharsets.UTF_8);
+        leader.given("/zookeeper/quota/r");
+        for (String name : List.of("zookeeper_limits", "zookeeper_stats")) {
+            byte[] create = Bodies.create("/zookeeper/quota/r/" + name, data, Acl.OPEN, 0);
+            byte[] set = Bodies.setData("/zookeeper/quota/q/" + name, data, -1);
+            assertRefused(OpCode.CREATE, create);
+            assertRefused(OpCode.CREATE2, create);
+            assertRefused(OpCode.SET_DATA, set);
+        }
+    }
+
+    private void assertRefused(OpCode op, byte[] body) {
+        assertThat(leader.ask(op, body)).isEqualTo(ErrorCode.BADARGUMENTS);
+        assertThat(leader.multi(new Bodies.Part(op, body)).parts())
+                .containsExactly(new Txn.Failed(ErrorCode.BADARGUMENTS.code()));
+    }
+
+    /** ZooKeeper 3.9.7 accepts each of these texts. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "foo=1",
+                "count=1,",
+                ",",
+                "count=1,,bytes=2",
+                "count=1, bytes=2",
+                "count=1=x",
+                "count==1",
+                "count=+1",
+                "count=9999999999"
+            })
+    void unusualQuotaZnodesAreAccepted(String text) {
+        limit(leader, text);
+    }
+
+    @Test
+    void theRootCannotHaveAQuota() {
+        assertThat(leader.create("/zookeeper/quota/zookeeper_limits", 0))
+                .isEqualTo(ErrorCode.BADARGUMENTS);
+        assertThat(leader.create("/zookeeper/quota/zookeeper_stats", 0))
+                .isEqualTo(ErrorCode.BADARGUMENTS);
+        leader.given("/zookeeper/quotas");
+        assertThat(create("/zookeeper/quotas/zookeeper_limits", 1)).isEqualTo(ErrorCode.OK);
     }
 }
