@@ -170,13 +170,16 @@ public final class Preparer {
         if (refusal != ErrorCode.OK) {
             return Failures.of(refusal);
         }
+        // The permission comes first, because the decision parses and logs the client's text.
+        // A standalone server does neither, and answers everybody with UNIMPLEMENTED.
+        if (!membership.equals(MembershipChanges.NONE)
+                && !acls.allows(tree.find(CONFIG).acl, Acl.WRITE, request.identities())) {
+            return Failures.of(ErrorCode.NOAUTH);
+        }
         MembershipChanges.Decision decision =
                 membership.decide(joining, leaving, members, version, zxid);
         if (decision.refusal() != ErrorCode.OK) {
             return Failures.of(decision.refusal());
-        }
-        if (!acls.allows(tree.find(CONFIG).acl, Acl.WRITE, request.identities())) {
-            return Failures.of(ErrorCode.NOAUTH);
         }
         byte[] text = decision.text().getBytes(StandardCharsets.UTF_8);
         return new Txn.SetData(OpCode.RECONFIG, CONFIG, Slice.of(text), -1);

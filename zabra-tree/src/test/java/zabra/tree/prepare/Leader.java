@@ -51,6 +51,10 @@ final class Leader {
     long nowMillis = 1_000_000;
 
     Leader(PrepareOptions options) {
+        this(options, MembershipChanges.NONE);
+    }
+
+    Leader(PrepareOptions options, MembershipChanges membership) {
         tree = new DataTree(new TreeOptions(options.extendedTypes(), false, true));
         preparer =
                 new Preparer(
@@ -64,7 +68,7 @@ final class Leader {
                                 false),
                         options,
                         (parent, number) -> nearEnd.add(parent + " " + number),
-                        MembershipChanges.NONE);
+                        membership);
         sessions.attach(SESSION, HERE);
         sessions.attach(OTHER_SESSION, HERE);
     }

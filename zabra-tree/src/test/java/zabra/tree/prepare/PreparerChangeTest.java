@@ -233,4 +233,16 @@ class PreparerChangeTest {
         assertThat(enabled.ask(OpCode.RECONFIG, reconfig())).isEqualTo(ErrorCode.SESSIONEXPIRED);
         assertThat(enabled.prepare(OpCode.RECONFIG, new byte[3]).txn()).isNull();
     }
+
+    @Test
+    void reconfigChecksThePermissionBeforeTheText() {
+        Leader member =
+                new Leader(
+                        new PrepareOptions(false, false, true, true, true, 1 << 20),
+                        (_, _, _, _, _) ->
+                                MembershipChanges.Decision.refused(ErrorCode.BADARGUMENTS));
+        assertThat(member.ask(OpCode.RECONFIG, reconfig())).isEqualTo(ErrorCode.NOAUTH);
+        member.identities = List.of(Acls.SUPER);
+        assertThat(member.ask(OpCode.RECONFIG, reconfig())).isEqualTo(ErrorCode.BADARGUMENTS);
+    }
 }
