@@ -51,6 +51,9 @@ public final class ClientConnection implements Watcher, FrameInput.Owner {
     private volatile long sessionId;
     private volatile SessionTracker.Session session;
 
+    /** The request of a returning client until it has logged in; otherwise null. */
+    private ConnectRequest returning;
+
     public ClientConnection(Serving serving, Lane lane, Transport transport) {
         this.serving = serving;
         this.lane = lane;
@@ -95,9 +98,12 @@ public final class ClientConnection implements Watcher, FrameInput.Owner {
         return lane;
     }
 
-    /** True until the ConnectRequest has come. Such connections are closed after a while. */
+    /**
+     * True until the ConnectRequest has come, and a returning client has logged in. Such
+     * connections are closed after a while.
+     */
     public boolean isSessionless() {
-        return state == State.NEW;
+        return state == State.NEW || returning != null;
     }
 
     /** Bytes from the client. The caller may reuse the array when this returns. */
@@ -243,9 +249,14 @@ public final class ClientConnection implements Watcher, FrameInput.Owner {
             abort();
             return;
         }
+        returning = request.sessionId() != 0 && !login.isEnough() ? request : null;
+        open(request, returning == null ? OpenStep.WHOLE : OpenStep.BEFORE_LOGIN);
+    }
+
+    private void open(ConnectRequest request, OpenStep step) {
         state = State.OPENING;
         flow.setOpening(true);
-        serving.open(this, request);
+        serving.open(this, request, step);
     }
 
     private void read(int xid, OpCode op, JuteReader in) {
@@ -285,6 +296,9 @@ public final class ClientConnection implements Watcher, FrameInput.Owner {
         countSent(0);
         if (next == Login.Next.CLOSE_AFTER_FLUSH) {
             closeAfterFlush();
+        } else if (returning != null && login.isEnough()) {
+            open(returning, OpenStep.AFTER_LOGIN);
+            returning = null;
         }
     }
 
@@ -333,7 +347,7 @@ public final class ClientConnection implements Watcher, FrameInput.Owner {
 
     /** An operator ends the session, as if the client had asked for that. */
     public void closeSession() {
-        if (state == State.OPEN) {
+        if (state == State.OPEN && returning == null) {
             order(0, OpCode.CLOSE_SESSION, new JuteReader(new byte[0]));
             lane.flush();
         }

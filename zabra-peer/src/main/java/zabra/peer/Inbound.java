@@ -20,7 +20,8 @@ sealed interface Inbound
             long sessionId,
             byte[] password,
             boolean hasReadOnly,
-            boolean readOnly)
+            boolean readOnly,
+            OpenStep step)
             implements Inbound {}
 
     /** A connection is closed. */

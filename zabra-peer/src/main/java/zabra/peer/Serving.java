@@ -104,8 +104,8 @@ public final class Serving {
         return returned.get();
     }
 
-    void open(ClientConnection connection, ConnectRequest request) {
-        if (request.sessionId() != 0) {
+    void open(ClientConnection connection, ConnectRequest request, OpenStep step) {
+        if (request.sessionId() != 0 && step != OpenStep.AFTER_LOGIN) {
             returned.incrementAndGet();
         }
         replica.submit(
@@ -116,7 +116,8 @@ public final class Serving {
                         request.sessionId(),
                         request.password(),
                         request.hasReadOnly(),
-                        request.readOnly()));
+                        request.readOnly(),
+                        step));
     }
 
     private int clampTimeout(int askedMillis) {

@@ -164,6 +164,8 @@ public final class Sessions implements SessionCheck {
         if (!isPasswordRight(open)) {
             // The present connection stays, because a wrong password must not disconnect it.
             refuse(open, known ? "the password is wrong" : UNKNOWN);
+        } else if (open.step() == OpenStep.BEFORE_LOGIN && (known || isLocal(open.sessionId()))) {
+            answer(open, open.sessionId(), false);
         } else if (local.get(open.sessionId()) != null) {
             move(local, local.get(open.sessionId()), open);
         } else if (mode == Mode.LEARNER) {
@@ -208,6 +210,11 @@ public final class Sessions implements SessionCheck {
 
     private void refuse(Inbound.OpenSession open, String why) {
         events.sessionRefused(open.sessionId(), why);
+        if (open.step() == OpenStep.AFTER_LOGIN) {
+            // The client has its ConnectResponse. It gets the refusal when it connects again.
+            turnAway(open);
+            return;
+        }
         OutBatch batch = open.connection().lane().batch();
         JuteWriter out = batch.frames;
         int frame = out.beginFrame();
@@ -217,8 +224,12 @@ public final class Sessions implements SessionCheck {
     }
 
     private void answer(Inbound.OpenSession open, long sessionId, boolean readOnly) {
-        events.sessionOpened(sessionId, open.timeoutMillis());
         OutBatch batch = open.connection().lane().batch();
+        if (open.step() == OpenStep.AFTER_LOGIN) {
+            batch.mark(open.connection(), OutBatch.Kind.OPENED);
+            return;
+        }
+        events.sessionOpened(sessionId, open.timeoutMillis());
         JuteWriter out = batch.frames;
         int frame = out.beginFrame();
         new ConnectResponse(

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import zabra.protocol.ConnectResponse;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.Id;
 import zabra.protocol.JuteReader;
@@ -87,6 +88,60 @@ class LoginTest {
         send(client, 1, TOKEN);
         answered(client, 1, ErrorCode.SESSIONCLOSEDREQUIRESASLAUTH, null);
         assertThat(client.transport.closed).isTrue();
+    }
+
+    private PeerHarness.Client loggedIn(PeerHarness strict) {
+        PeerHarness.Client client = strict.connect();
+        logIn(client);
+        return client;
+    }
+
+    private static void logIn(PeerHarness.Client client) {
+        client.transport.sasl =
+                _ -> new SaslExchange.Accepted(null, List.of(new Id("sasl", "bob")));
+        send(client, 1, TOKEN);
+    }
+
+    private static PeerHarness.Client returning(PeerHarness strict, PeerHarness.Client owner) {
+        PeerHarness.Client client = strict.new Client();
+        client.connect(owner.sessionId, owner.password);
+        strict.sync();
+        client.sessionId = ConnectResponse.read(client.frames().getFirst()).sessionId();
+        return client;
+    }
+
+    @Test
+    void aSessionMovesOnlyAfterTheRequiredLogin() {
+        PeerHarness strict = new PeerHarness(requiring("sasl"));
+        PeerHarness.Client owner = loggedIn(strict);
+        PeerHarness.Client next = returning(strict, owner);
+        assertThat(next.sessionId).isEqualTo(owner.sessionId);
+        assertThat(owner.transport.closed).isFalse();
+        assertThat(next.connection.isSessionless()).isTrue();
+
+        logIn(next);
+        next.create(2, "/a", "");
+        strict.sync();
+        assertThat(owner.transport.closed).isTrue();
+        assertThat(next.connection.isSessionless()).isFalse();
+        assertThat(next.headers())
+                .extracting(reply -> reply.xid() + ":" + reply.error())
+                .containsExactly("1:0", "2:0");
+    }
+
+    @Test
+    void aSessionThatEndsDuringTheLoginIsReportedAtTheNextConnect() {
+        PeerHarness strict = new PeerHarness(requiring("sasl"));
+        PeerHarness.Client owner = loggedIn(strict);
+        PeerHarness.Client next = returning(strict, owner);
+        owner.request(2, OpCode.CLOSE_SESSION, _ -> {});
+        strict.sync();
+
+        logIn(next);
+        strict.sync();
+        assertThat(next.xids()).containsExactly(1);
+        assertThat(next.transport.closed).isTrue();
+        assertThat(returning(strict, owner).sessionId).isZero();
     }
 
     @Test
