@@ -225,4 +225,17 @@ final class AdminServerTest {
             assertThat(server.adminPort()).isEqualTo(-1);
         }
     }
+
+    @Test
+    void skipAclOpensNoCommand() throws Exception {
+        try (ZabraServer server = start("skipACL=yes")) {
+            String wrong = "digest super:wrong";
+            assertThat(ask(server, "GET", "/snapshot", wrong, new byte[0]).statusCode())
+                    .isEqualTo(403);
+            assertThat(ask(server, "POST", "/restore", wrong, new byte[9]).statusCode())
+                    .isEqualTo(403);
+            assertThat(ask(server, "GET", "/snapshot", SUPER, new byte[0]).statusCode())
+                    .isEqualTo(200);
+        }
+    }
 }

@@ -54,7 +54,9 @@ final class HttpExchange extends ChannelInboundHandlerAdapter {
     private HttpBody body;
 
     private boolean bodyEnded;
-    private volatile boolean answered;
+
+    /** Whether the answer is written to the socket. */
+    private boolean answered;
 
     /**
      * @param pages by path; one whose path ends with a slash has all that is right below it
@@ -174,8 +176,10 @@ final class HttpExchange extends ChannelInboundHandlerAdapter {
         Map<String, String> headers = new HashMap<>();
         request.headers()
                 .forEach(header ->
-                        headers.putIfAbsent(
-                                header.getKey().toLowerCase(Locale.ROOT), header.getValue()));
+                        headers.merge(
+                                header.getKey().toLowerCase(Locale.ROOT),
+                                header.getValue(),
+                                (first, next) -> first + ", " + next));
         InetSocketAddress remote = (InetSocketAddress) ctx.channel().remoteAddress();
         return new HttpCall(
                 request.method().name(),
@@ -201,7 +205,6 @@ final class HttpExchange extends ChannelInboundHandlerAdapter {
      * @param allowed methods, where another was used; else empty
      */
     private void send(ChannelHandlerContext ctx, HttpAnswer answer, boolean head, String allowed) {
-        answered = true;
         try {
             ChannelFuture sent =
                     answer.file().isPresent()
@@ -216,10 +219,13 @@ final class HttpExchange extends ChannelInboundHandlerAdapter {
 
     /** What is still on its way is taken: else the sender may never see the answer. */
     private void end(ChannelHandlerContext ctx) {
+        answered = true;
+        if (body != null) {
+            body.close();
+        }
         if (body == null || bodyEnded) {
             ctx.close();
         } else {
-            body.close();
             ctx.channel().config().setAutoRead(true);
         }
     }

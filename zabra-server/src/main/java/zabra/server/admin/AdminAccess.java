@@ -38,7 +38,7 @@ public final class AdminAccess {
      */
     public AdminAccess(
             Acls acls, X509AuthProvider x509, Supplier<List<Acl>> root, boolean forwarded) {
-        this.acls = acls;
+        this.acls = acls.enforced();
         this.x509 = x509;
         this.root = root;
         this.forwarded = forwarded;
@@ -101,7 +101,9 @@ public final class AdminAccess {
 
     private String host(HttpCall call) {
         Optional<String> said = forwarded ? call.header(FORWARDED) : Optional.empty();
-        return said.map(hosts -> hosts.split(",", 2)[0].strip()).orElse(call.remoteHost());
+        // The proxy adds the last address. The caller can choose all others.
+        return said.map(hosts -> hosts.substring(hosts.lastIndexOf(',') + 1).strip())
+                .orElse(call.remoteHost());
     }
 
     private boolean mayAll(List<Id> identities) {

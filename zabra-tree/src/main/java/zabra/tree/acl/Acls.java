@@ -31,6 +31,11 @@ public final class Acls {
         this.skip = skip;
     }
 
+    /** The same rules with the checks switched on, whatever {@code skipACL} says. */
+    public Acls enforced() {
+        return new Acls(providers.values(), false);
+    }
+
     /** The provider of a scheme, or null. */
     public AuthProvider provider(String scheme) {
         return providers.get(scheme);
