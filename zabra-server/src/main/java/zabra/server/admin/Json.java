@@ -3,6 +3,7 @@ package zabra.server.admin;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.Map;
+import zabra.protocol.Printable;
 
 /**
  * Writes maps, lists, text, numbers, booleans and null as JSON, laid out as ZooKeeper's admin
@@ -66,7 +67,7 @@ final class Json {
                 case '\t' -> out.append("\\t");
                 case '\r' -> out.append("\\r");
                 default -> {
-                    if (letter < ' ') {
+                    if (Printable.isControl(letter)) {
                         out.append(String.format(Locale.ROOT, "\\u%04X", (int) letter));
                     } else {
                         out.append(letter);

@@ -1,9 +1,10 @@
 package zabra.server.audit;
 
 import java.util.List;
-import java.util.Locale;
+import java.util.Set;
 import zabra.protocol.Acl;
 import zabra.protocol.Id;
+import zabra.protocol.Printable;
 import zabra.tree.prepare.AskedChange;
 
 /**
@@ -25,6 +26,8 @@ record AuditEntry(
         String result) {
     private static final String IP = "ip";
     private static final String DIGEST = "digest";
+    private static final String X509 = "x509";
+    private static final Set<String> WITHOUT_SECRETS = Set.of(IP, X509, "sasl");
     private static final String PERMISSIONS = "cdrwa";
     private static final int[] BITS = {Acl.CREATE, Acl.DELETE, Acl.READ, Acl.WRITE, Acl.ADMIN};
 
@@ -54,16 +57,7 @@ record AuditEntry(
         if (!out.isEmpty()) {
             out.append('\t');
         }
-        out.append(name).append('=');
-        for (int i = 0; i < value.length(); i++) {
-            char letter = value.charAt(i);
-            if (Character.isISOControl(letter) || letter == '\u2028' || letter == '\u2029') {
-                // Else a client could write lines of its own.
-                out.append(String.format(Locale.ROOT, "\\u%04x", (int) letter));
-            } else {
-                out.append(letter);
-            }
-        }
+        out.append(name).append('=').append(Printable.line(value));
     }
 
     /** The address last: it says least. */
@@ -73,7 +67,7 @@ record AuditEntry(
             for (Id id : identities) {
                 String name = name(id);
                 if (id.scheme().equals(IP) == address && !name.isEmpty()) {
-                    names.append(names.isEmpty() ? "" : ",").append(name);
+                    names.append(names.isEmpty() ? "" : ",").append(listed(id, name));
                 }
             }
         }
@@ -95,8 +89,9 @@ record AuditEntry(
     private String acl() {
         StringBuilder out = new StringBuilder();
         for (Acl entry : change.acl()) {
-            out.append(out.isEmpty() ? "" : ",").append(entry.id().scheme());
-            out.append(':').append(entry.id().id()).append(':');
+            out.append(out.isEmpty() ? "" : ",");
+            out.append(listed(entry.id(), entry.id().scheme() + ":" + masked(entry.id())))
+                    .append(':');
             for (int i = 0; i < BITS.length; i++) {
                 if ((entry.perms() & BITS[i]) != 0) {
                     out.append(PERMISSIONS.charAt(i));
@@ -104,5 +99,25 @@ record AuditEntry(
             }
         }
         return out.toString();
+    }
+
+    /**
+     * A digest id has a hash after its colon. With other schemes, people often put a password
+     * there.
+     */
+    private static String masked(Id id) {
+        String text = String.valueOf(id.id());
+        int colon = text.indexOf(':');
+        return colon < 0 || WITHOUT_SECRETS.contains(String.valueOf(id.scheme()))
+                ? text
+                : text.substring(0, colon) + ":x";
+    }
+
+    /**
+     * Escapes commas, which separate a list. An ordinary subject of a certificate keeps its own.
+     */
+    private static String listed(Id id, String text) {
+        boolean subject = X509.equals(id.scheme()) && !String.valueOf(id.id()).contains(":");
+        return subject || text.indexOf(',') < 0 ? text : text.replace(",", Printable.escaped(','));
     }
 }

@@ -18,8 +18,9 @@ import zabra.tree.prepare.AskedChange;
  */
 public final class AuditLog implements AuditTrail, AutoCloseable {
     /** By this name, people's logging configurations send the lines where they want them. */
-    private static final Logger LOG =
-            LoggerFactory.getLogger("org.apache.zookeeper.audit.Slf4jAuditLogger");
+    public static final String LOGGER = "org.apache.zookeeper.audit.Slf4jAuditLogger";
+
+    private static final Logger LOG = LoggerFactory.getLogger(LOGGER);
 
     private static final int WAITING_MAX = 100_000;
 

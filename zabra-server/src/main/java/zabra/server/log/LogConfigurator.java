@@ -36,6 +36,7 @@ public final class LogConfigurator extends DefaultJoranConfigurator {
 
     @Override
     public ExecutionStatus configure(LoggerContext context) {
+        EscapingFilter.install(context);
         if (performMultiStepConfigurationFileSearch(false) != null) {
             return super.configure(context);
         }

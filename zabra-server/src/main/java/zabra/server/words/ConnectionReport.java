@@ -1,6 +1,7 @@
 package zabra.server.words;
 
 import java.util.List;
+import zabra.protocol.Printable;
 
 /** One line per connection: {@code cons}, and the brief form in {@code stat}. */
 final class ConnectionReport {
@@ -15,7 +16,9 @@ final class ConnectionReport {
             }
             if (connection.secure()) {
                 out.append(",secure=true");
-                connection.certificate().ifPresent(subject -> out.append(",x509=").append(subject));
+                connection
+                        .certificate()
+                        .ifPresent(subject -> out.append(",x509=").append(Printable.line(subject)));
             }
             out.append(")\n");
         }

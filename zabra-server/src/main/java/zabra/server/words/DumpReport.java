@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
+import zabra.protocol.Printable;
 
 /** What will expire when, who owns which ephemerals, and the digests kept. */
 final class DumpReport {
@@ -54,7 +55,7 @@ final class DumpReport {
         pathsBySession.forEach((session, paths) -> {
             out.append("0x").append(Long.toHexString(session)).append(":\n");
             for (String path : paths) {
-                out.append('\t').append(path).append('\n');
+                out.append('\t').append(Printable.line(path)).append('\n');
             }
         });
     }

@@ -171,7 +171,12 @@ public final class PrometheusReport implements Readings.Form {
                                     .build(),
                             all.summary().count(),
                             all.summary().sum());
-            case Metric.Keyed(String key, Metric one) -> metric(one, Labels.of("key", key));
+            case Metric.Keyed(String key, Metric one) -> {
+                // The format cannot escape control characters. No znode has them in its name.
+                if (key.chars().noneMatch(Character::isISOControl)) {
+                    metric(one, Labels.of("key", key));
+                }
+            }
             case Metric.Histogram histogram -> histogram(histogram);
         }
     }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import zabra.protocol.Printable;
 
 /** The watches: {@code wchs}, {@code wchc}, {@code wchp}. */
 public final class WatchReport {
@@ -27,7 +28,7 @@ public final class WatchReport {
         for (Map.Entry<Long, List<String>> entry : pathsBySession.entrySet()) {
             out.append("0x").append(Long.toHexString(entry.getKey())).append('\n');
             for (String path : entry.getValue()) {
-                out.append('\t').append(path).append('\n');
+                out.append('\t').append(Printable.line(path)).append('\n');
             }
         }
         return out.append('\n').toString();
@@ -36,7 +37,7 @@ public final class WatchReport {
     static String byPath(Map<Long, List<String>> pathsBySession) {
         StringBuilder out = new StringBuilder(1000);
         for (Map.Entry<String, List<Long>> entry : sessionsByPath(pathsBySession).entrySet()) {
-            out.append(entry.getKey()).append('\n');
+            out.append(Printable.line(entry.getKey())).append('\n');
             for (long session : entry.getValue()) {
                 out.append("\t0x").append(Long.toHexString(session)).append('\n');
             }

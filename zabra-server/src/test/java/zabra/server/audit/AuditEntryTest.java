@@ -3,6 +3,7 @@ package zabra.server.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import zabra.protocol.Acl;
 import zabra.protocol.Id;
@@ -39,5 +40,37 @@ final class AuditEntryTest {
     void readsAddressesAsJavaPrintsThem() {
         assertThat(AuditEntry.host("/0:0:0:0:0:0:0:1:4711")).isEqualTo("0:0:0:0:0:0:0:1");
         assertThat(AuditEntry.host("/[::1]:4711")).isEqualTo("::1");
+    }
+
+    @Test
+    void anAclShowsNoHashAndNoPassword() {
+        List<Acl> acl =
+                Stream.of(
+                                new Id("digest", "bob:hash"),
+                                new Id("auth", "bob:password"),
+                                new Id("ip", "::1"),
+                                new Id(null, null))
+                        .map(id -> new Acl(Acl.READ, id))
+                        .toList();
+        assertThat(line(new AskedChange("setAcl", "/a", "", acl), "failure"))
+                .contains("\tacl=digest:bob:x:r,auth:bob:x:r,ip:::1:r,null:null:r\t");
+    }
+
+    @Test
+    void oneNameDoesNotLookLikeTwo() {
+        List<Id> ids = List.of(new Id("digest", "alice,10.1.1.1:hash"), new Id("x509", "CN=a,O=b"));
+        List<Acl> acl = List.of(new Acl(Acl.READ, new Id("x509", "CN=a:r,world:anyone")));
+        assertThat(
+                        new AuditEntry(
+                                        0,
+                                        null,
+                                        ids,
+                                        null,
+                                        new AskedChange("setAcl", "/a", "", acl),
+                                        "failure")
+                                .line())
+                .contains(
+                        "user=alice\\u002c10.1.1.1,CN=a,O=b\t",
+                        "acl=x509:CN=a:r\\u002cworld:anyone:r\t");
     }
 }

@@ -11,11 +11,13 @@ import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
 import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.encoder.Encoder;
+import ch.qos.logback.core.read.ListAppender;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -101,5 +103,37 @@ final class LogConfiguratorTest {
                 .hasSize(2)
                 .anyMatch(line -> line.endsWith("Some] - first"))
                 .anyMatch(line -> line.endsWith("start] - second"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aClientsTextStaysInItsLineWithAnyAppender(boolean reloaded) {
+        LoggerContext context = configured(Map.of("ZABRA_CONSOLE_LEVEL", "OFF"));
+        if (reloaded) {
+            context.reset();
+        }
+        ListAppender<ILoggingEvent> events = new ListAppender<>();
+        events.start();
+        Logger log = context.getLogger("a.B");
+        log.setLevel(Level.INFO);
+        log.addAppender(events);
+        String text = "a\n\t\u001b\u009b{}";
+        Exception suppressing = new IOException();
+        suppressing.addSuppressed(new IOException(text));
+
+        log.debug(text);
+        log.warn(text);
+        log.warn("{}", text);
+        log.warn("{} {} {}", 1, 2, List.of(text));
+        log.warn("failed", new IOException("outer", new IOException(text)));
+        log.warn("{} failed", 1, suppressing);
+
+        assertThat(events.list)
+                .hasSize(5)
+                .extracting(new LogLine("")::doLayout)
+                .allSatisfy(line ->
+                        assertThat(line)
+                                .contains("a\\u000a\\u0009\\u001b\\u009b{}")
+                                .doesNotContain("\u001b"));
     }
 }

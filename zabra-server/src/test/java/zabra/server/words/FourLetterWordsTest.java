@@ -430,4 +430,44 @@ class FourLetterWordsTest {
         assertThat(ServerReport.decimal(value)).isEqualTo(text);
         assertThat(ServerReport.decimal(Double.NaN)).isEqualTo("0.0");
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"wchc", "wchp", "dump", "cons"})
+    void aClientsTextStaysInItsLine(String word) {
+        String text = "/a\n\u001b\u2028b";
+        facts.watches.put(1L, List.of(text));
+        facts.ephemerals.put(1L, List.of(text));
+        facts.connections.add(
+                new ConnectionFacts(
+                        "/127.0.0.1:1",
+                        1,
+                        false,
+                        0,
+                        0,
+                        0,
+                        0,
+                        "",
+                        0,
+                        0,
+                        0,
+                        0,
+                        0,
+                        0,
+                        0,
+                        0,
+                        0,
+                        true,
+                        Optional.of(text)));
+        assertThat(ask(word)).contains("/a\\u000a\\u001b\\u2028b");
+    }
+
+    @Test
+    void metricsHaveNoEscapeCodes() {
+        for (String key : List.of("a\u001b", "b")) {
+            facts.metrics.add(new Metric.Keyed(key, new Metric.Gauge("size", 1)));
+        }
+        assertThat(PrometheusReport.metrics(facts) + ask("mntr"))
+                .contains("key=\"b\"")
+                .doesNotContain("\u001b");
+    }
 }
