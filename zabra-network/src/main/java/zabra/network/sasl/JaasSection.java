@@ -10,6 +10,8 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import javax.security.auth.login.AppConfigurationEntry;
 import javax.security.auth.login.Configuration;
 
@@ -22,6 +24,10 @@ import javax.security.auth.login.Configuration;
 record JaasSection(String name, Configuration file, List<AppConfigurationEntry> entries) {
     private static final String USER = "user_";
     private static final String KERBEROS = "Krb5LoginModule";
+    private static final Pattern SAFE_TO_SHOW =
+            Pattern.compile(
+                    "(Line \\d+: )?expected \\[[^\\]]*]|Line \\d+|Invalid control flag|multiple"
+                            + " entries for \\w+");
 
     /**
      * @return null where the file has no such section
@@ -37,9 +43,18 @@ record JaasSection(String name, Configuration file, List<AppConfigurationEntry> 
             AppConfigurationEntry[] entries = file.getAppConfigurationEntry(name);
             return entries == null ? null : new JaasSection(name, file, Arrays.asList(entries));
         } catch (NoSuchAlgorithmException | IllegalArgumentException | SecurityException e) {
-            Throwable cause = e.getCause() == null ? e : e.getCause();
-            throw new IOException("the JAAS file " + path + ": " + cause.getMessage(), e);
+            throw invalid(path, e.getCause() == null ? e : e.getCause());
         }
+    }
+
+    /** Has no cause, because the JDK's message quotes the file, which has passwords. */
+    private static IOException invalid(Path path, Throwable error) {
+        Matcher safe = SAFE_TO_SHOW.matcher(String.valueOf(error.getMessage()));
+        return new IOException(
+                "the JAAS file "
+                        + path
+                        + " is invalid: "
+                        + (safe.find() ? safe.group() : "check its syntax and its ${properties}"));
     }
 
     boolean isKerberos() {

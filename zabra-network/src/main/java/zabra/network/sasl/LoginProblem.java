@@ -3,6 +3,7 @@ package zabra.network.sasl;
 import java.io.IOException;
 import java.util.List;
 import javax.security.sasl.SaslException;
+import zabra.protocol.Printable;
 
 /** Says in an operator's words why a login failed, where the JDK speaks of tokens and numbers. */
 final class LoginProblem {
@@ -61,7 +62,7 @@ final class LoginProblem {
 
     /** The JDK repeats names that strangers gave: no line of a log may be of their making. */
     private static String printable(String text) {
-        String line = text.replaceAll("\\p{Cntrl}", "?");
+        String line = Printable.line(text);
         return line.length() > TEXT_MAX ? line.substring(0, TEXT_MAX) + "…" : line;
     }
 

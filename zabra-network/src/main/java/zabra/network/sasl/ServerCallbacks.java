@@ -41,9 +41,9 @@ final class ServerCallbacks implements CallbackHandler {
                     }
                 }
                 case AuthorizeCallback authorize -> {
-                    // Who a client proved to be counts, not who it would like to be.
+                    // Nobody may ask to act as another user.
                     proved = authorize.getAuthenticationID();
-                    authorize.setAuthorized(true);
+                    authorize.setAuthorized(proved.equals(authorize.getAuthorizationID()));
                     authorize.setAuthorizedID(proved);
                 }
                 default -> throw new UnsupportedCallbackException(callback);

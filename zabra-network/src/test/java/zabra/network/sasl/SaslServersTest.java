@@ -54,10 +54,16 @@ class SaslServersTest {
 
     private static SaslExchange.Answer logIn(SaslServers servers, String user, String password)
             throws SaslException {
+        return logIn(servers, user, password, null);
+    }
+
+    private static SaslExchange.Answer logIn(
+            SaslServers servers, String user, String password, String authorizationId)
+            throws SaslException {
         SaslClient client =
                 Sasl.createSaslClient(
                         new String[] {"DIGEST-MD5"},
-                        null,
+                        authorizationId,
                         "zookeeper",
                         "zk-sasl-md5",
                         null,
@@ -131,7 +137,7 @@ class SaslServersTest {
         assertThat(logIn(servers, "eve\nroot logged in", "gu3ss"))
                 .isInstanceOfSatisfying(
                         SaslExchange.Refused.class,
-                        refused -> assertThat(refused.why()).contains("eve?root"));
+                        refused -> assertThat(refused.why()).contains("eve\\u000aroot"));
     }
 
     @Test
@@ -161,5 +167,34 @@ class SaslServersTest {
                                         LocalNames.DEFAULT)))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("cannot be read");
+    }
+
+    @Test
+    void aUserCannotAskToActAsAnother() throws IOException {
+        SaslServers servers = start(users(ZOOKEEPER_MODULE));
+        assertThat(identities(logIn(servers, "bob", "b0b", "bob")))
+                .containsExactly(new Id("sasl", "bob"));
+        assertThat(logIn(servers, "bob", "b0b", "ann")).isInstanceOf(SaslExchange.Refused.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "required user_a \"s3cret\"",
+                "required user_a=\"x\"y\"s3cret\"",
+                "\"s3cret\"",
+                "required user_a=\"${s3cret}\""
+            })
+    void aSyntaxErrorShowsNoPassword(String rest) {
+        assertThatThrownBy(() -> start("Server { m " + rest + "; };"))
+                .hasMessageContaining("jaas.conf")
+                .hasMessageNotContainingAny("s3cret", "S3CRET")
+                .hasNoCause();
+    }
+
+    @Test
+    void aSyntaxErrorNamesItsLine() {
+        assertThatThrownBy(() -> start("Server {\n m required user_a \"b\"; };"))
+                .hasMessageContaining("Line 2: expected [=]");
     }
 }
