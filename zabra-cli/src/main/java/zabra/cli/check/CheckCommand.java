@@ -27,6 +27,7 @@ import zabra.protocol.quorum.PeerAddress;
 import zabra.server.Occupant;
 import zabra.server.config.DataDirs;
 import zabra.server.config.EnsembleConfig;
+import zabra.server.config.LoadedConfig;
 import zabra.server.config.ServerConfig;
 
 /** Says what stands in the way of a move from ZooKeeper to Zabra, or back. */
@@ -139,21 +140,28 @@ public final class CheckCommand implements Callable<Integer> {
     private void config(Findings findings) throws IOException {
         refuse(log != null, "--log", "the configuration says where the log is");
         Path file = Path.of(subject);
-        Optional<ServerConfig> config = new ConfigCheck(file, overrides, findings).check();
-        if (config.isPresent()) {
-            DataDirs dirs = config.get().dirs();
-            new DirectoryCheck(dirs, config, Occupant.of(dirs), findings).check();
-            if (!offline && !Target.of(config.get()).isEmpty()) {
-                ask(
-                        Target.of(config.get()),
-                        config.get().ensemble().map(EnsembleConfig::membership),
-                        findings);
-            }
+        Optional<LoadedConfig> loaded = new ConfigCheck(file, overrides, findings).check();
+        if (loaded.isPresent()) {
+            ServerConfig config = loaded.get().config();
+            DataDirs dirs = config.dirs();
+            new DirectoryCheck(dirs, Optional.of(config), Occupant.of(dirs), findings).check();
+            List<String> versions =
+                    offline || Target.of(config).isEmpty()
+                            ? List.of()
+                            : ask(
+                                    Target.of(config),
+                                    config.ensemble().map(EnsembleConfig::membership),
+                                    findings);
+            HostNameCheck.check(file, loaded.get(), versions, findings);
         }
     }
 
-    /** Adds what is so in the end, after the time that servers are given. */
-    private void ask(List<Target> targets, Optional<Membership> members, Findings findings)
+    /**
+     * Adds what is so in the end, after the time that servers are given.
+     *
+     * @return the versions of the ZooKeeper servers among them
+     */
+    private List<String> ask(List<Target> targets, Optional<Membership> members, Findings findings)
             throws IOException {
         EnsembleCheck servers = new EnsembleCheck(targets, members, waitSeconds > 0);
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(waitSeconds);
@@ -162,7 +170,7 @@ public final class CheckCommand implements Callable<Integer> {
             servers.check(certified.sockets(), found);
             if (found.isFree() || System.nanoTime() >= deadline) {
                 findings.addAll(found);
-                return;
+                return servers.zooKeeperVersions();
             }
             LockSupport.parkNanos(PAUSE_NANOS);
         }

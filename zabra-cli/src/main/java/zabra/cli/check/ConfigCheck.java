@@ -37,7 +37,7 @@ final class ConfigCheck {
     }
 
     /** What the file says; empty where that cannot be known for its mistakes. */
-    Optional<ServerConfig> check() {
+    Optional<LoadedConfig> check() {
         ConfigReader reader = ConfigReader.ofThisProcess();
         LoadedConfig loaded;
         List<String> refused = List.of();
@@ -77,7 +77,7 @@ final class ConfigCheck {
         }
         certificates(loaded.config());
         flags(loaded);
-        return Optional.of(loaded.config());
+        return Optional.of(loaded);
     }
 
     private List<String> with(String override) {

@@ -75,6 +75,15 @@ final class EnsembleCheck {
         }
     }
 
+    /** The versions of the ZooKeeper servers that answered the last {@link #check}. */
+    List<String> zooKeeperVersions() {
+        return servers.stream()
+                .map(Asked::answers)
+                .filter(one -> !one.product().equals("Zabra") && !one.version().isEmpty())
+                .map(Answers::version)
+                .toList();
+    }
+
     private void describe(Asked server) {
         Answers answers = server.answers();
         Object about = server.target();

@@ -5,11 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 /** Ensembles as their servers describe them. */
@@ -114,5 +121,52 @@ class EnsembleCheckTest {
         assertThat(check()).isEqualTo(1);
         assertThat(out.toString())
                 .contains("ZooKeeper 3.4 cannot be replaced one server at a time");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "3.7.2, '', true, true",
+        "3.8.6, '', true, true",
+        "3.9.5, '', true, false",
+        "3.9.6, '', true, true",
+        "3.9.10, '', true, true",
+        "3.10.0, fips-mode=true, true, true",
+        "3.9.7-zabra-1, '', true, false",
+        "3.9.7, fips-mode=false, false, false",
+        "3.9.7, ssl.quorum.hostnameVerification=true, false, false",
+        "3.9.7, ssl.quorum.hostnameVerification=false, false, false"
+    })
+    void losingTheCheckOfHostNamesIsInTheWay(
+            String version, String line, boolean warns, boolean objects, @TempDir Path directory)
+            throws IOException {
+        List<String> lines =
+                new ArrayList<>(
+                        List.of(
+                                "dataDir=" + directory,
+                                "initLimit=10",
+                                "syncLimit=5",
+                                "sslQuorum=true",
+                                "ssl.quorum.keyStore.location=k.pem",
+                                line));
+        servers.forEach((sid, server) ->
+                lines.add(
+                        "server.%d=127.0.0.1:288%d:388%d;%s"
+                                .formatted(sid, sid, sid, server.address())));
+        servers.get(1).is(1, version, "follower", 0x100000005L);
+        Files.writeString(directory.resolve("myid"), "1");
+
+        check(Files.write(directory.resolve("zoo.cfg"), lines).toString());
+
+        String said = out.toString();
+        assertThat(said.contains("host names of other servers are not checked"))
+                .as(said)
+                .isEqualTo(warns);
+        assertThat(
+                        said.contains(
+                                "IN THE WAY  ZooKeeper "
+                                        + version.replaceFirst("-.*", "")
+                                        + " checks"))
+                .as(said)
+                .isEqualTo(objects);
     }
 }

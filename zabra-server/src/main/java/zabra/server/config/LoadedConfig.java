@@ -13,6 +13,11 @@ import java.util.List;
  */
 public record LoadedConfig(
         ServerConfig config, List<String> warnings, List<String> settings, String file) {
+    static final String UNCHECKED_HOST_NAMES =
+            "The host names of other servers are not checked, so every trusted certificate can join"
+                    + " the ensemble; set ssl.quorum.hostnameVerification=true, or false to accept"
+                    + " that";
+
     public LoadedConfig {
         warnings = List.copyOf(warnings);
         settings = List.copyOf(settings);
@@ -21,5 +26,10 @@ public record LoadedConfig(
     /** The config of a server that can show operators its file. */
     public ServerConfig withFile() {
         return config.withFile(file);
+    }
+
+    /** Whether TLS between servers checks no host names, although no key has switched that off. */
+    public boolean skipsHostNamesByDefault() {
+        return warnings.contains(UNCHECKED_HOST_NAMES);
     }
 }

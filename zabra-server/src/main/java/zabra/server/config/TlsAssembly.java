@@ -192,14 +192,18 @@ final class TlsAssembly {
     }
 
     /**
-     * ZooKeeper only checks the names of servers if FIPS mode, its default, is switched off. An
-     * ensemble with Zabra's own keys is new, and its clients may have certificates of the same
-     * authority, which must not be accepted for servers.
+     * ZooKeeper 3.9.0 to 3.9.5 does not check the names of servers in FIPS mode, its default. An
+     * ensemble with ZooKeeper's key stores may depend on that, so it gets the check only if it asks
+     * for it. With Zabra's own keys the check is the default.
      */
     private NameRules serverNames(TlsKeySet keys, Membership membership) {
         boolean zookeepers = settings.has(keys.keys.location());
         boolean fips = !settings.has(TlsKeys.FIPS_MODE) || settings.get(TlsKeys.FIPS_MODE);
-        if (!settings.get(keys.names) || (zookeepers && fips)) {
+        if (zookeepers && fips && !settings.has(keys.names)) {
+            settings.warn(LoadedConfig.UNCHECKED_HOST_NAMES);
+            return NameRules.UNCHECKED;
+        }
+        if (!settings.get(keys.names)) {
             return NameRules.UNCHECKED;
         }
         return new NameRules(

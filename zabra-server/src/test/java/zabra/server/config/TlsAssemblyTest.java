@@ -109,7 +109,7 @@ final class TlsAssemblyTest {
     }
 
     @Test
-    void serversNamesAreCheckedWhereZooKeeperChecksThem() throws Exception {
+    void withoutTheKeyFipsModeDecidesAboutServersNames() throws Exception {
         String[] lines = {
             "sslQuorum=true",
             "ssl.quorum.keyStore.location=/k.pem",
@@ -157,5 +157,26 @@ final class TlsAssemblyTest {
             })
     void whatIsMissingIsNamed(String line, String problem) {
         assertThat(reading(line).problems()).anyMatch(each -> each.contains(problem));
+    }
+
+    @Test
+    void aWrittenHostnameVerificationIsEnforced() throws Exception {
+        String[] lines = {
+            "sslQuorum=true",
+            "ssl.quorum.keyStore.location=/k.pem",
+            "ssl.quorum.hostnameVerification=true"
+        };
+        for (String fips : List.of("", "fips-mode=true", "fips-mode=false")) {
+            NameRules names = between(member(with(lines, fips))).options().names();
+            assertThat(names.called()).isTrue();
+            assertThat(names.callers()).isTrue();
+        }
+    }
+
+    @Test
+    void reverseLookupsAreOffForClientsAndCanBeSwitchedOffForServers() throws Exception {
+        ServerConfig config = member(with(THREE_LINES, "ssl.quorum.allowReverseDnsLookup=false"));
+        assertThat(config.tls().clients().orElseThrow().names().reverseLookup()).isFalse();
+        assertThat(between(config).options().names().reverseLookup()).isFalse();
     }
 }
