@@ -118,7 +118,7 @@ final class ConfigFile {
         return String.join("; ", notes);
     }
 
-    private static boolean isComment(String line) {
+    static boolean isComment(String line) {
         String text = line.stripLeading();
         return text.startsWith("#") || text.startsWith("!");
     }

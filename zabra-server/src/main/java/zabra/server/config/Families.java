@@ -115,7 +115,7 @@ final class Families {
                     settings.warn(
                             given.place()
                                     + "="
-                                    + given.value()
+                                    + given.shown()
                                     + " is ignored: this class is not supported; supported are "
                                     + String.join(", ", new TreeMap<>(PROVIDERS).keySet()));
             case "ensemble" -> ensembleScheme = true;

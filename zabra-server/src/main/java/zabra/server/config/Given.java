@@ -12,6 +12,16 @@ record Given(String name, String value, String origin, String note, boolean behi
         this(name, value, origin, "", false);
     }
 
+    /** The value without passwords, for messages. */
+    String shown() {
+        return Secrets.setting(name, value);
+    }
+
+    /** Why a parser refused the value. Its message may quote a password. */
+    String mistake(Exception refusal) {
+        return shown().equals(value) ? refusal.getMessage() : "not of that form";
+    }
+
     /** Where it was given, and the key. */
     String place() {
         return origin + ": " + name;

@@ -1,5 +1,6 @@
 package zabra.server.config;
 
+import java.io.IOException;
 import java.util.regex.Pattern;
 
 /** Takes passwords and the like out of settings that somebody is shown. */
@@ -14,14 +15,25 @@ public final class Secrets {
     private static final Pattern WITHIN =
             Pattern.compile("([\\w.-]*" + WORD + "(?!path)[\\w.-]*=)[^\\s,;]+");
 
-    /** What ends the name of a key in a property file. */
-    private static final Pattern END_OF_NAME = Pattern.compile("[=:\\s]");
+    /** A comment has no syntax, so all that follows such a word may be a secret. */
+    private static final Pattern IN_COMMENT =
+            Pattern.compile("(" + WORD + "(?!path)\\w*+)[^\r\n]+");
+
+    /** A value gets a password if a comment follows it, or if its line ends with a backslash. */
+    private static final Pattern IN_VALUE =
+            Pattern.compile(
+                    "(" + WORD + "(?!path)\\w*+)(?:[=\\s]|:(?!\\d+:\\d)).*", Pattern.DOTALL);
 
     private Secrets() {}
 
     /** A setting's value, or what is shown in its place. */
     public static String value(String name, String value) {
         return isSecret(name) ? MASK : WITHIN.matcher(value).replaceAll("$1" + MASK);
+    }
+
+    /** The value of a setting as messages show it. */
+    static String setting(String name, String value) {
+        return isSecret(name) ? MASK : IN_VALUE.matcher(value).replaceFirst("$1=" + MASK);
     }
 
     private static boolean isSecret(String name) {
@@ -31,23 +43,26 @@ public final class Secrets {
     }
 
     /** The text of a configuration file with its comments, less what is secret. */
-    static String file(String text) {
+    static String file(String text) throws IOException {
         StringBuilder shown = new StringBuilder(text.length());
-        boolean hidden = false;
-        boolean goesOn = false;
-        for (String line : text.split("(?<=\n)", -1)) {
-            if (!goesOn) {
-                String name = END_OF_NAME.split(line.strip(), 2)[0];
-                hidden = isSecret(name);
-                if (hidden) {
-                    shown.append(name).append('=').append(MASK).append('\n');
-                }
-            }
-            goesOn = line.stripTrailing().endsWith("\\");
-            if (!hidden) {
-                shown.append(line);
+        boolean secretGoesOn = false;
+        for (String line : ConfigFile.lines(text)) {
+            if (ConfigFile.isComment(line)) {
+                String masked =
+                        secretGoesOn ? "" : IN_COMMENT.matcher(line).replaceFirst("$1=" + MASK);
+                shown.append(masked);
+                secretGoesOn = !masked.equals(line) && line.stripTrailing().endsWith("\\");
+            } else {
+                shown.append(entry(line));
+                secretGoesOn = false;
             }
         }
         return shown.toString();
+    }
+
+    private static String entry(String line) throws IOException {
+        String name = ConfigFile.key(line);
+        String masked = isSecret(name) ? name + "=" + MASK : setting(name, line.stripTrailing());
+        return masked.equals(line.stripTrailing()) ? line : masked + "\n";
     }
 }

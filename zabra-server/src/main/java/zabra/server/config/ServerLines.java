@@ -72,7 +72,7 @@ final class ServerLines {
             }
             origins.put(sid, given);
         } catch (InvalidMembershipException e) {
-            wrong(given.origin() + ": " + e.getMessage());
+            wrong(given.origin() + ": " + given.mistake(e));
         }
     }
 
@@ -82,13 +82,13 @@ final class ServerLines {
         int semicolon = value.indexOf(';');
         String client = semicolon < 0 ? "" : value.substring(semicolon + 1);
         if (!client.isEmpty() && !CLIENT.matcher(client).matches()) {
-            return wrong(given.place() + "=" + value + FORM + given.hint());
+            return wrong(given.place() + "=" + given.shown() + FORM + given.hint());
         }
         String servers = semicolon < 0 ? value : value.substring(0, semicolon);
         for (String address : servers.split("\\|", -1)) {
             Matcher matcher = ADDRESS.matcher(address);
             if (!matcher.matches()) {
-                return wrong(given.place() + "=" + value + FORM + given.hint());
+                return wrong(given.place() + "=" + given.shown() + FORM + given.hint());
             }
             if (matcher.group(1).equals(matcher.group(2))) {
                 return wrong(
@@ -116,7 +116,7 @@ final class ServerLines {
     }
 
     private static String at(Given given) {
-        return given.origin() + ": " + given.name() + "=" + given.value() + ": ";
+        return given.origin() + ": " + given.name() + "=" + given.shown() + ": ";
     }
 
     /** Whether nothing was wrong so far. */

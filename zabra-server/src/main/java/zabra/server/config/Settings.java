@@ -91,7 +91,7 @@ final class Settings {
         try {
             return key.values().parse().apply(value.value());
         } catch (IllegalArgumentException e) {
-            return otherwise(key, value, e.getMessage());
+            return otherwise(key, value, value.mistake(e));
         }
     }
 
@@ -114,8 +114,7 @@ final class Settings {
     /** A sentence about a key that was given: where, what, and the text. */
     String say(Known key, String text) {
         Given value = given.get(key);
-        boolean secret = key instanceof Applied<?> applied && applied.secret();
-        return value.place() + "=" + (secret ? "***" : value.value()) + ": " + text;
+        return value.place() + "=" + value.shown() + ": " + text;
     }
 
     private static String example(Applied<?> key) {
@@ -134,7 +133,7 @@ final class Settings {
                 lines.add(
                         known.names().key()
                                 + " = "
-                                + (applied.secret() ? "***" : value.value())
+                                + value.shown()
                                 + "   ("
                                 + value.origin()
                                 + ")");
