@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Deque;
 import java.util.List;
@@ -21,12 +22,19 @@ import zabra.client.Reply;
 import zabra.client.ZabraClient;
 import zabra.protocol.Acl;
 import zabra.protocol.ErrorCode;
+import zabra.protocol.MultiHeader;
 import zabra.protocol.Stat;
 
 /** Commands that change znodes. */
 final class WriteCommands {
     private static final long TTL_MAX = 0xff_ffff_ffffL;
     private static final int BATCH = 1_000;
+
+    /** Half of what a server accepts by default. The rest is for the chroot of each path. */
+    private static final int BATCH_BYTES = 512 << 10;
+
+    /** The bytes of a delete in a multi, without its path. */
+    private static final int DELETE_BYTES = MultiHeader.LENGTH + 2 * Integer.BYTES;
 
     /** So many batches of a deleteall are on their way at a time. */
     private static final int BATCHES = 20;
@@ -193,22 +201,14 @@ final class WriteCommands {
     private static void deleteAll(Request request) throws ShellException, InterruptedException {
         String path = request.path(0);
         int size = request.arguments().number("b", BATCH);
-        List<String> paths = Subtree.list(request.client(), path).reversed();
+        Deque<String> paths = new ArrayDeque<>(Subtree.list(request.client(), path).reversed());
         Deque<Reply<?>> running = new ArrayDeque<>();
         ClientException refusal = null;
-        int batch = size <= 0 ? BATCH : Math.min(size, paths.size());
-        for (int from = 0; from < paths.size() || !running.isEmpty(); from += batch) {
-            if (from < paths.size()) {
-                List<String> part = paths.subList(from, Math.min(from + batch, paths.size()));
-                running.add(
-                        request.client()
-                                .multi(
-                                        part.stream()
-                                                .<Operation>map(
-                                                        each -> new Operation.Delete(each, -1))
-                                                .toList()));
+        while (!paths.isEmpty() || !running.isEmpty()) {
+            if (!paths.isEmpty()) {
+                running.add(request.client().multi(takeBatch(paths, size <= 0 ? BATCH : size)));
             }
-            if (running.size() == BATCHES || from + batch >= paths.size()) {
+            if (running.size() == BATCHES || paths.isEmpty()) {
                 try {
                     running.remove().await();
                 } catch (ClientException e) {
@@ -222,6 +222,20 @@ final class WriteCommands {
             request.output().fact("failure", refusal.getMessage());
         }
         request.output().fact("path", path);
+    }
+
+    /** Takes the paths for one multi: at least one, and at most {@code size}. */
+    private static List<Operation> takeBatch(Deque<String> paths, int size) {
+        List<Operation> batch = new ArrayList<>();
+        long bytes = 0;
+        while (!paths.isEmpty() && batch.size() < size) {
+            bytes += DELETE_BYTES + paths.peek().getBytes(StandardCharsets.UTF_8).length;
+            if (bytes > BATCH_BYTES && !batch.isEmpty()) {
+                break;
+            }
+            batch.add(new Operation.Delete(paths.remove(), ZabraClient.ANY_VERSION));
+        }
+        return batch;
     }
 
     private static void sync(Request request) throws ShellException, InterruptedException {
