@@ -4,6 +4,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine;
+import zabra.cli.terminal.TerminalWriter;
 
 /** Where the process begins. */
 public final class Main {
@@ -15,6 +16,7 @@ public final class Main {
                 execute(
                         new PrintWriter(System.out, true, System.out.charset()),
                         new PrintWriter(System.err, true, System.err.charset()),
+                        TerminalWriter.isTerminal(1),
                         args));
     }
 
@@ -25,15 +27,27 @@ public final class Main {
      * goes past picocli: its classes are of a format that no archive of classes takes, and to load
      * and interpret them took longer than the start itself.
      *
+     * @param terminal whether {@code out} is a terminal
      * @return the exit code
      */
-    static int execute(PrintWriter out, PrintWriter err, String... args) {
+    static int execute(PrintWriter out, PrintWriter err, boolean terminal, String... args) {
         if (args.length == 2 && args[0].equals("server") && isFile(args[1])) {
             return ForegroundServer.run(Path.of(args[1]), List.of(), false, err);
         }
         CommandLine commandLine = ZabraCommand.line(args);
         commandLine.setOut(out);
         commandLine.setErr(err);
+        if (terminal) {
+            commandLine.setExecutionStrategy(parsed -> {
+                // The help has colours, and no text of clients.
+                Integer helped = CommandLine.executeHelpRequest(parsed);
+                if (helped != null) {
+                    return helped;
+                }
+                commandLine.setOut(new TerminalWriter(out));
+                return new CommandLine.RunLast().execute(parsed);
+            });
+        }
         return commandLine.execute(args);
     }
 

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -119,5 +120,54 @@ class ShellCommandTest {
         Run run = Run.of("shell", "--server", "zk:port", "ls", "/");
         assertThat(run.code()).isEqualTo(ExitCode.INVALID);
         assertThat(run.err()).startsWith("'zk:port' is no HOST:PORT");
+    }
+
+    @Test
+    void deleteallDeletesPathsThatDoNotFitInOneRequest() {
+        String path = "";
+        for (int level = 0; level < 5; level++) {
+            path += level == 0 ? "/deep" : "/" + "x".repeat(150_000);
+            assertThat(json("create", path).code()).isZero();
+        }
+        assertThat(json("deleteall", "/deep").out()).isEqualTo("{\"path\":\"/deep\"}\n");
+        assertThat(json("get", "/deep").out()).contains("NONODE");
+    }
+
+    @Test
+    void theClientsConfigurationShowsNoPassword() throws IOException {
+        Path file =
+                Files.writeString(
+                        directory.resolve("client.properties"),
+"""
+zookeeper.client.secure=true
+zookeeper.ssl.keyStore.location=missing.p12
+zookeeper.ssl.keyStore.password=s3cr3t
+""");
+        Run run = json("--client-configuration", file.toString(), "ls", "/");
+        assertThat(run.out() + run.err()).contains("missing.p12").doesNotContain("s3cr3t");
+    }
+
+    @Test
+    void aTerminalGetsNoEscapeCodesAndAPipeGetsTheData() {
+        String text = "a\nb\u001b[2J";
+        String address = "127.0.0.1:" + server.clientPort();
+        assertThat(json("create", "/codes", text, "world:anyone:ra,digest:" + text + ":h:r").code())
+                .isZero();
+        String oneLine = "a\\u000ab\\u001b[2J";
+        String twoLines = "a\nb\\u001b[2J";
+        Map.of(
+                        List.of("shell", "-s", address, "getAcl", "/codes"),
+                        oneLine,
+                        List.of("log", directory.resolve("data/version-2/log.1").toString()),
+                        "/codes," + oneLine,
+                        List.of("shell", "-s", address, "get", "/codes"),
+                        twoLines,
+                        List.of("get", "--server", address, "/codes"),
+                        twoLines)
+                .forEach((command, shown) -> {
+                    String[] args = command.toArray(String[]::new);
+                    assertThat(Run.of(true, args).out()).contains(shown).doesNotContain("\u001b");
+                    assertThat(Run.of(false, args).out()).contains(text);
+                });
     }
 }

@@ -23,6 +23,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import zabra.cli.terminal.TerminalWriter;
 import zabra.protocol.JuteReader;
 import zabra.protocol.MarshallingException;
 import zabra.protocol.txn.LoggedTxn;
@@ -90,8 +91,8 @@ public final class LogCommand implements Callable<Integer> {
 
     @Spec private CommandSpec spec;
 
-    private final TxnText text = new TxnText();
     private PrintWriter out;
+    private final TxnText text = new TxnText(field -> TerminalWriter.oneLine(out, field));
 
     @Override
     public Integer call() throws IOException {

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.time.format.FormatStyle;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import zabra.bench.load.JsonWriter;
 import zabra.cli.terminal.Dates;
@@ -18,6 +19,14 @@ import zabra.protocol.txn.Txn;
 final class TxnText {
     private final Dates dates =
             new Dates(DateTimeFormatter.ofLocalizedDateTime(FormatStyle.SHORT, FormatStyle.LONG));
+    private final UnaryOperator<String> shown;
+
+    /**
+     * @param shown is applied to data and ACLs, which may have any characters
+     */
+    TxnText(UnaryOperator<String> shown) {
+        this.shown = shown;
+    }
 
     /** One line, unless an ACL or data adds more. */
     String line(LoggedTxn logged) {
@@ -52,7 +61,7 @@ final class TxnText {
         };
     }
 
-    private static String details(Txn txn) {
+    private String details(Txn txn) {
         return switch (txn) {
             case Txn.Create t ->
                     created(t.path(), t.data(), t.acl()) + t.ephemeral() + "," + t.parentCversion();
@@ -84,7 +93,7 @@ final class TxnText {
         };
     }
 
-    private static String created(String path, Slice data, List<Acl> acl) {
+    private String created(String path, Slice data, List<Acl> acl) {
         return path
                 + ","
                 + text(data)
@@ -93,12 +102,14 @@ final class TxnText {
                         .collect(Collectors.joining(", ", ",[", "],"));
     }
 
-    private static String entry(Acl acl) {
-        return acl.perms() + ",s{'" + acl.id().scheme() + ",'" + acl.id().id() + "}";
+    private String entry(Acl acl) {
+        return shown.apply(acl.perms() + ",s{'" + acl.id().scheme() + ",'" + acl.id().id() + "}");
     }
 
-    private static String text(Slice data) {
-        return data == null ? "" : new String(data.toByteArray(), StandardCharsets.UTF_8);
+    private String text(Slice data) {
+        return data == null
+                ? ""
+                : shown.apply(new String(data.toByteArray(), StandardCharsets.UTF_8));
     }
 
     /** One object on one line. */

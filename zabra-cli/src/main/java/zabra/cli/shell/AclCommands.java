@@ -104,7 +104,7 @@ final class AclCommands {
         request.output().line("Auth scheme: User");
         List<Map<String, String>> json = new ArrayList<>();
         for (Identity identity : request.client().whoAmI().await()) {
-            request.output().line(identity.scheme() + ": " + identity.user());
+            request.output().oneLine(identity.scheme() + ": " + identity.user());
             json.add(Map.of("scheme", identity.scheme(), "user", identity.user()));
         }
         request.output().fact("identities", json);

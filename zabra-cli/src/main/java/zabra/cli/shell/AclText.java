@@ -68,7 +68,7 @@ final class AclText {
         List<Map<String, Object>> json = new ArrayList<>();
         for (Acl acl : list) {
             String permissions = letters(acl.perms());
-            output.line("'" + acl.id().scheme() + ",'" + acl.id().id());
+            output.oneLine("'" + acl.id().scheme() + ",'" + acl.id().id());
             output.line(": " + permissions);
             Map<String, Object> entry = new LinkedHashMap<>();
             entry.put("scheme", acl.id().scheme());

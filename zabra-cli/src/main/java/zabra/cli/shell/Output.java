@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import zabra.bench.load.JsonWriter;
+import zabra.cli.terminal.TerminalWriter;
+import zabra.protocol.Printable;
 
 /**
  * What the shell says: lines for people, or one line of JSON a command for programs. Events come
@@ -60,10 +62,15 @@ final class Output {
         }
     }
 
+    /** The same for text of other clients, which must stay in one line at a terminal. */
+    void oneLine(String text) {
+        line(TerminalWriter.oneLine(out, text));
+    }
+
     /** For people, on standard error: what else there is to say. */
     synchronized void note(String text) {
         if (!json) {
-            err.println(text);
+            err.println(Printable.lines(text));
         }
     }
 
@@ -94,7 +101,7 @@ final class Output {
             }
             fact("message", message);
         } else if (!message.isEmpty()) {
-            err.println(paint(Colour.RED, message));
+            err.println(paint(Colour.RED, Printable.lines(message)));
         }
     }
 
@@ -109,14 +116,14 @@ final class Output {
         if (json) {
             whole = write(new JsonWriter(), parts).toString();
         } else if (attended) {
-            whole = paint(Colour.FAINT, reason.isEmpty() ? text : text + "\n" + reason);
+            whole = reason.isEmpty() ? text : text + "\n" + reason;
         } else {
             whole = "\nWATCHER::\n\n" + text;
         }
         if (above == null) {
             out.println(whole);
         } else {
-            above.accept(whole);
+            above.accept(paint(json ? Colour.NONE : Colour.FAINT, Printable.lines(whole)));
         }
     }
 

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PrintWriter;
-import java.nio.file.Path;
 
 /**
  * One line on standard error that is written over again and again; nothing where that is no
@@ -29,7 +28,7 @@ public final class ProgressLine {
      * @param wanted false for a command that was told to be quiet
      */
     public static ProgressLine on(PrintWriter err, boolean wanted) {
-        return new ProgressLine(err, wanted && isTerminal());
+        return new ProgressLine(err, wanted && TerminalWriter.isTerminal(2));
     }
 
     public void show(String text) {
@@ -77,15 +76,5 @@ public final class ProgressLine {
                 return read;
             }
         };
-    }
-
-    /** Whether standard error is one: only the kernel knows, the JDK asks about the other two. */
-    private static boolean isTerminal() {
-        try {
-            String target = Path.of("/proc/self/fd/2").toRealPath().toString();
-            return target.startsWith("/dev/pts/") || target.startsWith("/dev/tty");
-        } catch (IOException e) {
-            return false;
-        }
     }
 }
