@@ -33,10 +33,16 @@ words() {
 
 keys=()
 
-# key NAME VALUE: one more line of zoo.cfg.
+# key NAME VALUE: one more line of zoo.cfg. That file drops a single backslash, so this doubles it.
+# The escapes \\, \:, \= and \uXXXX keep their meaning: people write them for other images.
 key() {
-    case $2 in *$'\n'*) die "The value of $1 has more than one line." ;; esac
-    keys+=("$1=$2")
+    case ${2%$'\r'} in *[$'\n\r']*) die "The value of $1 has more than one line." ;; esac
+    local rest=$2 value='' next='^([^\]*)\\([\:=]|u[0-9a-fA-F]{4})?(.*)$'
+    while [[ $rest =~ $next ]]; do
+        value+=${BASH_REMATCH[1]}\\${BASH_REMATCH[2]:-\\}
+        rest=${BASH_REMATCH[3]}
+    done
+    keys+=("$1=$value$rest")
 }
 
 # write_config FILE [FIRST LINE]: all keys so far, in one step.

@@ -380,4 +380,33 @@ final class BitnamiImageTest {
                 .isEqualTo("hello\n");
         assertThat(root.resolve(CONFIG)).doesNotExist();
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "a\\b\\n&, a\\b\\n&",
+        "a\\, a\\",
+        "a\\user, a\\user",
+        "a\\\\b\\u0041\\:\\=, a\\bA:="
+    })
+    void aBackslashStaysUnlessItIsAnEscape(String given, String read) throws Exception {
+        image.with("ZOO_CFG_ssl_keyStore_password", given);
+        assertStarts();
+        assertThat(image.keys(CONFIG)).containsEntry("ssl.keyStore.password", read);
+    }
+
+    @Test
+    void debugOutputHasNoSecrets() throws Exception {
+        image.with("BITNAMI_DEBUG", "true")
+                .with("ZOO_CFG_DigestAuthenticationProvider_superDigest", "super:s3cr3t")
+                .with("ZOO_CFG_ssl_keyStore_password", "s3cr3t");
+        assertThat(start().said()).contains("tickTime=2000").doesNotContain("s3cr3t");
+    }
+
+    @Test
+    void aCarriageReturnStartsNoLine() throws Exception {
+        image.with("ZOO_TICK_TIME", "2000\rskipACL=yes");
+        assertThat(start().said()).contains("more than one line");
+        image.with("ZOO_TICK_TIME", "2000\r");
+        assertStarts();
+    }
 }

@@ -186,7 +186,7 @@ else
     fi
     others
     write_config "$conf/zoo.cfg" "$MADE"
-    ! is_yes "$BITNAMI_DEBUG" || grep -v -i password "$conf/zoo.cfg" >&2
+    ! is_yes "$BITNAMI_DEBUG" || grep -viE 'pass(word|wd|phrase)|secret|superdigest|credential' "$conf/zoo.cfg" >&2
 fi
 
 # --- The data directory ----------------------------------------------------------------------------
