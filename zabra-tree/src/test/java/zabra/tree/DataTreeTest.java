@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import zabra.protocol.Acl;
 import zabra.protocol.EphemeralOwner;
@@ -366,5 +367,12 @@ class DataTreeTest {
     private static Txn setData(String path, String data, int version) {
         return new Txn.SetData(
                 OpCode.SET_DATA, path, Slice.of(data.getBytes(StandardCharsets.UTF_8)), version);
+    }
+
+    @Test
+    void aDeepTreeNeedsNoLargeStack() throws Exception {
+        FutureTask<Void> task = new FutureTask<>(this::aVeryDeepPathIsNoDeepRecursion, null);
+        Thread.ofPlatform().stackSize(160 << 10).start(task);
+        task.get();
     }
 }

@@ -134,4 +134,12 @@ final class TicketsTest {
                 .isInstanceOf(SaslException.class)
                 .hasMessageContaining("does not know the requested service");
     }
+
+    @Test
+    void aPrincipalWithoutAHostIsRefused() throws Exception {
+        QuorumLogins logins = logins("eve", kdc.keytab("eve"));
+        assertThatThrownBy(() -> meet(logins.connect("localhost"), logins.accept()))
+                .isInstanceOf(SaslException.class)
+                .hasMessageStartingWith("it is eve@EXAMPLE.COM, and the configuration has no");
+    }
 }
