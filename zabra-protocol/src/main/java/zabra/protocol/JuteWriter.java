@@ -52,6 +52,14 @@ public final class JuteWriter {
         position = 0;
     }
 
+    /** Like {@link #clear}, but an array that has grown beyond {@code bytesMax} is not kept. */
+    public void clearAndShrink(int bytesMax) {
+        position = 0;
+        if (bytes.length > bytesMax) {
+            bytes = new byte[bytesMax / 4];
+        }
+    }
+
     /** Takes back all that was written after {@code mark}, an earlier {@link #position}. */
     public void truncate(int mark) {
         if (mark < 0 || mark > position) {
@@ -159,7 +167,8 @@ public final class JuteWriter {
         return this;
     }
 
-    private static int utf8Length(String value) {
+    /** The bytes that {@link #writeString} writes after the length. */
+    public static int utf8Length(String value) {
         long length = value.length();
         for (int i = 0; i < value.length(); i++) {
             char c = value.charAt(i);

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import zabra.protocol.Acl;
+import zabra.protocol.HeapBytes;
 
 /**
  * The access control lists in use, each once, under small keys from 1. A znode holds a key; the
@@ -14,6 +15,7 @@ import zabra.protocol.Acl;
  */
 final class AclTable {
     static final int OPEN_KEY = -1;
+    private static final int ENTRY_BYTES = 96;
 
     private final Map<List<Acl>, Integer> keys = new HashMap<>();
 
@@ -23,6 +25,7 @@ final class AclTable {
 
     private final List<Integer> free = new ArrayList<>();
     private int count;
+    private long heapBytes;
 
     /** The key of a list; counts nothing, so it holds only until the next release. */
     int intern(List<Acl> list) {
@@ -46,6 +49,7 @@ final class AclTable {
         }
         keys.put(list, key);
         count++;
+        heapBytes += ENTRY_BYTES + HeapBytes.ofAcl(list);
         return key;
     }
 
@@ -74,6 +78,7 @@ final class AclTable {
     }
 
     private void drop(int key) {
+        heapBytes -= ENTRY_BYTES + HeapBytes.ofAcl(list(key));
         keys.remove(lists.set(key - 1, null));
         free.add(key);
         count--;
@@ -91,5 +96,13 @@ final class AclTable {
     /** The lists by key - 1, null where a key is free: a copy. */
     List<List<Acl>> copy() {
         return new ArrayList<>(lists);
+    }
+
+    boolean contains(List<Acl> list) {
+        return list.equals(Acl.OPEN) || keys.containsKey(list);
+    }
+
+    long heapBytes() {
+        return heapBytes;
     }
 }

@@ -1,5 +1,7 @@
 package zabra.tree;
 
+import zabra.protocol.HeapBytes;
+
 /**
  * How a tree cuts up its memory.
  *
@@ -52,5 +54,10 @@ public record ChunkLayout(int chunkBytes, int granuleBytes) {
     /** What is longer gets an array of its own. */
     int sharedMax() {
         return chunkBytes >> 2;
+    }
+
+    /** The heap that an array takes. */
+    long heapBytes(int length) {
+        return HeapBytes.ofArray(length, (long) chunkBytes + HEADER_BYTES);
     }
 }

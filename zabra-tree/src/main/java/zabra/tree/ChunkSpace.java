@@ -55,6 +55,9 @@ final class ChunkSpace {
 
     private long capacity;
     private long liveBytes;
+    private long heapBytes;
+    private long retiredBytes;
+    private long freedBytes;
 
     ChunkSpace(ChunkLayout layout) {
         this(layout, 1 << (Integer.SIZE - layout.granuleBits()));
@@ -100,6 +103,7 @@ final class ChunkSpace {
         int rounded = chunks.rounded(bytes);
         live[number] -= rounded;
         liveBytes -= rounded;
+        freedBytes += rounded;
         if (live[number] == 0 && number != current) {
             drop(number);
         }
@@ -130,6 +134,10 @@ final class ChunkSpace {
     private void drop(int number) {
         byte[] array = chunks.arrays[number];
         capacity -= array.length;
+        heapBytes -= layout.heapBytes(array.length);
+        if (generations[number] != generation) {
+            retiredBytes += layout.heapBytes(array.length);
+        }
         chunks.arrays[number] = null;
         evacuated[number] = false;
         if (generations[number] == generation && array.length == layout.chunkBytes()) {
@@ -185,11 +193,32 @@ final class ChunkSpace {
         live[number] = 0;
         generations[number] = generation;
         capacity += array.length;
+        heapBytes += layout.heapBytes(array.length);
         return number;
     }
 
     long liveBytes() {
         return liveBytes;
+    }
+
+    /** The heap that the chunks take. */
+    long heapBytes() {
+        return heapBytes;
+    }
+
+    /** The sum of all chunks that were dropped after an image had taken them. */
+    long retiredBytes() {
+        return retiredBytes;
+    }
+
+    /** How many chunks all places that were ever freed would fill. */
+    long freedChunks() {
+        return freedBytes / layout.chunkBytes();
+    }
+
+    /** Whether a server that is short of memory would gain enough by moving what lives. */
+    boolean hasGarbage() {
+        return garbage() > Math.max(layout.chunkBytes(), capacity / LEVELS);
     }
 
     /** What the arrays hold that is neither alive nor room for what comes next. */

@@ -11,8 +11,11 @@ import zabra.protocol.EphemeralOwner;
 import zabra.protocol.JuteWriter;
 import zabra.protocol.OpCode;
 import zabra.protocol.Slice;
+import zabra.protocol.Zxid;
+import zabra.protocol.snapshot.DelegatingVisitor;
 import zabra.protocol.snapshot.StateImage;
 import zabra.protocol.snapshot.StateVisitor;
+import zabra.protocol.snapshot.ZnodeRecord;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.protocol.txn.Txn;
 
@@ -37,6 +40,8 @@ public final class DataTree {
     private final Quotas quotas = new CurrentQuotas();
     private TreeState state;
     private long incarnation;
+    private boolean unloaded;
+    private long digestBeforeUnload;
     private long lastZxid;
 
     /** What {@code /zookeeper/config} holds here, whatever state comes; null where nothing does. */
@@ -117,7 +122,7 @@ public final class DataTree {
 
     /** Digest version 2 of the whole tree; 0 when digests are off. */
     public long digest() {
-        return state.store.digest();
+        return unloaded ? digestBeforeUnload : state.store.digest();
     }
 
     /**
@@ -177,6 +182,7 @@ public final class DataTree {
      *     as clients see it directly after that part, in order; null if nobody asked
      */
     public void apply(LoggedTxn txn, TreeListener listener, JuteWriter stats) {
+        checkLoaded();
         state.writeStatsTo(stats);
         apply(txn.txn(), txn, listener);
         state.writeStatsTo(null);
@@ -265,6 +271,11 @@ public final class DataTree {
         return state.owners.ephemerals(sessionId);
     }
 
+    /** The length of an encoded list of the session's ephemerals that begin with the prefix. */
+    public long ephemeralPathBytes(long sessionId, String prefix) {
+        return state.owners.pathBytes(sessionId, prefix);
+    }
+
     /** Every session that owns ephemerals, in the order of ids, with their paths: copies. */
     public void forEachEphemeralOwner(BiConsumer<Long, List<String>> consumer) {
         state.owners.forEachEphemeralOwner(consumer);
@@ -314,6 +325,40 @@ public final class DataTree {
         return state.store.names.space().garbage();
     }
 
+    /** The heap that the znodes take, with their garbage, tables, ACLs and indexes. */
+    public long heapBytes() {
+        return state.heapBytes();
+    }
+
+    /**
+     * The sum of all memory that this state has dropped after an image had taken it. While an image
+     * is in use, it keeps the growth of this number in the heap.
+     */
+    public long retiredBytes() {
+        return state.store.names.space().retiredBytes();
+    }
+
+    /** Grows whenever znodes take another chunk of the heap. Cheap enough for each transaction. */
+    public long chunkBytes() {
+        ChunkSpace space = state.store.names.space();
+        return space.heapBytes() + space.retiredBytes();
+    }
+
+    /**
+     * Does a short step of freeing the space of deleted znodes. The writer calls it in the write
+     * side of the tree lock.
+     *
+     * @return false if there is nothing to gain
+     */
+    public boolean compact() {
+        return state.store.names.compact();
+    }
+
+    /** Whether a znode can get this ACL without taking more memory. */
+    public boolean hasAcl(List<Acl> acl) {
+        return state.store.acls.contains(acl);
+    }
+
     /** Quota limits and usage: a view, also of states loaded later. */
     public Quotas quotas() {
         return quotas;
@@ -329,7 +374,36 @@ public final class DataTree {
      * writer's next change of each. Writer thread only; the image may be read from any thread.
      */
     public StateImage image() {
+        checkLoaded();
         return new TreeImage(lastZxid, sessions, state.store);
+    }
+
+    /** Hands over what the tree has now, even if it is unloaded. Writer thread only. */
+    public void accept(StateVisitor visitor) {
+        new TreeImage(lastZxid, sessions, state.store).accept(visitor);
+    }
+
+    /**
+     * Frees the memory for a tree that this one will {@link #become}. Until then it has its last
+     * zxid, its digest and a {@link TreeSample}, and refuses transactions and images. The writer
+     * calls it in the write side of the tree lock.
+     */
+    public void unload() {
+        TreeState whole = state;
+        digestBeforeUnload = digest();
+        new TreeSample(whole, load(lastZxid)).copy(Zxid.epoch(lastZxid));
+        whole.store.names.discard();
+        unloaded = true;
+    }
+
+    public boolean isUnloaded() {
+        return unloaded;
+    }
+
+    private void checkLoaded() {
+        if (unloaded) {
+            throw new IllegalStateException("the tree is unloaded");
+        }
     }
 
     /**
@@ -339,8 +413,29 @@ public final class DataTree {
      * not handed over before is refused with a {@link zabra.protocol.MarshallingException}.
      */
     public StateVisitor load(long lastZxid) {
+        return load(lastZxid, new TreeState(options, layout, hashSeed));
+    }
+
+    /**
+     * As the other, but a znode beyond this much heap is refused with a {@link
+     * TreeTooLargeException}.
+     */
+    public StateVisitor load(long lastZxid, long heapBytesMax) {
+        TreeState fresh = new TreeState(options, layout, hashSeed);
+        return new DelegatingVisitor(load(lastZxid, fresh)) {
+            @Override
+            public void znode(ZnodeRecord record) {
+                super.znode(record);
+                if (fresh.heapBytes() > heapBytesMax) {
+                    throw new TreeTooLargeException(heapBytesMax);
+                }
+            }
+        };
+    }
+
+    private StateVisitor load(long lastZxid, TreeState fresh) {
         return new TreeLoader(
-                new TreeState(options, layout, hashSeed),
+                fresh,
                 (loadedState, loadedSessions) -> {
                     state = loadedState;
                     incarnation++;
@@ -359,6 +454,8 @@ public final class DataTree {
         if (other == this || !options.equals(other.options)) {
             throw new IllegalArgumentException("a tree of " + other.options + ", not " + options);
         }
+        state.store.names.discard();
+        unloaded = false;
         state = other.state;
         incarnation++;
         sessions.clear();

@@ -42,6 +42,10 @@ final class Directories {
         return generation;
     }
 
+    int count() {
+        return limit - ROOT - freeCount;
+    }
+
     /** One more than the highest number. */
     int limit() {
         return limit;
@@ -98,5 +102,10 @@ final class Directories {
             pageGenerations[page] = generation;
         }
         pages[page][number & PAGE - 1] = directory;
+    }
+
+    /** Nothing is used any more. Images keep what they have. */
+    void discard() {
+        pages = new Directory[0][];
     }
 }

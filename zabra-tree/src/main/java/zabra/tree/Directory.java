@@ -41,6 +41,9 @@ final class Directory {
     /** The data bytes of all znodes below. */
     long bytesBelow;
 
+    /** The UTF-8 bytes of the names of the children. */
+    long nameBytes;
+
     /** The digest of this znode alone, unsigned, kept so that its data is not summed up twice. */
     int digest;
 
@@ -59,6 +62,7 @@ final class Directory {
         childCount = other.childCount;
         descendants = other.descendants;
         bytesBelow = other.bytesBelow;
+        nameBytes = other.nameBytes;
         digest = other.digest;
         slots = other.slots == null ? null : other.slots.clone();
         segments = other.segments == null ? null : other.segments.clone();

@@ -24,6 +24,12 @@ final class Evacuation {
     private boolean running;
     private int next;
 
+    /** The garbage when the last round began. */
+    private long garbageBefore;
+
+    /** {@link ChunkSpace#freedChunks} after the last round that gained nothing. */
+    private long uselessAt = -1;
+
     /** Of a directory in segments: the first hash not looked at, 0 … 2^32. */
     private long nextHash;
 
@@ -35,10 +41,28 @@ final class Evacuation {
 
     /** Goes on, or begins where there is enough to gain. */
     void step() {
+        if (running || memory.space.isSparse()) {
+            advance();
+        }
+    }
+
+    /**
+     * Like {@link #step}, but begins for less garbage, because memory is short.
+     *
+     * @return false if there is nothing to gain
+     */
+    boolean compact() {
+        boolean useful =
+                running || (memory.space.hasGarbage() && memory.space.freedChunks() > uselessAt);
+        if (useful) {
+            advance();
+        }
+        return useful;
+    }
+
+    private void advance() {
         if (!running) {
-            if (!memory.space.isSparse()) {
-                return;
-            }
+            garbageBefore = memory.space.garbage();
             memory.space.beginEvacuation();
             running = true;
             next = 1;
@@ -50,6 +74,9 @@ final class Evacuation {
             if (next >= directories.limit()) {
                 memory.space.endEvacuation();
                 running = false;
+                if (memory.space.garbage() >= garbageBefore) {
+                    uselessAt = memory.space.freedChunks();
+                }
             } else {
                 rest -= DIRECTORY_COST + visit(next);
             }

@@ -21,6 +21,12 @@ import zabra.protocol.snapshot.ZnodeRecord;
  * an image ends the generation, and sends the place back to the root.
  */
 final class Namespace {
+    /** A slot in a table that is half full. */
+    private static final int SLOT_BYTES = 16;
+
+    /** A directory with its smallest table. */
+    private static final int DIRECTORY_BYTES = 104;
+
     private final long seed;
     private final long[] rootSlot = new long[1];
     private final ZnodeMemory memory;
@@ -84,9 +90,28 @@ final class Namespace {
         return new NamespaceImage(shown, rootRef());
     }
 
+    /**
+     * Frees the memory although views of readers still refer to this. Images keep what they have.
+     */
+    void discard() {
+        memory.chunks().arrays = new byte[0][];
+        directories.discard();
+    }
+
     /** Between two changes: moves znodes where that frees memory. */
     void tidy() {
         evacuation.step();
+    }
+
+    /** See {@link Evacuation#compact}. */
+    boolean compact() {
+        return evacuation.compact();
+    }
+
+    /** The heap that the directories and their tables take. */
+    long tableBytes() {
+        return (long) SLOT_BYTES * root().descendants
+                + (long) DIRECTORY_BYTES * directories.count();
     }
 
     /**
@@ -220,6 +245,7 @@ final class Namespace {
         int dataLength = Math.max(0, child.dataLength);
         parent.insert(hash, leaf);
         parent.descendants++;
+        parent.nameBytes += pathTo - pathFrom;
         parent.bytesBelow += dataLength;
         for (int i = 0; i < depth; i++) {
             trail[i].descendants++;
@@ -238,7 +264,9 @@ final class Namespace {
         long child = holder[index];
         int childIndex = index;
         up();
-        own().remove(Slots.hash(child), childIndex);
+        Directory parent = own();
+        parent.remove(Slots.hash(child), childIndex);
+        parent.nameBytes -= pathLength - trailPath.end(depth) - 1;
         memory.remove(Slots.ref(child));
     }
 

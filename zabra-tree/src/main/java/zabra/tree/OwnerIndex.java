@@ -8,14 +8,20 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import zabra.protocol.EphemeralOwner;
+import zabra.protocol.HeapBytes;
+import zabra.protocol.JuteWriter;
 
 /** The paths of ephemerals by session, of containers, and of TTL nodes. */
 final class OwnerIndex {
+    /** An entry of a set, and its places in the lists that closing a session makes. */
+    private static final int ENTRY_BYTES = 48;
+
     private final TreeOptions options;
     private final Map<Long, Set<String>> ephemerals = new HashMap<>();
     private final Set<String> containers = new HashSet<>();
     private final Set<String> ttlNodes = new HashSet<>();
     private int ephemeralCount;
+    private long heapBytes;
 
     OwnerIndex(TreeOptions options) {
         this.options = options;
@@ -23,6 +29,7 @@ final class OwnerIndex {
 
     /** A znode appeared; a stored owner of 0 is in no index. */
     void add(String path, long owner) {
+        heapBytes += heapBytes(path, owner);
         if (owner == EphemeralOwner.CONTAINER) {
             containers.add(path);
         } else if (options.isTtl(owner)) {
@@ -35,6 +42,7 @@ final class OwnerIndex {
 
     /** A znode is gone. */
     void remove(String path, long owner) {
+        heapBytes -= heapBytes(path, owner);
         if (owner == EphemeralOwner.CONTAINER) {
             containers.remove(path);
         } else if (options.isTtl(owner)) {
@@ -50,6 +58,14 @@ final class OwnerIndex {
         }
     }
 
+    private static long heapBytes(String path, long owner) {
+        return owner == 0 ? 0 : ENTRY_BYTES + HeapBytes.of(path);
+    }
+
+    long heapBytes() {
+        return heapBytes;
+    }
+
     int ephemeralCount() {
         return ephemeralCount;
     }
@@ -57,6 +73,13 @@ final class OwnerIndex {
     List<String> ephemerals(long session) {
         Set<String> paths = ephemerals.get(session);
         return paths == null ? List.of() : sorted(paths);
+    }
+
+    long pathBytes(long session, String prefix) {
+        return ephemerals.getOrDefault(session, Set.of()).stream()
+                .filter(path -> path.startsWith(prefix))
+                .mapToLong(path -> Integer.BYTES + JuteWriter.utf8Length(path))
+                .sum();
     }
 
     /** In the order of session ids. */

@@ -1,8 +1,10 @@
 package zabra.tree;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import zabra.protocol.HeapBytes;
 
 /** The quotas in force: those whose limits znode exists, by the path they limit. */
 final class QuotaTable implements Quotas {
@@ -10,7 +12,17 @@ final class QuotaTable implements Quotas {
     static final String LIMITS = "/zookeeper_limits";
     static final String STATS = "/zookeeper_stats";
 
+    private static final int ENTRY_BYTES = 224;
+
     private final Map<String, Quota> quotas = new HashMap<>();
+
+    /** How many paths of quotas have each {@link #fingerprint}. */
+    private final Map<Long, Integer> fingerprints = new HashMap<>();
+
+    /** No quota has a longer path. */
+    private int lengthMax;
+
+    private long heapBytes;
 
     /** One in force; limits null where unparsable. */
     private static final class Quota {
@@ -60,6 +72,9 @@ final class QuotaTable implements Quotas {
     }
 
     void put(String quotaPath, Limits limits, Usage usage) {
+        if (!contains(quotaPath)) {
+            index(quotaPath, 1);
+        }
         Quota quota = quotas.computeIfAbsent(quotaPath, _ -> new Quota());
         quota.limits = limits;
         quota.usage = usage;
@@ -78,7 +93,26 @@ final class QuotaTable implements Quotas {
     }
 
     void remove(String quotaPath) {
-        quotas.remove(quotaPath);
+        if (quotas.remove(quotaPath) != null) {
+            index(quotaPath, -1);
+        }
+    }
+
+    private void index(String quotaPath, int change) {
+        fingerprints.merge(
+                fingerprint(quotaPath.length(), quotaPath.hashCode()),
+                change,
+                (before, more) -> before + more == 0 ? null : before + more);
+        lengthMax = Math.max(lengthMax, quotaPath.length());
+        heapBytes += change * (ENTRY_BYTES + HeapBytes.of(quotaPath));
+    }
+
+    private static long fingerprint(int length, int hash) {
+        return (long) length << Integer.SIZE | Integer.toUnsignedLong(hash);
+    }
+
+    long heapBytes() {
+        return heapBytes;
     }
 
     @Override
@@ -86,11 +120,21 @@ final class QuotaTable implements Quotas {
         if (quotas.isEmpty()) {
             return null;
         }
-        for (String prefix = path; prefix.length() > 1; ) {
-            if (quotas.containsKey(prefix)) {
+        // One pass hashes all prefixes. To copy each of them would cost the square of the depth.
+        List<Integer> candidates = new ArrayList<>();
+        int hash = 0;
+        for (int end = 1; end <= Math.min(path.length(), lengthMax); end++) {
+            hash = 31 * hash + path.charAt(end - 1);
+            if ((end == path.length() || path.charAt(end) == '/')
+                    && fingerprints.containsKey(fingerprint(end, hash))) {
+                candidates.add(end);
+            }
+        }
+        for (int end : candidates.reversed()) {
+            String prefix = path.substring(0, end);
+            if (contains(prefix)) {
                 return prefix;
             }
-            prefix = prefix.substring(0, Math.max(0, prefix.lastIndexOf('/')));
         }
         return null;
     }

@@ -242,6 +242,14 @@ final class TreeState {
         return node;
     }
 
+    long heapBytes() {
+        return names.space().heapBytes()
+                + names.tableBytes()
+                + acls.heapBytes()
+                + owners.heapBytes()
+                + quotas.heapBytes();
+    }
+
     QuotaUsage quotaUsage() {
         return quotaUsage;
     }

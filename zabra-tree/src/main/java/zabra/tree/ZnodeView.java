@@ -87,6 +87,12 @@ public final class ZnodeView {
         return znodes.childCount(node);
     }
 
+    /** The UTF-8 bytes of the names of all children. */
+    public long childNameBytes() {
+        Directory directory = znodes.directory(node);
+        return directory == null ? 0 : directory.nameBytes;
+    }
+
     public List<Acl> acl() {
         return acl;
     }

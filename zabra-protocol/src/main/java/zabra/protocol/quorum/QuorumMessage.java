@@ -1,6 +1,7 @@
 package zabra.protocol.quorum;
 
 import java.util.List;
+import zabra.protocol.HeapBytes;
 import zabra.protocol.Id;
 import zabra.protocol.JuteReader;
 import zabra.protocol.MarshallingException;
@@ -115,6 +116,8 @@ public sealed interface QuorumMessage {
      * object, so the transaction is encoded once, and decoded at most once.
      */
     final class Proposal implements QuorumMessage {
+        private static final int OBJECT_BYTES = 64;
+
         private final long zxid;
         private final Slice txn;
         private LoggedTxn decoded;
@@ -141,6 +144,11 @@ public sealed interface QuorumMessage {
 
         public long zxid() {
             return zxid;
+        }
+
+        /** The heap that this takes while it is not decoded. */
+        public long heapBytes() {
+            return OBJECT_BYTES + HeapBytes.ofArray(txn.array().length);
         }
 
         /** The encoded transaction. */

@@ -6,6 +6,7 @@ import zabra.protocol.Slice;
 /** Encodes the transactions that this server makes. One thread. */
 public final class TxnEncoder {
     private static final byte[] NOTHING = {};
+    private static final int KEPT_BYTES_MAX = 256 << 10;
 
     private final JuteWriter scratch = new JuteWriter(4096);
     private final JuteWriter around = new JuteWriter(0);
@@ -14,7 +15,9 @@ public final class TxnEncoder {
     public Slice encode(LoggedTxn txn) {
         scratch.clear();
         txn.write(scratch);
-        return Slice.of(scratch.toByteArray());
+        Slice encoded = Slice.of(scratch.toByteArray());
+        scratch.clearAndShrink(KEPT_BYTES_MAX);
+        return encoded;
     }
 
     /**

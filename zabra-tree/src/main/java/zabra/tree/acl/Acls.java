@@ -3,9 +3,11 @@ package zabra.tree.acl;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import zabra.protocol.Acl;
 import zabra.protocol.Id;
 
@@ -16,6 +18,14 @@ public final class Acls {
 
     private static final String WORLD = Id.ANYONE.scheme();
     private static final String AUTH = "auth";
+
+    /**
+     * {@code auth} entries times identities. No transaction of the default size has room for more.
+     */
+    private static final int EXPANDED_MAX = 100_000;
+
+    /** With more entries and more identities than this, comparing each with each is too slow. */
+    private static final int FEW = 16;
 
     private final Map<String, AuthProvider> providers = new HashMap<>();
     private final boolean skip;
@@ -49,6 +59,39 @@ public final class Acls {
         if (skip || acl == null || acl.isEmpty()) {
             return true;
         }
+        return isGranted(
+                acl,
+                perms,
+                acl.size() > FEW && identities.size() > FEW
+                        ? relevant(acl, perms, identities)
+                        : identities);
+    }
+
+    /**
+     * The identities, but of the many digests that a client can add only one that has the
+     * permission.
+     */
+    private static List<Id> relevant(List<Acl> acl, int perms, List<Id> identities) {
+        List<Id> relevant = new ArrayList<>();
+        Set<String> digests = new HashSet<>();
+        for (Id identity : identities) {
+            if (identity.scheme().equals(DigestAuthProvider.SCHEME)) {
+                digests.add(identity.id());
+            } else {
+                relevant.add(identity);
+            }
+        }
+        acl.stream()
+                .filter(entry -> (entry.perms() & perms) != 0)
+                .map(Acl::id)
+                .filter(id ->
+                        id.scheme().equals(DigestAuthProvider.SCHEME) && digests.contains(id.id()))
+                .findFirst()
+                .ifPresent(relevant::add);
+        return relevant;
+    }
+
+    private boolean isGranted(List<Acl> acl, int perms, List<Id> identities) {
         for (int i = 0; i < acl.size(); i++) {
             Acl entry = acl.get(i);
             if ((entry.perms() & perms) != 0 && isMeant(entry.id(), identities)) {
@@ -89,8 +132,8 @@ public final class Acls {
      * The list to store for what a client asked: exact duplicates dropped (the first stays), then
      * {@code auth} entries expanded, with their permissions, to the identities that may stand in
      * lists (what they expand to may double another entry). Null where it is not well-formed
-     * (INVALIDACL): null or empty, an {@code auth} that expands to nothing, an unknown scheme, or
-     * an id its scheme cannot have. Immutable.
+     * (INVALIDACL): null or empty, an {@code auth} that expands to nothing or to too much, an
+     * unknown scheme, or an id its scheme cannot have. Immutable.
      */
     public List<Acl> normalize(List<Acl> asked, List<Id> identities) {
         if (Acl.OPEN.equals(asked)) {
@@ -103,7 +146,7 @@ public final class Acls {
         Collection<Acl> distinct = asked.size() == 1 ? asked : new LinkedHashSet<>(asked);
         for (Acl entry : distinct) {
             if (AUTH.equals(entry.id().scheme())) {
-                if (!expand(entry.perms(), identities, result)) {
+                if (!expand(entry.perms(), identities, result) || result.size() > EXPANDED_MAX) {
                     return null;
                 }
             } else if (isWellFormed(entry.id())) {

@@ -3,7 +3,6 @@ package zabra.tree.prepare;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -27,6 +26,10 @@ import zabra.tree.ZnodeView;
  */
 final class PendingTree {
     private static final int POOLED_MAX = 4096;
+    private static final int POOLED_PATH_MAX = 256;
+
+    /** A pending znode with its entries here, without the characters of its path. */
+    private static final int ZNODE_BYTES = 256;
 
     private final DataTree tree;
     private final boolean extendedTypes;
@@ -62,6 +65,7 @@ final class PendingTree {
     private long preparedThrough = Long.MIN_VALUE;
     private long appliedThrough = Long.MIN_VALUE;
     private long digest;
+    private long heapBytes;
 
     PendingTree(DataTree tree, boolean extendedTypes, boolean digests) {
         this.tree = tree;
@@ -100,9 +104,7 @@ final class PendingTree {
         PendingZnode znode = shown[nextShown];
         nextShown ^= 1;
         znode.path = path;
-        znode.row.dataBytes = view.dataArray();
-        znode.row.dataOffset = view.dataOffset();
-        znode.row.dataLength = view.dataLength();
+        showData(znode);
         znode.row.czxid = view.czxid();
         znode.row.mzxid = view.mzxid();
         znode.row.pzxid = view.pzxid();
@@ -117,6 +119,13 @@ final class PendingTree {
         znode.digest = view.digest();
         znode.exists = true;
         return znode;
+    }
+
+    private void showData(PendingZnode znode) {
+        znode.row.dataBytes = view.dataArray();
+        znode.row.dataOffset = view.dataOffset();
+        znode.row.dataLength = view.dataLength();
+        znode.hasDataInTree = true;
     }
 
     boolean exists(String path) {
@@ -186,7 +195,7 @@ final class PendingTree {
             znode.path = path;
             znode.exists = false;
         }
-        beginChange(znode, false);
+        beginChange(znode);
         znode.exists = true;
         znode.data(data);
         znode.row.czxid = zxid;
@@ -204,7 +213,7 @@ final class PendingTree {
     }
 
     void delete(PendingZnode parent, PendingZnode znode) {
-        beginChange(znode, false);
+        beginChange(znode);
         znode.exists = false;
         znode.data(null);
         endChange(znode);
@@ -212,7 +221,7 @@ final class PendingTree {
     }
 
     private void changeParent(PendingZnode parent, int cversion, long pzxid, int moreChildren) {
-        beginChange(parent, true);
+        beginChange(parent);
         ZnodeRecord row = parent.row;
         if (digests) {
             parent.digest =
@@ -232,7 +241,7 @@ final class PendingTree {
     }
 
     void setData(PendingZnode znode, Slice data, int version) {
-        beginChange(znode, false);
+        beginChange(znode);
         znode.data(data);
         znode.row.version = version;
         znode.row.mzxid = zxid;
@@ -241,13 +250,17 @@ final class PendingTree {
     }
 
     void setAcl(PendingZnode znode, List<Acl> acl, int aversion) {
-        beginChange(znode, true);
+        beginChange(znode);
+        if (znode.hasDataInTree && isInTree(znode.path)) {
+            // The digest needs the data.
+            showData(znode);
+        }
         znode.acl = acl;
         znode.row.aversion = aversion;
         endChange(znode);
     }
 
-    private void beginChange(PendingZnode znode, boolean keepsData) {
+    private void beginChange(PendingZnode znode) {
         if (digests && znode.exists) {
             digest -= znode.digest;
         }
@@ -261,7 +274,7 @@ final class PendingTree {
                 return;
             }
         } else {
-            remember(znode, keepsData);
+            remember(znode);
         }
         znode.lastZxid = zxid;
         touched.add(zxid, znode);
@@ -278,8 +291,8 @@ final class PendingTree {
         }
     }
 
-    /** From now on this object is the znode: the tree's own bytes may change under it. */
-    private void remember(PendingZnode znode, boolean keepsData) {
+    /** From now on this object is the znode. */
+    private void remember(PendingZnode znode) {
         for (int i = 0; i < shown.length; i++) {
             if (shown[i] == znode) {
                 shown[i] = pooled();
@@ -287,13 +300,7 @@ final class PendingTree {
         }
         encode(znode.path);
         znode.setPath(utf8, utf8Length);
-        if (keepsData && znode.row.dataLength > 0) {
-            int from = znode.row.dataOffset;
-            znode.data(
-                    Slice.of(
-                            Arrays.copyOfRange(
-                                    znode.row.dataBytes, from, from + znode.row.dataLength)));
-        }
+        heapBytes += heapBytes(znode.path);
         znode.isPending = true;
         pending.put(znode.path, znode);
     }
@@ -363,11 +370,12 @@ final class PendingTree {
 
     private void forget(PendingZnode znode) {
         pending.remove(znode.path);
+        heapBytes -= heapBytes(znode.path);
         znode.isPending = false;
         znode.lastZxid = 0;
         znode.acl = null;
         znode.data(null);
-        if (pool.size() < POOLED_MAX) {
+        if (pool.size() < POOLED_MAX && znode.path.length() <= POOLED_PATH_MAX) {
             pool.addLast(znode);
         }
     }
@@ -387,6 +395,7 @@ final class PendingTree {
     /** Nothing pending will ever be applied. */
     void reset() {
         pending.clear();
+        heapBytes = 0;
         ephemerals.clear();
         touched.clear();
         preparedThrough = Long.MIN_VALUE;
@@ -396,5 +405,15 @@ final class PendingTree {
     /** How many znodes are pending: for tests of what is forgotten. */
     int size() {
         return pending.size();
+    }
+
+    /** The heap that the pending znodes take. */
+    long heapBytes() {
+        return heapBytes;
+    }
+
+    /** The heap that a pending znode with this path takes. */
+    static long heapBytes(String path) {
+        return ZNODE_BYTES + 2L * path.length();
     }
 }

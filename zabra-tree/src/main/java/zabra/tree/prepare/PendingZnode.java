@@ -18,6 +18,11 @@ final class PendingZnode {
     /** False for one that is deleted, which the tree does not know yet. */
     boolean exists;
 
+    /**
+     * No pending transaction has set the data. The row's bytes are the tree's, and may have moved.
+     */
+    boolean hasDataInTree;
+
     /** Of the row as it stands. */
     long digest;
 
@@ -43,6 +48,7 @@ final class PendingZnode {
 
     void data(Slice data) {
         row.setData(data);
+        hasDataInTree = false;
     }
 
     /** All but the path, which never changes while it is pending. */
@@ -52,6 +58,7 @@ final class PendingZnode {
         row.dataOffset = from.dataOffset;
         row.dataLength = from.dataLength;
         row.setStat(from);
+        hasDataInTree = other.hasDataInTree;
         acl = other.acl;
         childCount = other.childCount;
         exists = other.exists;

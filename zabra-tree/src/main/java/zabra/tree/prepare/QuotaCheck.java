@@ -1,5 +1,7 @@
 package zabra.tree.prepare;
 
+import java.util.List;
+import zabra.protocol.Acl;
 import zabra.protocol.ErrorCode;
 import zabra.tree.DataTree;
 import zabra.tree.Quotas;
@@ -45,6 +47,11 @@ final class QuotaCheck {
             return ErrorCode.SYSTEMERROR;
         }
         return lengthChange == 0 ? ErrorCode.OK : ofQuota(path, 0, lengthChange);
+    }
+
+    /** {@link ErrorCode#OK}, or why the ACL cannot be set. */
+    ErrorCode ofSetAcl(List<Acl> acl) {
+        return full && !tree.hasAcl(acl) ? ErrorCode.SYSTEMERROR : ErrorCode.OK;
     }
 
     private ErrorCode ofQuota(String path, int countChange, int lengthChange) {

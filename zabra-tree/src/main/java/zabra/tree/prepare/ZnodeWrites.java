@@ -291,6 +291,10 @@ final class ZnodeWrites {
         if (isOtherVersion(op.version(), znode.row.aversion)) {
             return Failures.of(ErrorCode.BADVERSION);
         }
+        ErrorCode room = quotas.ofSetAcl(acl);
+        if (room != ErrorCode.OK) {
+            return Failures.of(room);
+        }
         int aversion = znode.row.aversion + 1;
         Txn txn = new Txn.SetAcl(op.path(), acl, aversion);
         if (!sizes.fits(txn)) {

@@ -30,6 +30,9 @@ abstract class Ids<T> {
 
     abstract boolean same(T a, T b);
 
+    /** A thing came into use (+1), or went out of it (-1). */
+    void counted(T value, int change) {}
+
     /** The number of things in use. */
     final int count() {
         return count;
@@ -79,6 +82,7 @@ abstract class Ids<T> {
         values[id] = value;
         uses[id] = 0;
         count++;
+        counted(value, 1);
         place(id);
         return id;
     }
@@ -96,6 +100,7 @@ abstract class Ids<T> {
             throw new IllegalStateException("id " + id + " released too often");
         }
         unplace(id);
+        counted(values[id], -1);
         values[id] = null;
         uses[id] = -2 - firstFree;
         firstFree = id;

@@ -17,6 +17,13 @@ final class IntMultimap {
     /** The set where {@link #single} says {@link #MANY}; only as long as was ever needed. */
     private IntSet[] many = {};
 
+    private int sets;
+
+    /** How many keys have more than one value. */
+    int sets() {
+        return sets;
+    }
+
     int size(int key) {
         int only = only(key);
         return only == MANY ? many[key].size() : only == NONE ? 0 : 1;
@@ -51,6 +58,7 @@ final class IntMultimap {
             many = Arrays.copyOf(many, Math.max(key + 1, many.length + many.length / 2));
         }
         many[key] = new IntSet();
+        sets++;
         many[key].add(only - 1);
         many[key].add(value);
         single[key] = MANY;
@@ -66,6 +74,7 @@ final class IntMultimap {
                 int[] last = new int[1];
                 many[key].copyTo(last);
                 many[key] = null;
+                sets--;
                 single[key] = last[0] + 1;
             }
             return removed;
@@ -82,6 +91,7 @@ final class IntMultimap {
         int only = only(key);
         if (only == MANY) {
             many[key] = null;
+            sets--;
         }
         if (only != NONE) {
             single[key] = NONE;

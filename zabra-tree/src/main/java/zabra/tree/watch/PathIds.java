@@ -1,7 +1,14 @@
 package zabra.tree.watch;
 
+import zabra.protocol.HeapBytes;
+
 /** Ids of watched paths. */
 final class PathIds extends Ids<String> {
+    /** The places of an id in the arrays of ids and relations. */
+    private static final int ID_BYTES = 32;
+
+    private long heapBytes;
+
     PathIds() {
         super(new String[0]);
     }
@@ -32,5 +39,19 @@ final class PathIds extends Ids<String> {
             slot = after(slot);
         }
         return -1;
+    }
+
+    @Override
+    void counted(String path, int change) {
+        heapBytes += change * heapBytes(path);
+    }
+
+    /** The heap that all paths take. */
+    long heapBytes() {
+        return heapBytes;
+    }
+
+    static long heapBytes(String path) {
+        return ID_BYTES + HeapBytes.of(path);
     }
 }

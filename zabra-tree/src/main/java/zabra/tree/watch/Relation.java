@@ -5,6 +5,9 @@ package zabra.tree.watch;
  * directions.
  */
 final class Relation {
+    private static final int PAIR_BYTES = 6;
+    private static final int SET_BYTES = 128;
+
     private final IntMultimap watchersOf = new IntMultimap();
     private final IntMultimap pathsOf = new IntMultimap();
     private int size;
@@ -77,5 +80,9 @@ final class Relation {
     /** A copy of the watcher's paths, ascending. */
     int[] pathsOf(int watcher) {
         return pathsOf.values(watcher);
+    }
+
+    long heapBytes() {
+        return (long) PAIR_BYTES * size + (long) SET_BYTES * (watchersOf.sets() + pathsOf.sets());
     }
 }

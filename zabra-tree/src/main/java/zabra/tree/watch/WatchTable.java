@@ -23,6 +23,10 @@ final class WatchTable {
         return count;
     }
 
+    long heapBytes() {
+        return standard.heapBytes() + persistent.heapBytes() + recursive.heapBytes();
+    }
+
     private Relation in(WatchMode mode) {
         return switch (mode) {
             case STANDARD -> standard;
@@ -49,6 +53,7 @@ final class WatchTable {
         if (in(mode).add(path, watcher)) {
             paths.retain(path);
             watchers.retain(watcher);
+            watchers.weigh(watcher, paths.get(path), 1);
             if (!known) {
                 count++;
             }
@@ -65,6 +70,7 @@ final class WatchTable {
         if (!contains(path, watcher)) {
             count--;
         }
+        watchers.weigh(watcher, paths.get(path), -1);
         paths.release(path);
         watchers.release(watcher);
     }
@@ -128,6 +134,20 @@ final class WatchTable {
             if (relation.size() != 0) {
                 for (int path : relation.pathsOf(watcher)) {
                     found.add(path);
+                }
+            }
+        }
+    }
+
+    /** Adds all watches to a table with other ids. */
+    void copyTo(WatchTable other) {
+        for (int watcher = 0; watcher < watchers.end(); watcher++) {
+            for (WatchMode mode : WatchMode.values()) {
+                for (int path : in(mode).pathsOf(watcher)) {
+                    other.add(
+                            other.paths.intern(paths.get(path)),
+                            other.watchers.intern(watchers.get(watcher)),
+                            mode);
                 }
             }
         }

@@ -21,6 +21,9 @@ import zabra.tree.acl.Acls;
 public final class Watches implements TreeListener {
     private static final Watcher[] NOBODY = {};
 
+    /** Tables that never had more paths are not worth shrinking. */
+    private static final int SHRINK_PATHS_MIN = 1 << 14;
+
     // Watcher types on the wire.
     private static final int CHILDREN = 1;
     private static final int DATA = 2;
@@ -31,10 +34,10 @@ public final class Watches implements TreeListener {
     private final ReadCheck access;
     private final ObjIntConsumer<EventType> fired;
     private final Object lock = new Object();
-    private final PathIds paths = new PathIds();
-    private final WatcherIds watchers = new WatcherIds();
-    private final WatchTable data = new WatchTable(paths, watchers);
-    private final WatchTable child = new WatchTable(paths, watchers);
+    private PathIds paths = new PathIds();
+    private WatcherIds watchers = new WatcherIds();
+    private WatchTable data = new WatchTable(paths, watchers);
+    private WatchTable child = new WatchTable(paths, watchers);
 
     /** Scratch of the firing thread: whom the table at hand tells. */
     private final IdBits found = new IdBits();
@@ -164,6 +167,59 @@ public final class Watches implements TreeListener {
             data.removeWatcher(id);
             child.removeWatcher(id);
             watchers.release(id);
+        }
+    }
+
+    /**
+     * Makes the tables again if most of their room is unused. Only the firing thread, between
+     * transactions.
+     */
+    public void shrink() {
+        synchronized (lock) {
+            if (paths.end() < SHRINK_PATHS_MIN || count() > paths.end() / 8) {
+                return;
+            }
+            WatchTable oldData = data;
+            WatchTable oldChild = child;
+            paths = new PathIds();
+            watchers = new WatcherIds();
+            data = new WatchTable(paths, watchers);
+            child = new WatchTable(paths, watchers);
+            oldData.copyTo(data);
+            oldChild.copyTo(child);
+        }
+    }
+
+    /** The heap that all watches take. */
+    public long heapBytes() {
+        synchronized (lock) {
+            return paths.heapBytes() + data.heapBytes() + child.heapBytes();
+        }
+    }
+
+    /** About the heap that a first watch on this path takes. */
+    public static long heapBytes(String path) {
+        return PathIds.heapBytes(path);
+    }
+
+    /** About the heap that the watches of one connection take, as if it shared no path. */
+    public long heapBytes(Watcher watcher) {
+        synchronized (lock) {
+            int id = watchers.find(watcher);
+            return id < 0 ? 0 : watchers.weight(id);
+        }
+    }
+
+    /** The connection whose watches take most; null if nobody watches. */
+    public Watcher largest() {
+        synchronized (lock) {
+            int largest = 0;
+            for (int id = 1; id < watchers.end(); id++) {
+                if (watchers.weight(id) > watchers.weight(largest)) {
+                    largest = id;
+                }
+            }
+            return watchers.get(largest);
         }
     }
 
