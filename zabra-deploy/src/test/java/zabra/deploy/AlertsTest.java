@@ -28,7 +28,8 @@ final class AlertsTest {
 
     /**
      * The series are names of pods with the values of is_serving, is_leader, quorum_size,
-     * heap_in_use_ratio and heap_refuses_growth; {@code -} for a series that is not there.
+     * heap_in_use_ratio, heap_refuses_growth and, since 0.2, memory_stored_ratio; {@code -} for a
+     * series that is not there.
      */
     @ParameterizedTest
     @CsvSource(
@@ -37,6 +38,8 @@ final class AlertsTest {
                 "1 | 0 | 0 1 0 - 0.3 0 |",
                 "1 | 0 | 0 0 0 - 0.3 0 | ZabraNoLeader ZabraServerNotServing",
                 "1 | 0 | | ZabraNoLeader",
+                "1 | 0 | 0 1 0 - 0.8 0 0.5 |",
+                "1 | 0 | 0 1 0 - 0.6 0 0.9 | ZabraHeapNearlyFull",
                 "1 | 1 | 0 1 1 1 0.3 0, observer-0 1 0 1 0.3 0 |",
                 "3 | 0 | 0 1 0 3 0.3 0, 1 1 1 3 0.3 0, 2 1 0 3 0.3 0 |",
                 "3 | 0 | 0 1 0 3 0.3 0, 1 1 1 3 0.3 0 | ZabraOneFailureFromDown",
@@ -88,10 +91,11 @@ final class AlertsTest {
                         "is_leader",
                         "quorum_size",
                         "heap_in_use_ratio",
-                        "heap_refuses_growth");
+                        "heap_refuses_growth",
+                        "memory_stored_ratio");
         for (String pod : series == null ? new String[0] : series.split(", ", -1)) {
             String[] words = pod.split(" ", -1);
-            for (int i = 0; i < metrics.size(); i++) {
+            for (int i = 0; i < words.length - 1; i++) {
                 if (!words[i + 1].equals("-")) {
                     input.addObject()
                             .put(

@@ -5,6 +5,10 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import zabra.consensus.quorum.Membership;
+import zabra.peer.memory.Account;
+import zabra.peer.memory.MemoryKind;
+import zabra.peer.memory.MemoryLimits;
+import zabra.peer.output.SharedPieces;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.JuteReader;
 import zabra.protocol.JuteWriter;
@@ -34,6 +38,9 @@ final class Answers {
      */
     private static final int APPLY_BATCH_MAX = 256;
 
+    /** A reply may stay in the batch if it is this much longer than the lane expected. */
+    private static final int UNRESERVED_BYTES_MAX = 512;
+
     private final DataTree tree;
     private final TreeLock treeLock;
     private final Watches watches;
@@ -43,6 +50,8 @@ final class Answers {
     private final PeerEvents events;
     private final Clock clock;
     private final ReplicaStats stats;
+    private final ReplicaMemory memory;
+    private final Account replyBytes;
     private final Audit audit;
     private final DigestHistory digests = new DigestHistory();
     private final ArrayDeque<Proposal> logged = new ArrayDeque<>(4096);
@@ -53,6 +62,7 @@ final class Answers {
     private final ReplyWriter replies = new ReplyWriter();
     private final JuteReader bodyReader = new JuteReader();
     private long deliverable;
+    private boolean batchFull;
     private long comparableAfter = Long.MIN_VALUE;
     private long nowMillis;
     private long nowMicros;
@@ -68,7 +78,9 @@ final class Answers {
             ReadExecutor reads,
             PeerEvents events,
             Clock clock,
-            ReplicaStats stats) {
+            ReplicaStats stats,
+            ReplicaMemory memory,
+            SharedPieces pieces) {
         this.tree = tree;
         this.treeLock = treeLock;
         this.watches = watches;
@@ -78,7 +90,9 @@ final class Answers {
         this.events = events;
         this.clock = clock;
         this.stats = stats;
-        this.scratch = new ReadScratch(stats.namespaceReads());
+        this.scratch = new ReadScratch(null, stats.namespaceReads(), pieces);
+        this.memory = memory;
+        this.replyBytes = memory.budget().of(MemoryKind.REPLIES);
         this.audit = new Audit(events.auditTrail());
         this.deliverable = tree.lastZxid();
         this.lastZxid = tree.lastZxid();
@@ -87,6 +101,10 @@ final class Answers {
     /** Adds a lane whose connections are answered here. */
     void addLane(Lane lane) {
         lanes.add(lane);
+    }
+
+    List<Lane> lanes() {
+        return lanes;
     }
 
     /** The last applied transaction. Any thread. */
@@ -109,6 +127,7 @@ final class Answers {
 
     void append(Proposal proposal, long micros) {
         logged.add(proposal);
+        memory.add(proposal);
         appendTimes.add(proposal.zxid(), micros);
     }
 
@@ -135,7 +154,7 @@ final class Answers {
     /** Transactions after {@code zxid} are removed, and will never be committed. */
     void truncate(long zxid) {
         while (!logged.isEmpty() && logged.peekLast().zxid() > zxid) {
-            logged.pollLast();
+            memory.remove(logged.pollLast());
         }
         appendTimes.truncate(zxid);
         deliverable = Math.min(deliverable, Math.max(zxid, tree.lastZxid()));
@@ -149,10 +168,21 @@ final class Answers {
         } finally {
             treeLock.unlockWrite(stamp);
         }
+        logged.forEach(memory::remove);
         logged.clear();
         appendTimes.clear();
         deliverable = tree.lastZxid();
         lastZxid = tree.lastZxid();
+    }
+
+    /** See {@link DataTree#unload}. */
+    void unload() {
+        long stamp = treeLock.writeLock();
+        try {
+            tree.unload();
+        } finally {
+            treeLock.unlockWrite(stamp);
+        }
     }
 
     /** Puts the membership in force into the tree. */
@@ -205,7 +235,7 @@ final class Answers {
     void giveUpSyncs() {
         while (isBehindSync()) {
             complete(pending.pollFirst(), OutBatch.Kind.ABORT);
-            run(nowMillis);
+            run(nowMillis, false);
         }
     }
 
@@ -219,18 +249,23 @@ final class Answers {
      * Applies and answers everything that is due.
      *
      * @param now the monotonic clock, read once per turn
+     * @param mayWait whether to stop while memory is short
      */
-    void run(long now) {
+    void run(long now, boolean mayWait) {
         nowMillis = now;
         boolean progress = true;
-        while (progress && isSomethingDue()) {
+        while (progress && isSomethingDue() && (!mayWait || memory.mayApply())) {
             progress = false;
+            batchFull = false;
             nowMicros = clock.monotonicMicros();
             wallMillis = clock.wallMillis();
             long stamp = treeLock.writeLock();
             try {
                 for (int i = 0; i < APPLY_BATCH_MAX && step(); i++) {
                     progress = true;
+                    if (batchFull || memory.isStale()) {
+                        break;
+                    }
                 }
                 lastZxid = tree.lastZxid();
                 // Before the lock is released: see TreeLock.
@@ -241,6 +276,7 @@ final class Answers {
             // The lanes send these while the next transactions are applied.
             postOutput();
             preparer.applied(tree.lastZxid());
+            memory.measure(now);
         }
     }
 
@@ -313,6 +349,7 @@ final class Answers {
 
     private void apply(LoggedTxn txn, ClientRequest asked) {
         Proposal next = logged.pollFirst();
+        memory.remove(next);
         next.forgetDecoded();
         stats.applied(
                 nowMicros - appendTimes.take(next.zxid()), (wallMillis - txn.timeMillis()) * 1000);
@@ -389,16 +426,38 @@ final class Answers {
     private boolean read(ClientRequest request, JuteWriter out) {
         int mark = out.position();
         try {
-            reads.execute(
+            JuteReader in = bodyReader.wrap(request.body().bytes());
+            int reserved = request.reservedBytes();
+            // The tree may have changed since the lane reserved room.
+            if (!ReplySizes.isAtMostOneZnode(request.op()) || replyBytes.isFull()) {
+                long size =
+                        reads.sizes()
+                                .ofRead(
+                                        request.sessionId(),
+                                        request.op(),
+                                        in,
+                                        request.identities(),
+                                        scratch);
+                if (size - reserved
+                        > Math.max(
+                                MemoryLimits.SMALL_BYTES,
+                                reads.replyBytesMax() - replyBytes.used())) {
+                    return reads.refuse(
+                            request.connection(), request.xid(), request.op(), size, out);
+                }
+            }
+            scratch.pieces.setInlineMax(
+                    Math.min(reserved + UNRESERVED_BYTES_MAX, SharedPieces.PIECE_BYTES));
+            return reads.execute(
                     request.connection(),
                     request.xid(),
                     request.op(),
-                    bodyReader.wrap(request.body().bytes()),
+                    in,
                     request.identities(),
                     scratch,
                     out);
-            return true;
         } catch (RuntimeException | Error e) {
+            scratch.pieces.discard();
             out.truncate(mark);
             events.connectionFailed(request.connection().remoteAddress(), e);
             return false;
@@ -406,14 +465,14 @@ final class Answers {
     }
 
     private void complete(ClientRequest request, OutBatch.Kind kind) {
-        request.connection()
-                .lane()
-                .batch()
-                .mark(
-                        request.connection(),
-                        kind,
-                        request.bodyLength(),
-                        (int) ((nowMicros - request.receivedMicros()) / 1000));
+        OutBatch batch = request.connection().lane().batch();
+        batch.mark(
+                request.connection(),
+                kind,
+                request.bodyLength(),
+                (int) ((nowMicros - request.receivedMicros()) / 1000),
+                scratch.pieces.take());
+        batchFull |= batch.isFull();
     }
 
     /**

@@ -1,6 +1,13 @@
 package zabra.peer;
 
 import java.util.List;
+import zabra.peer.memory.Account;
+import zabra.peer.memory.Limit;
+import zabra.peer.memory.MemoryKind;
+import zabra.peer.memory.MemoryLimits;
+import zabra.peer.output.Backlog;
+import zabra.peer.output.EventBlock;
+import zabra.peer.output.ReplyPieces;
 import zabra.protocol.ConnectRequest;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.Id;
@@ -36,6 +43,14 @@ public final class ClientConnection implements Watcher, FrameInput.Owner {
         CLOSED
     }
 
+    /** The heap that an idle connection takes, without and with TLS. */
+    private static final int PLAIN_BYTES = 2 << 10;
+
+    private static final int SECURE_BYTES = 8 << 10;
+
+    /** Instead of the size of a reply: the request has to wait for memory. */
+    private static final long WAIT = -1;
+
     private final Serving serving;
     private final Lane lane;
     private final Transport transport;
@@ -45,9 +60,22 @@ public final class ClientConnection implements Watcher, FrameInput.Owner {
     private State state = State.NEW;
     private boolean dirty;
     private boolean resumable;
+    private boolean deferred;
     private final Flow flow;
     private final FrameInput input;
+    private final ConnectionOutput output;
+
+    /** The socket is closed when the backlog is written. */
+    private boolean closing;
+
+    private int charged;
     private boolean gone;
+
+    /**
+     * The last section of this connection in the lane's batch, if it has events. Replica thread.
+     */
+    EventBlock.Selection openEvents;
+
     private volatile long sessionId;
     private volatile SessionTracker.Session session;
 
@@ -60,7 +88,15 @@ public final class ClientConnection implements Watcher, FrameInput.Owner {
         this.transport = transport;
         this.login = new Login(serving, lane, transport);
         this.input = new FrameInput(this, lane, serving.options().maxFrameBytes());
-        this.flow = new Flow(lane, transport, serving.options());
+        this.output = new ConnectionOutput(lane, transport);
+        this.flow =
+                new Flow(
+                        lane,
+                        transport,
+                        input,
+                        output,
+                        serving.options(),
+                        () -> lane.execute(this::resumeSoon));
         this.stats = new ConnectionStats(serving.clock().wallMillis(), transport.isSecure());
     }
 
@@ -98,6 +134,15 @@ public final class ClientConnection implements Watcher, FrameInput.Owner {
         return lane;
     }
 
+    ConnectionOutput output() {
+        return output;
+    }
+
+    /** See {@link FrameInput#readBytesMax}. */
+    public int readBytesMax() {
+        return input.readBytesMax();
+    }
+
     /**
      * True until the ConnectRequest has come, and a returning client has logged in. Such
      * connections are closed after a while.
@@ -123,6 +168,19 @@ public final class ClientConnection implements Watcher, FrameInput.Owner {
             session.touch(lane.nowMillis());
         }
         flushOut();
+        if (state != State.CLOSED) {
+            flow.pauseIfOverLimit();
+            if (flow.isWaiting() || flow.isReceiving()) {
+                lane.slow.add(this);
+            }
+        }
+    }
+
+    /** The session must not expire because the server does not read its pings. */
+    void touchIfPaused() {
+        if (state == State.OPEN && session != null && flow.isPaused()) {
+            session.touch(lane.nowMillis());
+        }
     }
 
     /**
@@ -133,6 +191,7 @@ public final class ClientConnection implements Watcher, FrameInput.Owner {
         try {
             action.run();
         } catch (RuntimeException | Error e) {
+            lane.scratch.pieces.discard();
             lane.out.clear();
             fail(e);
         }
@@ -141,6 +200,7 @@ public final class ClientConnection implements Watcher, FrameInput.Owner {
     /** Reading continues after a pause. */
     void resume() {
         resumable = false;
+
         if (state == State.CLOSED || !flow.tryResume()) {
             return;
         }
@@ -150,18 +210,35 @@ public final class ClientConnection implements Watcher, FrameInput.Owner {
         }
     }
 
+    /** See {@link Lane#defer}. */
+    void continueDeferred() {
+        deferred = false;
+        markDirty();
+        resume();
+    }
+
     /** The socket has accepted the pending output. */
     public void onWritable() {
-        if (flow.isPaused()) {
-            resumeSoon();
-        }
+        lane.execute(this::markDirty);
     }
 
     /** The socket is closed. */
     public void onClosed() {
-        state = State.CLOSED;
-        input.clear();
+        release();
+        login.release();
+        lane.memory.budget.of(MemoryKind.CONNECTIONS).add(-charged);
+        charged = 0;
+        lane.memory.publish();
         serving.disconnected(this);
+    }
+
+    private void release() {
+        state = State.CLOSED;
+        closing = false;
+        input.clear();
+        output.clear();
+        flow.releaseClaims();
+        lane.slow.remove(this);
     }
 
     @Override
@@ -181,25 +258,77 @@ public final class ClientConnection implements Watcher, FrameInput.Owner {
     }
 
     @Override
-    public void frame(JuteReader in, int length) {
-        stats.onReceived();
+    public boolean admit(int length) {
+        if (length <= MemoryLimits.SMALL_BYTES) {
+            return true;
+        }
         if (state == State.NEW) {
+            // No ConnectRequest is this long, and a stranger must not reserve memory.
+            abort();
+            return false;
+        }
+        return flow.admitRequest(Flow.cost(length, login.heapBytes()));
+    }
+
+    @Override
+    public boolean frame(JuteReader in, int length) {
+        if (state == State.NEW) {
+            stats.onReceived();
             lane.stats.countOperation(OpCode.CREATE_SESSION);
             try {
                 connect(in);
             } catch (MarshallingException e) {
                 abort();
             }
-            return;
+            return true;
         }
         if (length < RequestHeader.LENGTH) {
             abort();
-            return;
+            return true;
         }
         int xid = in.readInt();
-        int type = in.readInt();
-        OpCode op = OpCode.of(type);
+        OpCode op = OpCode.of(in.readInt());
         Route route = Route.of(op);
+        long replyBytes = reserve(op, route, in);
+        if (replyBytes == WAIT || state == State.CLOSED) {
+            return false;
+        }
+        request(xid, op, route, in, replyBytes);
+        flow.releaseClaims();
+        return true;
+    }
+
+    /**
+     * Reserves memory for a request and its reply. Returns the expected size of the reply, or
+     * {@link #WAIT}.
+     */
+    private long reserve(OpCode op, Route route, JuteReader in) {
+        boolean local = route == Route.READ && flow.inFlight() == 0;
+        if (local && ReplySizes.isAtMostOneZnode(op) && lane.memory.allReplies.hasPlenty()) {
+            return 0;
+        }
+        if ((route != Route.READ && route != Route.ORDERED) || !login.isEnough()) {
+            return 0;
+        }
+        if (!local && !flow.admitRequest(Flow.cost(in.remaining(), login.heapBytes()))) {
+            return WAIT;
+        }
+        if (route == Route.ORDERED) {
+            long bytes = ReplySizes.ofWrite(op, in, lane.scratch);
+            return flow.admitReply(bytes) ? bytes : WAIT;
+        }
+        lane.lockForRead();
+        long bytes = serving.reads().sizes().ofRead(sessionId, op, in, identities(), lane.scratch);
+        if (state == State.CLOSED || bytes > serving.reads().replyBytesMax()) {
+            return Math.max(bytes, ReplySizes.TOO_LARGE);
+        }
+        // The writes before it may make a list longer.
+        bytes += ReplySizes.isAtMostOneZnode(op) ? 0 : flow.bytesInFlight();
+        return flow.admitReply(bytes) ? bytes : WAIT;
+    }
+
+    private void request(int xid, OpCode op, Route route, JuteReader in, long replyBytes) {
+        stats.onReceived();
         stats.onRequest(op, xid);
         lane.stats.countOperation(op);
         if (route != Route.AUTH && route != Route.SASL && !login.isEnough()) {
@@ -212,17 +341,17 @@ public final class ClientConnection implements Watcher, FrameInput.Owner {
             case PING -> ping();
             case AUTH -> answered(login.auth(xid, in));
             case SASL -> answered(login.sasl(xid, in));
-            case ORDERED -> order(xid, op, in);
+            case ORDERED -> order(xid, op, in, replyBytes);
             case READ -> {
                 if (flow.inFlight() > 0) {
-                    order(xid, op, in);
+                    order(xid, op, in, replyBytes);
                 } else {
-                    read(xid, op, in);
+                    read(xid, op, in, replyBytes);
                 }
             }
             case UNKNOWN -> {
                 if (flow.inFlight() > 0) {
-                    order(xid, op, in);
+                    order(xid, op, in, replyBytes);
                 } else {
                     reply(xid, -1, ErrorCode.UNIMPLEMENTED);
                     closeAfterFlush();
@@ -249,6 +378,14 @@ public final class ClientConnection implements Watcher, FrameInput.Owner {
             abort();
             return;
         }
+
+        Account connections = lane.memory.budget.of(MemoryKind.CONNECTIONS);
+        if (connections.isFull()) {
+            disconnect(Limit.CONNECTIONS);
+            return;
+        }
+        charged = transport.isSecure() ? SECURE_BYTES : PLAIN_BYTES;
+        connections.add(charged);
         returning = request.sessionId() != 0 && !login.isEnough() ? request : null;
         open(request, returning == null ? OpenStep.WHOLE : OpenStep.BEFORE_LOGIN);
     }
@@ -259,32 +396,48 @@ public final class ClientConnection implements Watcher, FrameInput.Owner {
         serving.open(this, request, step);
     }
 
-    private void read(int xid, OpCode op, JuteReader in) {
+    private void read(int xid, OpCode op, JuteReader in, long replyBytes) {
         lane.lockForRead();
         if (state == State.CLOSED) {
             return;
         }
         int before = lane.out.position();
-        serving.reads().execute(this, xid, op, in, identities(), lane.scratch, lane.out);
-        lane.stats.countLocalRead(lane.out.position() - before);
+        int outputMax = lane.memory.outputBytesMax();
+        ReplyPieces pieces = lane.scratch.pieces;
+        pieces.setInlineMax(outputMax / 2);
+        boolean answered =
+                replyBytes >= ReplySizes.TOO_LARGE
+                        ? serving.reads().refuse(this, xid, op, replyBytes, lane.out)
+                        : serving.reads()
+                                .execute(this, xid, op, in, identities(), lane.scratch, lane.out);
+        if (!answered) {
+            closeAfterFlush();
+            return;
+        }
+        lane.stats.countLocalRead(lane.out.position() - before + pieces.length());
         countSent(0);
-        if (lane.out.position() > serving.options().pendingOutputHighBytes()) {
+        if (pieces.length() > 0 || lane.out.position() > outputMax) {
             flushOut();
+            output.add(pieces.take());
+            markDirty();
             flow.pauseIfOverLimit();
         }
     }
 
     /** Passes a request to the replica, which answers in the order of these calls. */
-    private void order(int xid, OpCode op, JuteReader in) {
+    private void order(int xid, OpCode op, JuteReader in, long replyBytes) {
         int length = in.remaining();
         if (!serving.admitLarge(length)) {
             abort();
             return;
         }
         RequestRecord body = RequestRecord.copyOf(in.array(), in.position(), length);
+        // The replica decides again whether a reply is too large.
+        int reserved = replyBytes >= ReplySizes.TOO_LARGE ? 0 : (int) replyBytes;
         serving.bring(
-                new ClientRequest(this, sessionId, xid, op, body, identities(), lane.nowMicros()));
-        flow.submitted(length);
+                new ClientRequest(
+                        this, sessionId, xid, op, body, identities(), lane.nowMicros(), reserved));
+        flow.submitted(length, Flow.cost(length, login.heapBytes()), reserved);
     }
 
     /** An authentication packet or a SASL token was answered. */
@@ -324,15 +477,20 @@ public final class ClientConnection implements Watcher, FrameInput.Owner {
         int length = lane.out.position();
         if (length > 0) {
             // Cleared first: if sending fails, the next connection must not send these bytes.
-            lane.out.clear();
-            send(lane.out.array(), 0, length);
+            byte[] bytes = lane.out.array();
+            lane.out.clearAndShrink(Lane.OUT_BYTES_MAX);
+            send(bytes, 0, length);
         }
     }
 
     private void send(byte[] bytes, int offset, int length) {
-        transport.send(bytes, offset, length);
-        lane.queued(length);
-        lane.stats.countBytesSent(length);
+        if (state != State.CLOSED) {
+            output.add(bytes, offset, length);
+            markDirty();
+        }
+    }
+
+    private void markDirty() {
         if (!dirty) {
             dirty = true;
             lane.markDirty(this);
@@ -342,28 +500,39 @@ public final class ClientConnection implements Watcher, FrameInput.Owner {
     /** The server stops: the connection ends when all requests are answered. */
     public void finish() {
         flow.finish();
-        flush();
+        markDirty();
+        lane.flush();
     }
 
     /** An operator ends the session, as if the client had asked for that. */
     public void closeSession() {
         if (state == State.OPEN && returning == null) {
-            order(0, OpCode.CLOSE_SESSION, new JuteReader(new byte[0]));
+            order(0, OpCode.CLOSE_SESSION, new JuteReader(new byte[0]), 0);
             lane.flush();
         }
     }
 
     void flush() {
         dirty = false;
+        if (state == State.CLOSED && !closing) {
+            return;
+        }
         try {
-            transport.flush();
-            if (flow.isFinished() && input.isEmpty()) {
+
+            output.flush();
+            if (output.isBlocked() || output.hasBacklog()) {
+                lane.slow.add(this);
+            }
+            if (closing) {
+                closeIfWritten();
+            } else if (flow.isFinished() && input.isEmpty()) {
                 closeAfterFlush();
             }
-            if (state != State.CLOSED
-                    && transport.pendingBytes() > serving.options().pendingOutputMaxBytes()) {
-                serving.outputTooLong(this);
-                abort();
+            if (!deferred
+                    && !output.isBlocked()
+                    && (output.hasBacklog() || (isOpen() && flow.mayResume()))) {
+                deferred = true;
+                lane.defer(this);
             }
         } catch (RuntimeException | Error e) {
             fail(e);
@@ -376,13 +545,30 @@ public final class ClientConnection implements Watcher, FrameInput.Owner {
                 flushOut();
             }
             state = State.CLOSED;
+            closing = true;
+            input.clear();
+            flow.releaseClaims();
+            closeIfWritten();
+        }
+    }
+
+    private void closeIfWritten() {
+        if (!output.hasBacklog()) {
+            closing = false;
             transport.closeAfterFlush();
         }
     }
 
+    /** Closes the connection at once, because it has reached a limit. */
+    void disconnect(Limit limit) {
+        serving.limitReached(limit, remoteAddress());
+        release();
+        transport.abort();
+    }
+
     private void abort() {
         if (state != State.CLOSED) {
-            state = State.CLOSED;
+            release();
             transport.abort();
         }
     }
@@ -393,7 +579,7 @@ public final class ClientConnection implements Watcher, FrameInput.Owner {
      */
     private void fail(Throwable cause) {
         serving.connectionFailed(this, cause);
-        state = State.CLOSED;
+        release();
         transport.abort();
     }
 
@@ -406,8 +592,15 @@ public final class ClientConnection implements Watcher, FrameInput.Owner {
     }
 
     /** Output of the replica for this connection. */
-    void deliver(OutBatch.Kind kind, byte[] bytes, int offset, int length, int latencyMillis) {
+    void deliver(
+            OutBatch.Kind kind,
+            byte[] bytes,
+            int offset,
+            int length,
+            int latencyMillis,
+            List<Backlog.Entry> rest) {
         if (state == State.CLOSED) {
+            rest.forEach(Backlog.Entry::release);
             return;
         }
         try {
@@ -418,12 +611,14 @@ public final class ClientConnection implements Watcher, FrameInput.Owner {
             }
             if (length > 0) {
                 send(bytes, offset, length);
-                lane.stats.countSent(kind == OutBatch.Kind.REPLY ? length : -1);
-                stats.onSent(serving.lastZxid(), latencyMillis, lane.nowMillis());
             }
+            if (!rest.isEmpty()) {
+                output.add(rest);
+                markDirty();
+            }
+            countDelivered(kind, length, rest, latencyMillis);
             switch (kind) {
-                case REPLY -> {}
-                case EVENT -> lane.stats.countEventBytes(length);
+                case REPLY, EVENT -> {}
                 case OPENED -> {
                     state = State.OPEN;
                     flow.setOpening(false);
@@ -434,6 +629,23 @@ public final class ClientConnection implements Watcher, FrameInput.Owner {
             }
         } catch (RuntimeException | Error e) {
             fail(e);
+        }
+    }
+
+    private void countDelivered(
+            OutBatch.Kind kind, int length, List<Backlog.Entry> rest, int latencyMillis) {
+        long bytes = length;
+        for (int i = 0; i < rest.size(); i++) {
+            bytes += rest.get(i).length();
+        }
+        int frames = bytes > 0 ? 1 : 0;
+        if (kind == OutBatch.Kind.EVENT) {
+            frames = ((EventBlock.Selection) rest.getFirst()).events();
+            lane.stats.countEventBytes((int) bytes);
+        }
+        for (int i = 0; i < frames; i++) {
+            lane.stats.countSent(kind == OutBatch.Kind.REPLY ? (int) bytes : -1);
+            stats.onSent(serving.lastZxid(), latencyMillis, lane.nowMillis());
         }
     }
 
@@ -455,8 +667,6 @@ public final class ClientConnection implements Watcher, FrameInput.Owner {
     /** Called while the replica holds the write side of the tree lock. */
     @Override
     public void event(EventType type, String path, long zxid) {
-        OutBatch batch = lane.batch();
-        Frames.writeEvent(batch.frames, type, path, zxid);
-        batch.mark(this, OutBatch.Kind.EVENT);
+        lane.batch().event(this, type, path, zxid);
     }
 }

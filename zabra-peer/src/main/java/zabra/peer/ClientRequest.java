@@ -34,6 +34,7 @@ final class ClientRequest implements Inbound, WriteRequest {
     private final List<Id> identities;
     private final long receivedMicros;
     private final int bodyLength;
+    private final int reservedBytes;
 
     /** Null when nobody may read it any more. */
     private RequestRecord body;
@@ -53,6 +54,7 @@ final class ClientRequest implements Inbound, WriteRequest {
      * @param body the bytes after the header
      * @param identities those of the connection when the request was read
      * @param receivedMicros monotonic
+     * @param reservedBytes the room that the lane has reserved for the reply
      */
     ClientRequest(
             ClientConnection connection,
@@ -61,7 +63,8 @@ final class ClientRequest implements Inbound, WriteRequest {
             OpCode op,
             RequestRecord body,
             List<Id> identities,
-            long receivedMicros) {
+            long receivedMicros,
+            int reservedBytes) {
         this.connection = connection;
         this.sessionId = sessionId;
         this.xid = xid;
@@ -70,6 +73,7 @@ final class ClientRequest implements Inbound, WriteRequest {
         this.bodyLength = body.length();
         this.identities = identities;
         this.receivedMicros = receivedMicros;
+        this.reservedBytes = reservedBytes;
     }
 
     ClientConnection connection() {
@@ -125,6 +129,10 @@ final class ClientRequest implements Inbound, WriteRequest {
 
     long receivedMicros() {
         return receivedMicros;
+    }
+
+    int reservedBytes() {
+        return reservedBytes;
     }
 
     // ---- what it waits for

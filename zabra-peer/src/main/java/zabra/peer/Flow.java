@@ -1,20 +1,57 @@
 package zabra.peer;
 
+import zabra.peer.memory.Account;
+import zabra.peer.memory.MemoryLimits;
+import zabra.protocol.HeapBytes;
+
 /**
  * Decides when the socket of a connection is read. It is not read while its session is being
- * opened, while it has too many requests in flight, or while the client does not read its replies.
- * Lane thread only, except for the two questions of operators.
+ * opened, while it has too many requests in flight, while it waits for memory, or while it has too
+ * much output that is unread or still to come. Lane thread only, except for the two questions of
+ * operators.
  */
 public final class Flow {
+    /** The objects of a request in flight, beside its bytes. */
+    private static final int REQUEST_BYTES = 200;
+
+    /** Replies that are still to come may be this many times the limit of unread ones. */
+    private static final int RESERVED_FACTOR = 4;
+
     private final Lane lane;
+    private final LaneMemory memory;
+    private final FrameInput input;
+    private final ConnectionOutput output;
+    private final Account.Claim requestRoom;
+    private final Account.Claim replyRoom;
     private final Transport transport;
     private final PeerOptions options;
     private boolean opening;
     private boolean paused;
     private boolean finishing;
     private int inFlight;
+    private long bytesInFlight;
+    private long receivedMillis;
 
-    Flow(Lane lane, Transport transport, PeerOptions options) {
+    /** For each request in flight, in order: the charge for it, and the room for its reply. */
+    private final IntQueue charges = new IntQueue();
+
+    private long reserved;
+
+    /**
+     * @param granted called on any thread when memory that the connection waited for is reserved
+     */
+    Flow(
+            Lane lane,
+            Transport transport,
+            FrameInput input,
+            ConnectionOutput output,
+            PeerOptions options,
+            Runnable granted) {
+        this.memory = lane.memory;
+        this.input = input;
+        this.output = output;
+        this.requestRoom = memory.allRequests.new Claim(granted);
+        this.replyRoom = memory.allReplies.new Claim(granted);
         this.lane = lane;
         this.transport = transport;
         this.options = options;
@@ -51,9 +88,72 @@ public final class Flow {
         return finishing && !opening && inFlight == 0;
     }
 
+    /** The memory that a request takes. Its identities travel with it to the leader. */
+    static long cost(int bytes, long identityBytes) {
+        return REQUEST_BYTES + HeapBytes.ofArray(bytes) + identityBytes;
+    }
+
+    /**
+     * Reserves room for the next request, or pauses until there is some. A small one needs no
+     * reservation, unless there are very many.
+     */
+    boolean admitRequest(long cost) {
+        boolean small =
+                cost <= MemoryLimits.SMALL_BYTES
+                        && (inFlight > 0
+                                || memory.allRequests.used() <= 2 * memory.allRequests.max());
+        return small || acquire(requestRoom, cost);
+    }
+
+    /** The same for its reply. */
+    boolean admitReply(long bytes) {
+        return bytes <= MemoryLimits.SMALL_BYTES || acquire(replyRoom, bytes);
+    }
+
+    private boolean acquire(Account.Claim claim, long bytes) {
+        receivedMillis = lane.nowMillis();
+        boolean held = claim.acquire(bytes, inFlight > 0 || input.hasLaterFrames());
+        if (!held) {
+            pause();
+        }
+        return held;
+    }
+
+    /** The admitted request is charged or answered, or the connection is closed. */
+    void releaseClaims() {
+        requestRoom.release();
+        replyRoom.release();
+    }
+
+    /** Whether the connection waits for memory. */
+    boolean isWaiting() {
+        return requestRoom.isWaiting() || replyRoom.isWaiting();
+    }
+
+    /** Whether room is reserved for a request that is not processed yet. */
+    boolean isReceiving() {
+        return requestRoom.isHeld();
+    }
+
+    /** For how long no byte of that request has come although the socket was read. */
+    long silentMillis() {
+        return paused ? 0 : lane.nowMillis() - receivedMillis;
+    }
+
+    /** The length of all requests in flight. */
+    long bytesInFlight() {
+        return bytesInFlight;
+    }
+
     /** A request was passed to the replica. */
-    void submitted(int bytes) {
+    void submitted(int bytes, long cost, int replyBytes) {
         inFlight++;
+        bytesInFlight += bytes;
+        reserved += replyBytes;
+        charges.add(Math.toIntExact(cost));
+        charges.add(replyBytes);
+        memory.requests.add(cost);
+        memory.replies.add(replyBytes);
         lane.submitted(bytes);
         pauseIfOverLimit();
     }
@@ -65,9 +165,23 @@ public final class Flow {
      */
     boolean completed(int bytes) {
         inFlight--;
+        bytesInFlight -= bytes;
+        memory.requests.add(-charges.remove());
+        int replyBytes = charges.remove();
+        reserved -= replyBytes;
+        memory.replies.add(-replyBytes);
         lane.completed(bytes);
-        // Half of the limit, so that the socket is not switched on and off for every request.
+        return isPausedWithFewInFlight();
+    }
+
+    /** Half of the limit, so that the socket is not switched on and off for every request. */
+    private boolean isPausedWithFewInFlight() {
         return paused && inFlight <= options.outstandingPerConnectionMax() / 2;
+    }
+
+    /** Whether the reasons for a pause are gone. */
+    boolean mayResume() {
+        return isPausedWithFewInFlight() && !isOverLimit();
     }
 
     void pauseIfOverLimit() {
@@ -91,9 +205,13 @@ public final class Flow {
     }
 
     private boolean isOverLimit() {
+        int outputMax = memory.outputBytesMax();
         return opening
+                || isWaiting()
                 || inFlight >= options.outstandingPerConnectionMax()
                 || (inFlight > 0 && lane.isOverLimit())
-                || transport.pendingBytes() > options.pendingOutputHighBytes();
+                || output.bytes() > outputMax
+                || reserved > (long) RESERVED_FACTOR * outputMax
+                || ((inFlight > 0 || output.isBlocked()) && memory.replies.isReached());
     }
 }

@@ -16,21 +16,35 @@ final class FrameInput {
         /** Whether the remaining bytes are still needed. */
         boolean isOpen();
 
+        /** A frame of this length has begun. Returns false if it has to wait for memory. */
+        boolean admit(int length);
+
         /**
          * One complete frame. The reader stands at its first byte, and is only valid during the
          * call.
+         *
+         * @return false if it has to wait for memory, and must be passed on again
          */
-        void frame(JuteReader in, int length);
+        boolean frame(JuteReader in, int length);
 
         /** A frame announces an invalid length, or one that is too large. */
         void badLength(int length);
     }
+
+    /** What is read ahead from a socket while memory is short. */
+    private static final int SCARCE_READ_BYTES = 1024;
 
     private final Owner owner;
     private final Lane lane;
     private final int frameBytesMax;
     private final InputBuffer kept = new InputBuffer();
     private boolean busy;
+
+    /** The size of the admitted frame that the kept bytes begin with; 0 if there is none. */
+    private int expected;
+
+    private int charged;
+    private boolean laterFrames;
 
     FrameInput(Owner owner, Lane lane, int frameBytesMax) {
         this.owner = owner;
@@ -41,6 +55,11 @@ final class FrameInput {
     /** Whether no bytes are left, not even a part of a frame. */
     boolean isEmpty() {
         return kept.isEmpty();
+    }
+
+    /** Whether more has arrived behind the frame that is being passed on. */
+    boolean hasLaterFrames() {
+        return laterFrames;
     }
 
     /** Whether frames are being passed on at this moment. */
@@ -55,13 +74,15 @@ final class FrameInput {
      */
     boolean take(byte[] bytes, int offset, int length, long nowMillis) {
         if (!kept.isEmpty() || !owner.wantsFrame()) {
-            kept.append(bytes, offset, length);
+            kept.append(bytes, offset, length, expected);
+            charge();
             return owner.wantsFrame() && takeKept(nowMillis);
         }
         int end = offset + length;
         int consumed = process(bytes, offset, end, nowMillis);
         if (owner.isOpen()) {
-            kept.append(bytes, consumed, end - consumed);
+            kept.append(bytes, consumed, end - consumed, expected);
+            charge();
         }
         return consumed > offset;
     }
@@ -73,12 +94,28 @@ final class FrameInput {
         int consumed = process(bytes, 0, end, nowMillis);
         if (owner.isOpen()) {
             kept.keepRest(bytes, consumed, end);
+            charge();
         }
         return consumed > 0;
     }
 
     void clear() {
         kept.clear();
+        charge();
+    }
+
+    /** An admitted frame is charged as a request. */
+    private void charge() {
+        int bytes = Math.max(0, kept.capacity() - expected);
+        lane.memory.input.add(bytes - charged);
+        charged = bytes;
+    }
+
+    /** How much to read from the socket at once. It has to be kept if the connection pauses. */
+    int readBytesMax() {
+        return lane.memory.input.isReached()
+                ? Math.max(SCARCE_READ_BYTES, expected - kept.length())
+                : Integer.MAX_VALUE;
     }
 
     /** Passes on complete frames. Returns the position of the first one that was not accepted. */
@@ -93,17 +130,22 @@ final class FrameInput {
                     owner.badLength(length);
                     break;
                 }
-                if (end - position - 4 < length) {
+                laterFrames = end - position - 4 > length;
+                if (!owner.admit(length)) {
                     break;
                 }
+                expected = 4 + length;
+                if (end - position - 4 < length
+                        || !owner.frame(lane.in.wrap(bytes, position + 4, length), length)) {
+                    break;
+                }
+                expected = 0;
                 lane.stats.countReceived(length);
-                owner.frame(lane.in.wrap(bytes, position + 4, length), length);
                 position += 4 + length;
             }
         } finally {
             busy = false;
-            lane.unlock();
-            lane.stats.publish();
+            lane.endBatch();
         }
         return position;
     }

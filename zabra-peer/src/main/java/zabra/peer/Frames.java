@@ -3,8 +3,6 @@ package zabra.peer;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.JuteWriter;
 import zabra.protocol.ReplyHeader;
-import zabra.protocol.WatcherEvent;
-import zabra.tree.watch.EventType;
 
 /** Encodes frames that consist of a few values. */
 final class Frames {
@@ -22,12 +20,5 @@ final class Frames {
         int frame = out.beginFrame();
         ReplyHeader.write(out, xid, 0, error.code());
         out.writeBuffer(token).endFrame(frame);
-    }
-
-    static void writeEvent(JuteWriter out, EventType type, String path, long zxid) {
-        int frame = out.beginFrame();
-        ReplyHeader.write(out, ReplyHeader.NOTIFICATION_XID, zxid, 0);
-        WatcherEvent.write(out, type.code(), WatcherEvent.SYNC_CONNECTED, path);
-        out.endFrame(frame);
     }
 }

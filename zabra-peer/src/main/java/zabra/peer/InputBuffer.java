@@ -21,14 +21,23 @@ final class InputBuffer {
         return length;
     }
 
-    /** Adds bytes at the end. */
-    void append(byte[] source, int offset, int count) {
+    /** The memory that it takes. */
+    int capacity() {
+        return bytes.length;
+    }
+
+    /**
+     * Adds bytes at the end.
+     *
+     * @param expected the length that will be needed; it grows no further in advance
+     */
+    void append(byte[] source, int offset, int count, int expected) {
         if (count == 0) {
             return;
         }
         int needed = Math.addExact(length, count);
         if (bytes.length < needed) {
-            bytes = Arrays.copyOf(bytes, Math.max(needed, bytes.length * 2));
+            bytes = Arrays.copyOf(bytes, Math.max(needed, Math.min(bytes.length * 2, expected)));
         }
         System.arraycopy(source, offset, bytes, length, count);
         length = needed;
@@ -44,8 +53,7 @@ final class InputBuffer {
     /** Keeps the bytes of the array from {@link #take} that were not used. */
     void keepRest(byte[] taken, int from, int to) {
         if (from < to) {
-            System.arraycopy(taken, from, taken, 0, to - from);
-            bytes = taken;
+            bytes = from == 0 ? taken : Arrays.copyOfRange(taken, from, to);
             length = to - from;
         }
     }

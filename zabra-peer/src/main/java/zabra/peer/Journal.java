@@ -12,6 +12,11 @@ public interface Journal {
     /** Adds a transaction to the next batch. */
     void append(Proposal txn);
 
+    /** The heap that appended transactions take while they wait for the disk. */
+    default long queuedBytes() {
+        return 0;
+    }
+
     /** Transactions from now on go to a new file. */
     void roll();
 

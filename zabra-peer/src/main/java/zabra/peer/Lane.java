@@ -4,8 +4,12 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jctools.queues.SpscArrayQueue;
 import org.jctools.queues.SpscLinkedQueue;
+import zabra.peer.memory.SharedLimit;
 import zabra.protocol.JuteReader;
 import zabra.protocol.JuteWriter;
 
@@ -13,7 +17,7 @@ import zabra.protocol.JuteWriter;
  * One event loop as the peer sees it: the mailbox for the replica's output, the buffers for
  * reading, and the read side of the tree lock during a batch of input.
  *
- * <p>Everything except {@link #post} and {@link #batch} belongs to the lane's thread.
+ * <p>Everything that is not marked otherwise belongs to the lane's thread.
  */
 public final class Lane {
     /**
@@ -22,12 +26,27 @@ public final class Lane {
      */
     private static final int UNFLUSHED_BYTES_MAX = 256 << 10;
 
+    /** A larger buffer for the replies of reads is not kept. */
+    static final int OUT_BYTES_MAX = 768 << 10;
+
+    private static final byte[] NOTHING = {};
+
+    /**
+     * After this much output, connections with more of it wait until the sockets were read again.
+     */
+    private static final int PASS_BYTES = 1 << 20;
+
+    /** Empty batches that are kept for reuse. */
+    private static final int SPARE_MAX = 16;
+
     private final Clock clock;
     private final TreeLock treeLock;
     private final Runnable wakeUp;
+    private final Executor later;
     private final Runnable help;
     private final Queue<OutBatch> mailbox = new SpscLinkedQueue<>();
-    private final Queue<OutBatch> spare = new SpscLinkedQueue<>();
+    private final Queue<OutBatch> spare = new SpscArrayQueue<>(SPARE_MAX);
+    private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean awake = new AtomicBoolean();
 
     // Lane thread.
@@ -35,17 +54,23 @@ public final class Lane {
     final JuteReader in = new JuteReader();
     private final ListedNames names = new ListedNames();
     final LaneStats stats = new LaneStats();
-    final ReadScratch scratch = new ReadScratch(names, stats.namespaceReads());
+    final ReadScratch scratch;
+    final JuteWriter encodedEvents = new JuteWriter();
+    final LaneMemory memory;
+    final SlowClients slow;
     private final List<ClientConnection> dirty = new ArrayList<>();
     private final ArrayDeque<ClientConnection> resumable = new ArrayDeque<>();
+    private final ArrayDeque<ClientConnection> deferred = new ArrayDeque<>();
     private final SharedLimit.Part requests;
     private final SharedLimit.Part requestBytes;
     private int unflushedBytes;
+    private long passBytes;
     private int outstanding;
     private long readStamp;
     private boolean locked;
     private boolean draining;
     private boolean brought;
+    private boolean continuesLater;
     private long nowMillis;
     private long nowMicros;
 
@@ -58,15 +83,19 @@ public final class Lane {
      * @param requestBytes the same, in bytes
      * @param wakeUp makes the lane's thread call {@link #onWakeUp} soon; called by the replica
      *     thread
+     * @param later runs a task on the lane's thread after it has looked at its sockets; null to use
+     *     {@code wakeUp}
      * @param help called at the end of a batch of input that had something for the replica; no lock
      *     is held then
      */
-    public Lane(
+    Lane(
             Clock clock,
             TreeLock treeLock,
             SharedLimit requests,
             SharedLimit requestBytes,
+            LaneMemory memory,
             Runnable wakeUp,
+            Executor later,
             Runnable help) {
         this.clock = clock;
         this.treeLock = treeLock;
@@ -74,10 +103,20 @@ public final class Lane {
         this.requestBytes = requestBytes.new Part();
         this.wakeUp = wakeUp;
         this.help = help;
+        this.later = later == null ? this::execute : later;
+        this.memory = memory;
+        this.slow = new SlowClients(memory);
+        this.scratch = new ReadScratch(names, stats.namespaceReads(), memory.pieces);
     }
 
     public LaneStats stats() {
         return stats;
+    }
+
+    /** Runs a task on the lane's thread soon. Any thread. */
+    void execute(Runnable task) {
+        tasks.add(task);
+        wakeUp.run();
     }
 
     // ---- replica thread
@@ -86,7 +125,7 @@ public final class Lane {
     OutBatch batch() {
         if (current == null) {
             OutBatch used = spare.poll();
-            current = used != null ? used : new OutBatch();
+            current = used != null ? used : new OutBatch(memory);
         }
         return current;
     }
@@ -97,6 +136,7 @@ public final class Lane {
      */
     void post() {
         if (current != null && !current.isEmpty()) {
+            current.sealEvents();
             mailbox.offer(current);
             current = null;
         }
@@ -120,6 +160,10 @@ public final class Lane {
         // again.
         awake.set(false);
         drain();
+        // A task that these add has to wait for the next wake-up.
+        for (int left = tasks.size(); left > 0; left--) {
+            tasks.remove().run();
+        }
         flush();
     }
 
@@ -174,7 +218,10 @@ public final class Lane {
     }
 
     boolean isOverLimit() {
-        return requests.isReached() || requestBytes.isReached();
+        return requests.isReached()
+                || requestBytes.isReached()
+                || memory.requests.isReached()
+                || memory.allRequests.hasWaiters();
     }
 
     /**
@@ -186,6 +233,14 @@ public final class Lane {
         nowMicros = clock.monotonicMicros();
         names.at(nowMillis);
         drain();
+    }
+
+    /** A batch of input is processed. The readers must not keep its array in the heap. */
+    void endBatch() {
+        unlock();
+        stats.publish();
+        in.wrap(NOTHING, 0, 0);
+        scratch.preview.wrap(NOTHING, 0, 0);
     }
 
     /** The monotonic clock, read once per batch of input. */
@@ -201,6 +256,30 @@ public final class Lane {
     /** So much output was put before one of the lane's sockets. */
     void queued(int bytes) {
         unflushedBytes += bytes;
+        passBytes += bytes;
+    }
+
+    /** Whether long output should wait for the next pass. */
+    boolean isBusy() {
+        return passBytes >= PASS_BYTES;
+    }
+
+    /**
+     * The connection has more to write or to read, and continues when the others had their turn.
+     */
+    void defer(ClientConnection connection) {
+        deferred.add(connection);
+    }
+
+    private void continueDeferred() {
+        continuesLater = false;
+        nowMillis = clock.monotonicMillis();
+        passBytes = 0;
+        for (int left = deferred.size(); left > 0 && !isBusy(); left--) {
+            deferred.remove().continueDeferred();
+            flushDirty();
+        }
+        flush();
     }
 
     /** Whether to {@link #flush} now, before all ready sockets are read. */
@@ -221,8 +300,6 @@ public final class Lane {
      * the sockets, and lets the replica process new requests.
      */
     public void flush() {
-        // Continuing a connection may produce output, and sending output may continue connections.
-        // Both lists become empty, because each pass consumes input.
         ClientConnection connection;
         while ((connection = resumable.poll()) != null) {
             connection.resume();
@@ -232,6 +309,14 @@ public final class Lane {
             }
         }
         flushDirty();
+        memory.publish();
+        if (deferred.isEmpty()) {
+            passBytes = 0;
+            encodedEvents.clearAndShrink(OUT_BYTES_MAX / 4);
+        } else if (!continuesLater) {
+            continuesLater = true;
+            later.execute(this::continueDeferred);
+        }
         handOver();
     }
 

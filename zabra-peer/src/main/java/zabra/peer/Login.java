@@ -1,9 +1,13 @@
 package zabra.peer;
 
-import java.util.LinkedHashSet;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import zabra.peer.memory.Account;
+import zabra.peer.memory.Limit;
+import zabra.peer.memory.MemoryKind;
+import zabra.peer.memory.MemoryLimits;
 import zabra.protocol.ErrorCode;
+import zabra.protocol.HeapBytes;
 import zabra.protocol.Id;
 import zabra.protocol.JuteReader;
 import zabra.protocol.MarshallingException;
@@ -29,12 +33,17 @@ final class Login {
     private final Lane lane;
     private final Transport transport;
     private volatile List<Id> identities;
+    private final Account account;
+    private long heapBytes;
+    private long charged;
 
     Login(Serving serving, Lane lane, Transport transport) {
         this.serving = serving;
         this.lane = lane;
         this.transport = transport;
         this.identities = transport.identities();
+        this.account = lane.memory.budget.of(MemoryKind.IDENTITIES);
+        this.heapBytes = HeapBytes.ofIdentities(identities);
     }
 
     /** Any thread. */
@@ -47,10 +56,37 @@ final class Login {
         return serving.isAuthenticatedEnough(identities);
     }
 
-    private void add(List<Id> proved) {
-        Set<Id> all = new LinkedHashSet<>(identities);
-        all.addAll(proved);
+    /** The memory that the identities take. */
+    long heapBytes() {
+        return heapBytes;
+    }
+
+    /** The connection is closed. */
+    void release() {
+        account.add(-charged);
+        charged = 0;
+    }
+
+    /** Returns false if there is no room for them. A few short identities always have room. */
+    private boolean add(List<Id> proved) {
+        List<Id> added = proved.stream().distinct().filter(id -> !identities.contains(id)).toList();
+        if (added.isEmpty()) {
+            return true;
+        }
+        long more = HeapBytes.ofIdentities(added);
+        long total = heapBytes + more;
+        if (total > serving.options().memory().identityBytesMax()
+                || (total > MemoryLimits.SMALL_BYTES && account.isFull())) {
+            serving.limitReached(Limit.IDENTITIES, transport.remoteAddress());
+            return false;
+        }
+        List<Id> all = new ArrayList<>(identities);
+        all.addAll(added);
         identities = List.copyOf(all);
+        heapBytes = total;
+        charged += more;
+        account.add(more);
+        return true;
     }
 
     /** Answers an authentication packet. */
@@ -63,9 +99,11 @@ final class Login {
         } catch (MarshallingException e) {
             return malformed(xid);
         }
+        if (outcome instanceof Authentication.Accepted(List<Id> proved) && !add(proved)) {
+            outcome = Authentication.REFUSED;
+        }
         return switch (outcome) {
-            case Authentication.Accepted(List<Id> proved) -> {
-                add(proved);
+            case Authentication.Accepted _ -> {
                 Frames.writeReply(lane.out, xid, 0, ErrorCode.OK);
                 yield Next.STAY;
             }
@@ -96,7 +134,10 @@ final class Login {
             case SaslExchange.Challenge(byte[] challenge) ->
                     Frames.writeSasl(lane.out, xid, ErrorCode.OK, challenge);
             case SaslExchange.Accepted(byte[] last, List<Id> proved) -> {
-                add(proved);
+                if (!add(proved)) {
+                    Frames.writeSasl(lane.out, xid, ErrorCode.AUTHFAILED, null);
+                    return Next.CLOSE_AFTER_FLUSH;
+                }
                 Frames.writeSasl(lane.out, xid, ErrorCode.OK, last);
             }
             case SaslExchange.Refused(String why, boolean tolerated) -> {

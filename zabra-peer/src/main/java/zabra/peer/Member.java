@@ -17,9 +17,9 @@ import zabra.consensus.zab.MembershipRefusedException;
 import zabra.consensus.zab.Role;
 import zabra.consensus.zab.Zab;
 import zabra.consensus.zab.ZabOptions;
-import zabra.consensus.zab.ZabState;
 import zabra.peer.durable.DurableStep;
 import zabra.peer.durable.Outcome;
+import zabra.peer.ensemble.Ensemble;
 import zabra.peer.ensemble.EnsembleInbox;
 import zabra.peer.ensemble.EnsemblePort;
 import zabra.peer.ensemble.MemberView;
@@ -52,6 +52,13 @@ final class Member implements EnsembleEffects, Uplink {
     private final long sid;
     private final boolean localSessions;
 
+    private final ReplicaMemory memory;
+    private final LeaderInput input;
+    private final long syncMillis;
+
+    /** When the disk last finished a sync, or had nothing to write. */
+    private long diskKeptUpMillis;
+
     /** States that were received on links and are not installed yet. */
     private final Map<Link, DataTree> received = new LinkedHashMap<>();
 
@@ -73,23 +80,26 @@ final class Member implements EnsembleEffects, Uplink {
             Sessions sessions,
             Answers answers,
             Barriers barriers,
-            EnsemblePort port,
+            ReplicaMemory memory,
             PeerEvents events,
-            ZabOptions options,
-            ZabState state,
-            boolean localSessions) {
+            Ensemble ensemble) {
+        ZabOptions options = ensemble.options();
+
         this.replica = replica;
         this.tree = tree;
         this.journal = journal;
         this.sessions = sessions;
         this.answers = answers;
         this.barriers = barriers;
-        this.port = port;
+        this.port = ensemble.port();
+        this.memory = memory;
+        this.syncMillis = (long) options.tickMillis() * options.syncLimit();
         this.events = events;
         this.sid = options.sid();
-        this.localSessions = localSessions;
+        this.localSessions = ensemble.clients().localSessions();
         this.inForce = options.membership();
-        this.zab = new Zab(options, state, this);
+        this.zab = new Zab(options, ensemble.state(), this);
+        this.input = new LeaderInput(zab, memory);
     }
 
     Zab zab() {
@@ -113,6 +123,28 @@ final class Member implements EnsembleEffects, Uplink {
             started = true;
             zab.start();
         }
+        memory.setWindowBytes(zab.windowBytes());
+        if (journal.queuedBytes() == 0) {
+            diskKeptUpMillis = nowMillis;
+        } else if (nowMillis - diskKeptUpMillis > syncMillis
+                && memory.isDiskBehind()
+                && zab.isPrimary()
+                && inForce.voters().size() > 2) {
+            // All writes wait for this disk now. The other voters can continue without it.
+            zab.abandonRole(
+                    "the disk of this leader has written nothing for syncLimit, and the queue of"
+                            + " its log is full");
+        }
+    }
+
+    /** The disk has finished a sync. */
+    void synced(long nowMillis) {
+        diskKeptUpMillis = nowMillis;
+    }
+
+    /** See {@link LeaderInput#readOn}. */
+    void readOn() {
+        input.readOn();
     }
 
     long nextMillis() {
@@ -162,6 +194,11 @@ final class Member implements EnsembleEffects, Uplink {
             case DurableStep.Install(long zxid, DataTree installed, _, _) -> {
                 replaceTree(installed);
                 zab.onSnapshotInstalled(zxid);
+            }
+            case DurableStep.Reload _ -> {
+                replaceTree(outcome.reloaded());
+                requests.lookForLeader();
+                zab.onReloaded();
             }
             case DurableStep.Admit _ -> zab.onAdmitted();
             case DurableStep.Belongs _ -> {
@@ -323,7 +360,31 @@ final class Member implements EnsembleEffects, Uplink {
 
     @Override
     public void truncate(long zxid) {
-        journal.perform(new DurableStep.Truncate(zxid, tree.lastZxid() > zxid));
+        boolean reload = tree.lastZxid() > zxid || tree.isUnloaded();
+        if (reload) {
+            expectState();
+        }
+        journal.perform(new DurableStep.Truncate(zxid, reload));
+    }
+
+    @Override
+    public void expectState() {
+        if (memory.hasRoomForAnotherTree() || tree.isUnloaded() || tree.lastZxid() <= 0) {
+            return;
+        }
+        requests.stopServing();
+        replica.settle();
+        answers.unload();
+    }
+
+    @Override
+    public boolean isUnloaded() {
+        return tree.isUnloaded();
+    }
+
+    @Override
+    public void reload(long lastLogged) {
+        journal.perform(new DurableStep.Reload(lastLogged));
     }
 
     @Override
@@ -347,7 +408,7 @@ final class Member implements EnsembleEffects, Uplink {
         if (requests.mode() != Mode.IDLE && !holds) {
             requests.stopServing();
         }
-        if (role == Role.LOOKING) {
+        if (role == Role.LOOKING && !tree.isUnloaded()) {
             requests.lookForLeader();
         }
         show(new MemberView(role, false, zab.leader(), zab.currentEpoch()));
@@ -372,7 +433,7 @@ final class Member implements EnsembleEffects, Uplink {
         switch (message) {
             case QuorumMessage.Request request -> {
                 ((PeerLink) link).stats().countRequest();
-                requests.forwarded(link, request);
+                requests.forwarded((PeerLink) link, request);
             }
             case QuorumMessage.Revalidate ask -> {
                 replica.stats().revalidated();
@@ -392,6 +453,7 @@ final class Member implements EnsembleEffects, Uplink {
     /** The sessions of this learner live until another learner reports them, or they expire. */
     @Override
     public void learnerLost(Link link, LostLearner lost) {
+        requests.learnerLost(link);
         events.learnerLost(lost, ((PeerLink) link).remoteAddress());
     }
 
@@ -483,7 +545,7 @@ final class Member implements EnsembleEffects, Uplink {
                         for (int i = 0; i < messages.size(); i++) {
                             zab.onMessage(link, messages.get(i));
                         }
-                        link.processed();
+                        input.processed(link);
                     };
             replica.bring(new Inbound.Task(turn), messages.size());
         }

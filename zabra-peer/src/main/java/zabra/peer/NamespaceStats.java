@@ -9,18 +9,22 @@ import java.util.Map;
 import java.util.TreeMap;
 import zabra.protocol.MultiHeader;
 import zabra.protocol.OpCode;
+import zabra.tree.DataTree;
+import zabra.tree.ZnodeView;
 
 /**
  * How many bytes were read or written below each child of the root: {@code app} for {@code
- * /app/config}. Only so many names are told apart, so that clients cannot fill the memory. Of many
- * requests only some are looked at, and count for the others: a read takes so little time that this
- * would be felt. One thread adds, any reads.
+ * /app/config}. Only a hundred short names of existing znodes are told apart, so that clients can
+ * neither fill the memory nor take all places with mistyped paths. Of many requests only some are
+ * looked at, and count for the others: a read takes so little time that this would be felt. One
+ * thread adds, any reads.
  */
 public final class NamespaceStats {
     private static final VarHandle INT =
             MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
 
     private static final int NAMES_MAX = 100;
+    public static final int NAME_BYTES_MAX = 255;
 
     /** So many requests are all looked at, */
     private static final int EXACT = 10_000;
@@ -59,10 +63,11 @@ public final class NamespaceStats {
      *
      * @param record what it asks for, from {@code offset} on; it may be anything
      * @param bytes that were read or written
+     * @param tree the caller may read it
      */
-    void add(OpCode op, byte[] record, int offset, int bytes) {
+    void add(OpCode op, byte[] record, int offset, int bytes, DataTree tree) {
         if (--left == 0) {
-            add(op, record, offset, bytes, share);
+            add(op, record, offset, bytes, share, tree);
             if (share == 1 && ++seen == EXACT) {
                 share = SAMPLE;
             }
@@ -70,7 +75,7 @@ public final class NamespaceStats {
         }
     }
 
-    private void add(OpCode op, byte[] record, int offset, int bytes, int times) {
+    private void add(OpCode op, byte[] record, int offset, int bytes, int times, DataTree tree) {
         int path = offset + before(op);
         if (path < offset || path + Integer.BYTES > record.length) {
             return;
@@ -86,7 +91,10 @@ public final class NamespaceStats {
             end++;
         }
         if (!last.isNamed(record, start, end)) {
-            last = find(record, start, end);
+            last =
+                    end - start > NAME_BYTES_MAX
+                            ? others
+                            : find(record, start, end, end == limit && mayCreate(op), tree);
         }
         last.bytes().add(bytes, times);
     }
@@ -101,7 +109,14 @@ public final class NamespaceStats {
         };
     }
 
-    private Namespace find(byte[] text, int from, int to) {
+    private static boolean mayCreate(OpCode op) {
+        return switch (op) {
+            case CREATE, CREATE2, CREATE_CONTAINER, CREATE_TTL, MULTI -> true;
+            default -> false;
+        };
+    }
+
+    private Namespace find(byte[] text, int from, int to, boolean created, DataTree tree) {
         int hash = 0;
         for (int i = from; i < to; i++) {
             hash = 31 * hash + text[i];
@@ -113,7 +128,8 @@ public final class NamespaceStats {
             }
             place = place + 1 & PLACES - 1;
         }
-        if (names == NAMES_MAX) {
+        if (names == NAMES_MAX
+                || !(created || tree.find(text, from - 1, to - from + 1, new ZnodeView()))) {
             return others;
         }
         names++;
@@ -121,7 +137,7 @@ public final class NamespaceStats {
         return places[place];
     }
 
-    /** By name; {@code others} has those that came too late. */
+    /** By name; {@code others} has the rest. */
     public Map<String, Distribution> all() {
         Map<String, Distribution> all = new TreeMap<>();
         if (others.bytes().count() > 0) {

@@ -1,7 +1,13 @@
 package zabra.peer;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import zabra.peer.memory.MemoryKind;
+import zabra.peer.output.Backlog;
+import zabra.peer.output.EventBlock;
 import zabra.protocol.JuteWriter;
+import zabra.tree.watch.EventType;
 
 /**
  * The replica's output for the connections of one lane: frames one after the other, and for each
@@ -13,7 +19,7 @@ final class OutBatch {
     enum Kind {
         /** The reply to one ordered request. */
         REPLY,
-        /** A watch event. */
+        /** Watch events. */
         EVENT,
         /** The session is open: the connect response. */
         OPENED,
@@ -24,7 +30,11 @@ final class OutBatch {
     }
 
     /** A larger buffer is left to the collector after its use. */
-    static final int KEEP_BYTES_MAX = 1 << 20;
+    static final int KEEP_BYTES_MAX = 128 << 10;
+
+    private static final int KEEP_SECTIONS_MAX = 4096;
+
+    private final LaneMemory memory;
 
     final JuteWriter frames = new JuteWriter(8192);
     private ClientConnection[] targets = new ClientConnection[64];
@@ -34,17 +44,69 @@ final class OutBatch {
     private int[] latencies = new int[64];
     private int count;
 
+    /** By section: what follows its frames. */
+    private final List<List<Backlog.Entry>> attached = new ArrayList<>();
+
+    /** Where the next events go; null if there were none. */
+    private EventBlock events;
+
+    private int firstSectionOfEvents;
+
+    OutBatch(LaneMemory memory) {
+        this.memory = memory;
+    }
+
     /** Like the other method, for output that completes no request. */
     void mark(ClientConnection target, Kind kind) {
-        mark(target, kind, -1, 0);
+        mark(target, kind, -1, 0, List.of());
+    }
+
+    /** Adds a watch event. Events of a connection that follow each other are one section. */
+    void event(ClientConnection target, EventType type, String path, long zxid) {
+        if (events == null || !events.accepts(type, path, zxid)) {
+            sealEvents();
+            events = new EventBlock(memory.events);
+            firstSectionOfEvents = count;
+        }
+        if (target.openEvents == null) {
+            EventBlock.Selection selection = events.new Selection();
+            mark(target, Kind.EVENT, -1, 0, List.of(selection));
+            target.openEvents = selection;
+        }
+        target.openEvents.add(type, path, zxid);
+    }
+
+    /** Must be called before the lane gets the batch. */
+    void sealEvents() {
+        if (events != null) {
+            events.seal(memory.budget.of(MemoryKind.EVENTS));
+            events = null;
+            for (int i = firstSectionOfEvents; i < count; i++) {
+                targets[i].openEvents = null;
+            }
+        }
+    }
+
+    /** Whether the lane should get the batch before more is added. */
+    boolean isFull() {
+        return frames.position() > KEEP_BYTES_MAX / 2;
     }
 
     /**
      * Assigns everything that was written to {@link #frames} since the last mark to {@code target}.
      *
      * @param completedBytes the size of the request that this completes; -1 if it completes none
+     * @param rest what is sent after these frames
      */
-    void mark(ClientConnection target, Kind kind, int completedBytes, int latencyMillis) {
+    void mark(
+            ClientConnection target,
+            Kind kind,
+            int completedBytes,
+            int latencyMillis,
+            List<Backlog.Entry> rest) {
+        if (events != null) {
+            target.openEvents = null;
+        }
         if (count == ends.length) {
             int size = count * 2;
             targets = Arrays.copyOf(targets, size);
@@ -58,6 +120,7 @@ final class OutBatch {
         ends[count] = frames.position();
         requestBytes[count] = completedBytes;
         latencies[count] = latencyMillis;
+        attached.add(rest);
         count++;
     }
 
@@ -73,7 +136,8 @@ final class OutBatch {
             if (requestBytes[i] >= 0) {
                 targets[i].completed(requestBytes[i]);
             }
-            targets[i].deliver(kinds[i], frames.array(), start, end - start, latencies[i]);
+            targets[i].deliver(
+                    kinds[i], frames.array(), start, end - start, latencies[i], attached.get(i));
             start = end;
         }
     }
@@ -81,8 +145,9 @@ final class OutBatch {
     /** Empties the batch. Returns false if it is too large to be reused. */
     boolean recycle() {
         Arrays.fill(targets, 0, count, null);
+        attached.clear();
         count = 0;
-        boolean keep = frames.array().length <= KEEP_BYTES_MAX;
+        boolean keep = frames.array().length <= KEEP_BYTES_MAX && ends.length <= KEEP_SECTIONS_MAX;
         frames.clear();
         return keep;
     }

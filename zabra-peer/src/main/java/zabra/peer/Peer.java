@@ -1,6 +1,7 @@
 package zabra.peer;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.random.RandomGenerator;
 import zabra.consensus.quorum.MembershipRequest;
 import zabra.consensus.zab.Census;
@@ -8,6 +9,10 @@ import zabra.peer.ensemble.Ensemble;
 import zabra.peer.ensemble.EnsembleInbox;
 import zabra.peer.ensemble.MemberOptions;
 import zabra.peer.ensemble.MemberView;
+import zabra.peer.memory.MemoryBudget;
+import zabra.peer.memory.MemoryKind;
+import zabra.peer.memory.SharedLimit;
+import zabra.peer.output.SharedPieces;
 import zabra.tree.DataTree;
 import zabra.tree.acl.Acls;
 import zabra.tree.prepare.MembershipChanges;
@@ -31,6 +36,8 @@ public final class Peer {
     private final SnapshotSchedule snapshots;
     private final SharedLimit outstanding;
     private final SharedLimit outstandingBytes;
+    private final MemoryBudget budget;
+    private final SharedPieces pieces;
 
     /**
      * The ports of a peer.
@@ -68,7 +75,9 @@ public final class Peer {
         this.outstanding = new SharedLimit(options.outstandingMax());
         this.outstandingBytes = new SharedLimit(options.outstandingBytesMax());
         this.snapshots = new SnapshotSchedule(ports.snapshots(), options, ports.random());
-        ReadExecutor reads = new ReadExecutor(tree, watches, acls);
+        this.budget = new MemoryBudget(options.memory());
+        this.pieces = new SharedPieces(budget.of(MemoryKind.REPLIES));
+        ReadExecutor reads = new ReadExecutor(tree, watches, acls, budget, ports.events());
         Sessions sessions =
                 new Sessions(
                         tree,
@@ -88,18 +97,8 @@ public final class Peer {
                         ensemble == null ? MembershipChanges.NONE : this::changeMembership);
         this.replica =
                 new Replica(
-                        tree,
-                        treeLock,
-                        watches,
-                        preparer,
-                        ports.journal(),
-                        ports.clock(),
-                        options,
-                        ports.events(),
-                        reads,
-                        sessions,
-                        snapshots,
-                        ensemble);
+                        tree, treeLock, watches, preparer, ports, options, budget, pieces, reads,
+                        sessions, snapshots, ensemble);
         this.serving =
                 new Serving(
                         options,
@@ -127,13 +126,24 @@ public final class Peer {
      * @param wakeUp makes the lane's thread call {@link Lane#onWakeUp} soon
      */
     public Lane newLane(Runnable wakeUp) {
+        return newLane(wakeUp, null);
+    }
+
+    /**
+     * As the other.
+     *
+     * @param later runs a task on the lane's thread after that has looked at its sockets
+     */
+    public Lane newLane(Runnable wakeUp, Executor later) {
         Lane lane =
                 new Lane(
                         serving.clock(),
                         treeLock,
                         outstanding,
                         outstandingBytes,
+                        new LaneMemory(budget, pieces),
                         wakeUp,
+                        later,
                         replica::help);
         replica.addLane(lane);
         return lane;
@@ -168,9 +178,8 @@ public final class Peer {
         return replica.member().inbox();
     }
 
-    /** Bytes of the requests that are being answered, to a hundredth of their limit. Any thread. */
-    public long requestBytes() {
-        return outstandingBytes.used();
+    public MemoryBudget budget() {
+        return budget;
     }
 
     /** The followers of this member. Only in an ensemble. Replica thread. */

@@ -5,6 +5,7 @@ import zabra.consensus.quorum.Memberships;
 import zabra.consensus.zab.Census;
 import zabra.consensus.zab.LostLearner;
 import zabra.peer.ensemble.MemberView;
+import zabra.peer.memory.Limit;
 
 /** Receives the reports of a peer, for logs and counters. Any thread; must not block. */
 public interface PeerEvents {
@@ -25,7 +26,11 @@ public interface PeerEvents {
 
     default void frameTooLong(String remoteAddress, int length, int max) {}
 
-    default void outputTooLong(String remoteAddress, long max) {}
+    /** A request from that address was refused, or its connection closed. */
+    default void limitReached(Limit limit, String remoteAddress) {}
+
+    /** The stored kinds of memory have reached their limit, or have room again. */
+    default void storeFull(boolean full, long bytes, long bytesMax) {}
 
     /**
      * A connection was closed after an internal error, or because there was no memory. Others are

@@ -1,6 +1,7 @@
 package zabra.peer;
 
 import java.util.Set;
+import zabra.peer.memory.MemoryLimits;
 
 /**
  * Limits and times of a peer.
@@ -16,8 +17,7 @@ import java.util.Set;
  * @param outstandingBytesMax the same, in bytes of requests
  * @param largeRequestThresholdBytes longer requests count for {@code largeRequestMaxBytes}; -1: off
  * @param largeRequestMaxBytes large requests in flight, in bytes
- * @param pendingOutputHighBytes unsent output of a connection above which it is not read
- * @param pendingOutputMaxBytes unsent output above which it is closed
+ * @param memory the memory budget
  * @param throttledOpWaitMillis requests that waited longer are refused; 0: off
  * @param snapCount transactions between snapshots, roughly
  * @param snapSizeBytes log bytes between snapshots, roughly; 0 or less: no limit
@@ -39,8 +39,7 @@ public record PeerOptions(
         long outstandingBytesMax,
         long largeRequestThresholdBytes,
         long largeRequestMaxBytes,
-        long pendingOutputHighBytes,
-        long pendingOutputMaxBytes,
+        MemoryLimits memory,
         long throttledOpWaitMillis,
         int snapCount,
         long snapSizeBytes,
@@ -68,8 +67,7 @@ public record PeerOptions(
                 OUTSTANDING_BYTES_MAX,
                 -1,
                 100L << 20,
-                256L << 10,
-                64L << 20,
+                MemoryLimits.ofHeap(1L << 30),
                 0,
                 100_000,
                 4L << 30,
@@ -78,5 +76,28 @@ public record PeerOptions(
                 0,
                 ConnectionThrottle.Options.OFF,
                 Set.of());
+    }
+
+    /** The same with another memory budget. */
+    public PeerOptions with(MemoryLimits other) {
+        return new PeerOptions(
+                tickMillis,
+                minSessionTimeoutMillis,
+                maxSessionTimeoutMillis,
+                maxFrameBytes,
+                outstandingPerConnectionMax,
+                outstandingMax,
+                outstandingBytesMax,
+                largeRequestThresholdBytes,
+                largeRequestMaxBytes,
+                other,
+                throttledOpWaitMillis,
+                snapCount,
+                snapSizeBytes,
+                containerCheckMillis,
+                containerMaxPerMinute,
+                containerMaxNeverUsedMillis,
+                connectionThrottle,
+                requiredSchemes);
     }
 }

@@ -2,6 +2,11 @@ package zabra.peer;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.Stream;
+import zabra.peer.memory.Limit;
+import zabra.peer.memory.MemoryBudget;
+import zabra.peer.output.EventBlock;
+import zabra.peer.output.ReplyPieces;
 import zabra.protocol.Acl;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.Id;
@@ -23,17 +28,65 @@ import zabra.tree.watch.Watches;
  * Answers requests that do not change replicated state: reads, and requests about watches.
  *
  * <p>Any thread that holds either side of the tree lock; each has its own scratch and writer. The
- * whole answer is appended to the writer, with the events that come before the reply.
+ * answer is appended to the writer, with the events that come before the reply. The rest of a large
+ * one is in the pieces of the scratch.
  */
 final class ReadExecutor {
+    /** A frame announces its length in 31 bits. */
+    private static final long REPLY_BYTES_MAX = 1L << 30;
+
     private final DataTree tree;
     private final Watches watches;
     private final Acls acls;
 
-    ReadExecutor(DataTree tree, Watches watches, Acls acls) {
+    private final MemoryBudget budget;
+    private final ReplySizes sizes;
+    private final WatchLimit watchLimit;
+    private final PeerEvents events;
+
+    ReadExecutor(
+            DataTree tree, Watches watches, Acls acls, MemoryBudget budget, PeerEvents events) {
         this.tree = tree;
         this.watches = watches;
         this.acls = acls;
+        this.budget = budget;
+        this.events = events;
+        this.sizes = new ReplySizes(tree, acls, budget.limits());
+        this.watchLimit = new WatchLimit(watches, budget);
+    }
+
+    ReplySizes sizes() {
+        return sizes;
+    }
+
+    /** See {@link MemoryBudget#replyBytesMax}. */
+    long replyBytesMax() {
+        return Math.min(budget.replyBytesMax(), REPLY_BYTES_MAX);
+    }
+
+    /**
+     * Appends an error instead of a reply of that size.
+     *
+     * @return as {@link #execute}
+     */
+    boolean refuse(
+            ClientConnection connection, int xid, OpCode op, long replyBytes, JuteWriter out) {
+        events.limitReached(
+                replyBytes == ReplySizes.FORBIDDEN ? Limit.MULTI_READ : Limit.REPLY_SIZE,
+                connection.remoteAddress());
+        if (setsWatches(op)) {
+            return false;
+        }
+        Frames.writeReply(
+                out,
+                xid,
+                tree.lastZxid(),
+                op == OpCode.MULTI_READ ? ErrorCode.BADARGUMENTS : ErrorCode.SYSTEMERROR);
+        return true;
+    }
+
+    private static boolean setsWatches(OpCode op) {
+        return op == OpCode.SET_WATCHES || op == OpCode.SET_WATCHES2;
     }
 
     /**
@@ -41,8 +94,10 @@ final class ReadExecutor {
      *
      * @param in positioned at the record of the request
      * @param identities those of the connection when the request was read
+     * @return false if the connection must be closed, because its watches were not restored.
+     *     Clients ignore an error in that reply
      */
-    void execute(
+    boolean execute(
             ClientConnection connection,
             int xid,
             OpCode op,
@@ -52,19 +107,30 @@ final class ReadExecutor {
             JuteWriter out) {
         int mark = out.position();
         int record = in.position();
+        ReplyPieces pieces = scratch.pieces;
         try {
-            if (op == OpCode.SET_WATCHES || op == OpCode.SET_WATCHES2) {
-                setWatches(connection, op, in, identities, scratch, out);
-                endReply(out, beginReply(out, xid), ErrorCode.OK);
+            if (setsWatches(op)) {
+                SetWatches request = SetWatches.read(in, op);
+                if (!hasRoom(connection, request)) {
+                    return false;
+                }
+                pieces.begin(out);
+                setWatches(connection, request, identities, scratch, out);
+                Frames.writeReply(out, xid, tree.lastZxid(), ErrorCode.OK);
+                pieces.end(out);
             } else {
                 int frame = beginReply(out, xid);
-                endReply(out, frame, body(connection, op, in, identities, scratch, out));
+                pieces.begin(out);
+                endReply(out, frame, body(connection, op, in, identities, scratch, out), pieces);
             }
         } catch (MarshallingException e) {
+            pieces.discard();
             out.truncate(mark);
-            endReply(out, beginReply(out, xid), ErrorCode.MARSHALLINGERROR);
+            Frames.writeReply(out, xid, tree.lastZxid(), ErrorCode.MARSHALLINGERROR);
         }
-        scratch.namespaces.add(op, in.array(), record, out.position() - mark);
+        scratch.namespaces.add(
+                op, in.array(), record, out.position() - mark + pieces.length(), tree);
+        return true;
     }
 
     private int beginReply(JuteWriter out, int xid) {
@@ -74,12 +140,50 @@ final class ReadExecutor {
     }
 
     /** Ends a reply. If there was an error, removes what the body had written. */
-    private static void endReply(JuteWriter out, int frame, ErrorCode error) {
+    private static void endReply(JuteWriter out, int frame, ErrorCode error, ReplyPieces pieces) {
         if (error != ErrorCode.OK) {
             out.truncate(frame + 4 + ReplyHeader.LENGTH);
             out.patchInt(frame + 16, error.code());
         }
-        out.endFrame(frame);
+        pieces.end(out);
+        out.patchInt(frame, out.position() - frame - 4 + pieces.length());
+    }
+
+    private boolean hasRoom(ClientConnection watcher, SetWatches request) {
+        long bytes =
+                Stream.of(
+                                request.data(),
+                                request.exist(),
+                                request.child(),
+                                request.persistent(),
+                                request.persistentRecursive())
+                        .flatMap(List::stream)
+                        .mapToLong(Watches::heapBytes)
+                        .sum();
+        return hasRoom(watcher, bytes, Limit.WATCHER);
+    }
+
+    private boolean hasRoom(ClientConnection watcher, long bytes, Limit otherwise) {
+        boolean room = watchLimit.hasRoom(watcher, bytes);
+        if (!room) {
+            events.limitReached(otherwise, watcher.remoteAddress());
+        }
+        return room;
+    }
+
+    /**
+     * Sets a standard watch on the data or the children. Returns false if there is no room for it.
+     */
+    private boolean watch(ClientConnection watcher, String path, boolean children) {
+        if (!hasRoom(watcher, Watches.heapBytes(path), Limit.WATCHES)) {
+            return false;
+        }
+        if (children) {
+            watches.addChild(path, watcher, WatchMode.STANDARD);
+        } else {
+            watches.addData(path, watcher, WatchMode.STANDARD);
+        }
+        return true;
     }
 
     private ErrorCode body(
@@ -90,7 +194,7 @@ final class ReadExecutor {
             ReadScratch scratch,
             JuteWriter out) {
         return switch (op) {
-            case GET_DATA -> getData(connection, in, identities, scratch.view, out);
+            case GET_DATA -> getData(connection, in, identities, scratch, out);
             case EXISTS -> exists(connection, in, identities, scratch.view, out);
             case GET_CHILDREN -> getChildren(connection, in, identities, scratch, out, false);
             case GET_CHILDREN2 -> getChildren(connection, in, identities, scratch, out, true);
@@ -99,7 +203,7 @@ final class ReadExecutor {
             case ADD_WATCH -> addWatch(connection, in, out);
             case CHECK_WATCHES -> matchWatches(connection, in, false);
             case REMOVE_WATCHES -> matchWatches(connection, in, true);
-            case GET_EPHEMERALS -> getEphemerals(connection, in, out);
+            case GET_EPHEMERALS -> getEphemerals(connection, in, scratch.pieces, out);
             case GET_ALL_CHILDREN_NUMBER -> getAllChildrenNumber(in, identities, scratch.view, out);
             case WHO_AM_I -> whoAmI(identities, out);
             default -> throw new IllegalArgumentException("not a read: " + op);
@@ -107,7 +211,7 @@ final class ReadExecutor {
     }
 
     /** The length of a path: what is left of {@code readLength}. */
-    private static int pathLength(JuteReader in) {
+    static int pathLength(JuteReader in) {
         int length = in.readLength();
         if (length < 0) {
             throw new MarshallingException("null path");
@@ -123,8 +227,9 @@ final class ReadExecutor {
             ClientConnection watcher,
             JuteReader in,
             List<Id> identities,
-            ZnodeView view,
+            ReadScratch scratch,
             JuteWriter out) {
+        ZnodeView view = scratch.view;
         int length = pathLength(in);
         int offset = in.position();
         in.skip(length);
@@ -135,18 +240,18 @@ final class ReadExecutor {
         if (!acls.allows(view.acl(), Acl.READ, identities)) {
             return ErrorCode.NOAUTH;
         }
-        if (watch && watcher != null) {
-            watches.addData(string(in, offset, length), watcher, WatchMode.STANDARD);
+        if (watch && watcher != null && !watch(watcher, string(in, offset, length), false)) {
+            return ErrorCode.SYSTEMERROR;
         }
-        writeData(view, out);
+        writeData(view, scratch.pieces, out);
         return ErrorCode.OK;
     }
 
-    private static void writeData(ZnodeView view, JuteWriter out) {
+    private static void writeData(ZnodeView view, ReplyPieces pieces, JuteWriter out) {
         if (view.dataLength() < 0) {
             out.writeInt(-1);
         } else {
-            out.writeBuffer(view.dataArray(), view.dataOffset(), view.dataLength());
+            pieces.writeBuffer(out, view.dataArray(), view.dataOffset(), view.dataLength());
         }
         view.writeStat(out);
     }
@@ -170,9 +275,9 @@ final class ReadExecutor {
         if (found && !acls.allows(view.acl(), Acl.READ, identities)) {
             return ErrorCode.NOAUTH;
         }
-        if (watch) {
-            // Also if the znode does not exist: the watch waits for its creation.
-            watches.addData(string(in, offset, length), watcher, WatchMode.STANDARD);
+        // Also if the znode does not exist: the watch waits for its creation.
+        if (watch && !watch(watcher, string(in, offset, length), false)) {
+            return ErrorCode.SYSTEMERROR;
         }
         if (!found) {
             return ErrorCode.NONODE;
@@ -199,13 +304,16 @@ final class ReadExecutor {
         if (!acls.allows(view.acl(), Acl.READ, identities)) {
             return ErrorCode.NOAUTH;
         }
-        if (watch && watcher != null) {
-            watches.addChild(string(in, offset, length), watcher, WatchMode.STANDARD);
+        if (watch && watcher != null && !watch(watcher, string(in, offset, length), true)) {
+            return ErrorCode.SYSTEMERROR;
         }
-        if (scratch.names != null) {
+        if (scratch.names != null && ReplySizes.ofChildren(view) <= ListedNames.BYTES_MAX) {
             scratch.names.write(tree, view, in.array(), offset, length, out);
         } else {
-            ListedNames.collect(tree, view, out);
+            out.writeInt(view.childCount());
+            tree.children(
+                    view,
+                    (name, from, count) -> scratch.pieces.writeBuffer(out, name, from, count));
         }
         if (withStat) {
             view.writeStat(out);
@@ -236,7 +344,7 @@ final class ReadExecutor {
             // Without a watcher, because the watch flag of a part is ignored.
             ErrorCode error =
                     switch (OpCode.of(header.type())) {
-                        case GET_DATA -> getData(null, in, identities, scratch.view, out);
+                        case GET_DATA -> getData(null, in, identities, scratch, out);
                         case GET_CHILDREN -> getChildren(null, in, identities, scratch, out, false);
                         case null, default ->
                                 throw new MarshallingException(
@@ -247,6 +355,7 @@ final class ReadExecutor {
                 new MultiHeader(-1, false, error.code()).write(out);
                 out.writeInt(error.code());
             }
+            scratch.pieces.moveIfLong(out);
             header = MultiHeader.read(in);
         }
         MultiHeader.END.write(out);
@@ -262,6 +371,9 @@ final class ReadExecutor {
                     default -> throw new MarshallingException("unknown watch mode");
                 };
         if (path != null) {
+            if (!hasRoom(watcher, Watches.heapBytes(path), Limit.WATCHES)) {
+                return ErrorCode.SYSTEMERROR;
+            }
             watches.addPersistent(path, watcher, mode);
         }
         out.writeInt(0);
@@ -271,17 +383,18 @@ final class ReadExecutor {
     /** The events that the client has missed are sent before the reply. */
     private void setWatches(
             ClientConnection watcher,
-            OpCode op,
-            JuteReader in,
+            SetWatches request,
             List<Id> identities,
             ReadScratch scratch,
             JuteWriter out) {
-        SetWatches request = SetWatches.read(in, op);
         new WatchReplay(
                         WatchReplay.Znodes.of(tree, scratch.view, acls, identities),
                         watches,
                         watcher,
-                        (type, path) -> Frames.writeEvent(out, type, path, WatchReplay.REPLAY_ZXID),
+                        (type, path) -> {
+                            EventBlock.writeFrame(out, type, path, WatchReplay.REPLAY_ZXID);
+                            scratch.pieces.moveIfLong(out);
+                        },
                         request.relativeZxid())
                 .replay(
                         request.data(),
@@ -302,13 +415,21 @@ final class ReadExecutor {
                 : ErrorCode.NOWATCHER;
     }
 
-    private ErrorCode getEphemerals(ClientConnection connection, JuteReader in, JuteWriter out) {
+    /** The prefix that a getEphemerals asks for; empty for all paths. */
+    static String prefix(JuteReader in) {
         String prefix = in.readString();
-        List<String> paths = tree.ephemerals(connection.sessionId());
-        if (prefix != null && !prefix.isBlank() && !prefix.equals("/")) {
-            paths = paths.stream().filter(path -> path.startsWith(prefix)).toList();
-        }
-        out.writeStrings(paths);
+        return prefix == null || prefix.isBlank() ? "" : prefix;
+    }
+
+    private ErrorCode getEphemerals(
+            ClientConnection connection, JuteReader in, ReplyPieces pieces, JuteWriter out) {
+        String prefix = prefix(in);
+        List<String> paths =
+                tree.ephemerals(connection.sessionId()).stream()
+                        .filter(path -> path.startsWith(prefix))
+                        .toList();
+        out.writeInt(paths.size());
+        paths.forEach(path -> pieces.moveIfLong(out.writeString(path)));
         return ErrorCode.OK;
     }
 

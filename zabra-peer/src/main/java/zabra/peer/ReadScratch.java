@@ -1,5 +1,8 @@
 package zabra.peer;
 
+import zabra.peer.output.ReplyPieces;
+import zabra.peer.output.SharedPieces;
+import zabra.protocol.JuteReader;
 import zabra.tree.ZnodeView;
 
 /** The private buffers of a thread that answers reads. */
@@ -10,13 +13,14 @@ final class ReadScratch {
     final ListedNames names;
 
     final NamespaceStats namespaces;
+    final ReplyPieces pieces;
 
-    ReadScratch(NamespaceStats namespaces) {
-        this(null, namespaces);
-    }
+    /** For looking at a request before it is executed. */
+    final JuteReader preview = new JuteReader();
 
-    ReadScratch(ListedNames names, NamespaceStats namespaces) {
+    ReadScratch(ListedNames names, NamespaceStats namespaces, SharedPieces shared) {
         this.names = names;
         this.namespaces = namespaces;
+        this.pieces = new ReplyPieces(shared);
     }
 }

@@ -10,6 +10,8 @@ import zabra.peer.durable.DurableStep;
 import zabra.peer.durable.Outcome;
 import zabra.peer.ensemble.Ensemble;
 import zabra.peer.ensemble.MemberOptions;
+import zabra.peer.memory.MemoryBudget;
+import zabra.peer.output.SharedPieces;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.tree.DataTree;
 import zabra.tree.prepare.Preparer;
@@ -55,6 +57,7 @@ public final class Replica {
     private final Barriers barriers = new Barriers();
     private final ReplicaStats stats = new ReplicaStats();
     private final Requests requests;
+    private final ReplicaMemory memory;
 
     /** Null for a single server. */
     private final Member member;
@@ -89,10 +92,10 @@ public final class Replica {
             TreeLock treeLock,
             Watches watches,
             Preparer preparer,
-            Journal journal,
-            Clock clock,
+            Peer.Ports ports,
             PeerOptions options,
-            PeerEvents events,
+            MemoryBudget budget,
+            SharedPieces pieces,
             ReadExecutor reads,
             Sessions sessions,
             SnapshotSchedule snapshots,
@@ -100,31 +103,34 @@ public final class Replica {
         this.tree = tree;
         this.treeLock = treeLock;
         this.watches = watches;
-        this.journal = journal;
-        this.clock = clock;
+        this.journal = ports.journal();
+        this.clock = ports.clock();
         this.options = options;
-        this.events = events;
+        this.events = ports.events();
         this.sessions = sessions;
         this.snapshots = snapshots;
         this.reaper = new Reaper(tree, options, clock.monotonicMillis());
+        this.memory =
+                new ReplicaMemory(
+                        budget,
+                        tree,
+                        treeLock,
+                        watches,
+                        preparer,
+                        sessions,
+                        ports,
+                        ensemble == null ? null : ensemble.port());
         this.answers =
                 new Answers(
-                        tree, treeLock, watches, preparer, sessions, reads, events, clock, stats);
+                        tree, treeLock, watches, preparer, sessions, reads, events, clock, stats,
+                        memory, pieces);
         this.member =
                 ensemble == null
                         ? null
                         : new Member(
-                                this,
-                                tree,
-                                journal,
-                                sessions,
-                                answers,
-                                barriers,
-                                ensemble.port(),
-                                events,
-                                ensemble.options(),
-                                ensemble.state(),
-                                ensemble.clients().localSessions());
+                                this, tree, journal, sessions, answers, barriers, memory, events,
+                                ensemble);
+
         this.consensus =
                 member == null ? new Alone(tree.lastZxid(), new Execution()) : member.zab();
         this.requests =
@@ -139,7 +145,9 @@ public final class Replica {
                         ensemble == null ? MemberOptions.DEFAULT : ensemble.clients(),
                         clock,
                         options,
-                        stats);
+                        stats,
+                        memory,
+                        events);
         if (member != null) {
             member.connect(requests);
         }
@@ -247,12 +255,17 @@ public final class Replica {
         submit(new Inbound.Task(action));
     }
 
+    /** Whether the heap is nearly full, whatever the memory budget says. Any thread. */
+    public void setHeapFull(boolean full) {
+        memory.setHeapFull(full);
+    }
+
     /**
      * Whether the server has too little memory. If it leads or is a single server, it then refuses
      * writes that would enlarge the tree. Any thread.
      */
-    public void setFull(boolean full) {
-        requests.setFull(full);
+    public boolean isFull() {
+        return memory.isFull();
     }
 
     /** The last applied transaction. */
@@ -306,18 +319,14 @@ public final class Replica {
     }
 
     private long untilNextMillis() {
-        long next = Math.min(nextTickMillis, reaper.nextMillis());
-        if (isPrimary()) {
+        long next = Math.min(Math.min(nextTickMillis, reaper.nextMillis()), memory.nextMillis());
+        if (requests.isPrimary()) {
             next = Math.min(next, sessions.expired().nextMillis());
         }
         if (member != null) {
             next = Math.min(next, member.nextMillis());
         }
         return Math.max(1, next - clock.monotonicMillis());
-    }
-
-    private boolean isPrimary() {
-        return requests.mode() == Mode.PRIMARY && consensus.isPrimary();
     }
 
     /** Adds a lane whose connections this replica answers. */
@@ -342,6 +351,8 @@ public final class Replica {
         if (member != null) {
             member.time(nowMillis);
         }
+        memory.measure(nowMillis);
+        requests.processWaiting(INBOX_BATCH_MAX);
         int taken = 0;
         Inbound message;
         while (taken < INBOX_BATCH_MAX && (message = inbox.poll()) != null) {
@@ -351,7 +362,7 @@ public final class Replica {
         if (taken > 0) {
             stats.taken(taken);
         }
-        boolean primary = isPrimary();
+        boolean primary = requests.isPrimary();
         if (tick) {
             sessions.expireLocal(nowMillis);
             if (primary) {
@@ -369,14 +380,22 @@ public final class Replica {
             member.flush();
         }
         journal.flush();
-        settle();
+        settle(primary || requests.mode() == Mode.LEARNER);
+        memory.reclaim(nowMillis, answers.lanes());
+        if (member != null) {
+            member.readOn();
+        }
         boolean output = answers.postOutput();
-        return taken > 0 || output;
+        return taken > 0 || output || requests.canContinue();
     }
 
     /** Applies and answers everything that is due. */
     void settle() {
-        answers.run(nowMillis);
+        settle(false);
+    }
+
+    private void settle(boolean mayWait) {
+        answers.run(nowMillis, mayWait);
         if (requests.mode() != Mode.IDLE) {
             // A snapshot may only have committed transactions. Without a quorum, delivered
             // transactions may still be removed.
@@ -394,7 +413,12 @@ public final class Replica {
     private void handle(Inbound message) {
         switch (message) {
             case ClientRequest request -> requests.request(request);
-            case Inbound.Durable(long zxid) -> consensus.durable(zxid);
+            case Inbound.Durable(long zxid) -> {
+                consensus.durable(zxid);
+                if (member != null) {
+                    member.synced(nowMillis);
+                }
+            }
             case Inbound.OpenSession open -> requests.open(open);
             case Inbound.Disconnected(ClientConnection connection) -> onDisconnected(connection);
             case Inbound.Task(Runnable action) -> action.run();

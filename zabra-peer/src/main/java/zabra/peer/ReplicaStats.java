@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import zabra.protocol.OpCode;
 import zabra.protocol.Slice;
+import zabra.tree.DataTree;
 import zabra.tree.prepare.WriteRequest;
 import zabra.tree.watch.EventType;
 
@@ -83,17 +84,17 @@ public final class ReplicaStats {
         fired.get(type).add(watches);
     }
 
-    void wrote(ClientRequest request) {
-        count(namespaceWrites, request);
+    void wrote(ClientRequest request, DataTree tree) {
+        count(namespaceWrites, request, tree);
     }
 
-    void exceededQuota(WriteRequest request) {
-        count(exceededQuotas, request);
+    void exceededQuota(WriteRequest request, DataTree tree) {
+        count(exceededQuotas, request, tree);
     }
 
-    private static void count(NamespaceStats stats, WriteRequest request) {
+    private static void count(NamespaceStats stats, WriteRequest request, DataTree tree) {
         Slice record = request.body().bytes();
-        stats.add(request.op(), record.array(), record.offset(), record.length());
+        stats.add(request.op(), record.array(), record.offset(), record.length(), tree);
     }
 
     /** How many watches each event fired. */

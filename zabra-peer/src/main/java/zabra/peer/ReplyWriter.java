@@ -13,15 +13,12 @@ import zabra.protocol.txn.Txn;
 
 /** Encodes the replies to requests that went through the replica. One thread. */
 final class ReplyWriter {
-    private JuteWriter stats = new JuteWriter();
+    private final JuteWriter stats = new JuteWriter();
     private int nextStat;
 
     /** Where the tree writes the stats of the next transaction that is answered. */
     JuteWriter stats() {
-        if (stats.array().length > OutBatch.KEEP_BYTES_MAX) {
-            stats = new JuteWriter();
-        }
-        stats.clear();
+        stats.clearAndShrink(OutBatch.KEEP_BYTES_MAX);
         nextStat = 0;
         return stats;
     }

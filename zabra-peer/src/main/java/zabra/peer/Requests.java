@@ -6,7 +6,12 @@ import java.util.List;
 import zabra.consensus.Consensus;
 import zabra.consensus.zab.Link;
 import zabra.peer.ensemble.MemberOptions;
+import zabra.peer.ensemble.PeerLink;
+import zabra.peer.memory.Limit;
+import zabra.peer.memory.MemoryKind;
+import zabra.peer.memory.MemoryLimits;
 import zabra.protocol.ErrorCode;
+import zabra.protocol.HeapBytes;
 import zabra.protocol.Id;
 import zabra.protocol.JuteWriter;
 import zabra.protocol.OpCode;
@@ -42,6 +47,9 @@ final class Requests {
     private final Clock clock;
     private final PeerOptions options;
     private final ReplicaStats stats;
+    private final ReplicaMemory memory;
+    private final PeerEvents events;
+    private final WaitingRequests waiting;
     private final TxnEncoder encoder = new TxnEncoder();
 
     /** Clients that connected while nobody was served. They wait a little for a leader. */
@@ -50,8 +58,6 @@ final class Requests {
     private final ArrayDeque<Long> earlyUntil = new ArrayDeque<>();
 
     /** When clients may read though there is no quorum. */
-    private volatile boolean full;
-
     private long readOnlyAtMillis = Long.MAX_VALUE;
 
     /** Changed by the replica thread, read by any. */
@@ -75,7 +81,9 @@ final class Requests {
             MemberOptions clients,
             Clock clock,
             PeerOptions options,
-            ReplicaStats stats) {
+            ReplicaStats stats,
+            ReplicaMemory memory,
+            PeerEvents events) {
         this.tree = tree;
         this.preparer = preparer;
         this.consensus = consensus;
@@ -87,11 +95,19 @@ final class Requests {
         this.clock = clock;
         this.options = options;
         this.stats = stats;
+        this.memory = memory;
+        this.events = events;
+        this.waiting = new WaitingRequests(memory.budget().of(MemoryKind.FORWARDED));
         this.mode = uplink == null ? Mode.PRIMARY : Mode.IDLE;
     }
 
     Mode mode() {
         return mode;
+    }
+
+    /** Whether this server makes transactions. */
+    boolean isPrimary() {
+        return mode == Mode.PRIMARY && consensus.isPrimary();
     }
 
     /** Sets the monotonic time of the turn that begins. */
@@ -130,11 +146,11 @@ final class Requests {
 
     /** Processes the requests that were held, in their order, as if they came now. */
     private void goOn() {
-        sessions.arrivals().creating().forEach(this::create);
+        sessions.arrivals().creating().forEach(this::createInOrder);
         sessions.arrivals().takeRevalidating().forEach(this::open);
         for (ClientRequest held : answers.takePending()) {
             if (held.refusal() != null) {
-                answers.add(held);
+                inOrder(() -> answers.add(held));
             } else {
                 request(held);
             }
@@ -143,7 +159,7 @@ final class Requests {
 
     private void admitEarly() {
         earlyUntil.clear();
-        for (int waiting = early.size(); waiting > 0; waiting--) {
+        for (int left = early.size(); left > 0; left--) {
             open(early.removeFirst());
         }
     }
@@ -154,6 +170,7 @@ final class Requests {
      */
     void hold() {
         mode = Mode.HOLDING;
+        processWaiting(Integer.MAX_VALUE);
         barriers.abandon();
     }
 
@@ -165,6 +182,8 @@ final class Requests {
     /** Disconnects all clients. None learns what happened to its open requests. */
     void stopServing() {
         mode = Mode.IDLE;
+        processWaiting(Integer.MAX_VALUE);
+        preparer.reset();
         readOnlyAtMillis = Long.MAX_VALUE;
         barriers.abandon();
         answers.abandon();
@@ -179,9 +198,47 @@ final class Requests {
         }
     }
 
+    // ---- waiting for memory
+
+    private boolean isBlocked() {
+        return isPrimary() && !memory.mayPropose();
+    }
+
+    private boolean mustWait() {
+        return !waiting.isEmpty() || isBlocked();
+    }
+
+    private void inOrder(Runnable process) {
+        if (mustWait()) {
+            waiting.add(process);
+        } else {
+            process.run();
+        }
+    }
+
+    /** Whether {@link #processWaiting} has something to do. */
+    boolean canContinue() {
+        return !waiting.isEmpty() && !isBlocked();
+    }
+
+    /** Processes requests that had to wait, while there is room, but no more than {@code max}. */
+    void processWaiting(int max) {
+        for (int i = 0; i < max && canContinue(); i++) {
+            waiting.processFirst();
+        }
+    }
+
     // ---- clients
 
     void request(ClientRequest request) {
+        if (mustWait()) {
+            waiting.add(() -> process(request));
+        } else {
+            process(request);
+        }
+    }
+
+    private void process(ClientRequest request) {
         Route route = Route.of(request.op());
         stats.waited(nowMicros - request.receivedMicros());
         if (mode == Mode.IDLE || mode == Mode.LEAVING) {
@@ -204,11 +261,11 @@ final class Requests {
             answers.add(request.reading());
         } else if (isRefusedLocal(request)) {
             answers.add(request.refused(ErrorCode.EPHEMERALONLOCALSESSION));
-        } else if (mode == Mode.PRIMARY && consensus.isPrimary()) {
-            stats.wrote(request);
+        } else if (isPrimary()) {
+            stats.wrote(request, tree);
             write(request);
         } else {
-            stats.wrote(request);
+            stats.wrote(request, tree);
             // While the leader hands over, the request is only held.
             answers.add(request.forwarded());
             if (mode == Mode.LEARNER) {
@@ -238,7 +295,7 @@ final class Requests {
         answers.add(request.synchronizing());
         if (mode == Mode.LEARNER) {
             forward(request);
-        } else if (mode == Mode.PRIMARY && consensus.isPrimary()) {
+        } else if (isPrimary()) {
             barriers.add(request, answers.appended(), consensus);
         }
     }
@@ -271,18 +328,13 @@ final class Requests {
         consensus.propose(new QuorumMessage.Proposal(made.txn(), encoded));
     }
 
-    /** See {@link Replica#setFull}. Any thread. */
-    void setFull(boolean isFull) {
-        full = isFull;
-    }
-
     private Prepared prepare(WriteRequest request) {
-        preparer.setFull(full);
+        preparer.setFull(memory.isFull());
         Prepared made = preparer.prepare(request, consensus.nextZxid(), clock.wallMillis());
         if (made.txn() != null
                 && made.txn().txn() instanceof Txn.Failed(int error)
                 && error == ErrorCode.QUOTAEXCEEDED.code()) {
-            stats.exceededQuota(request);
+            stats.exceededQuota(request, tree);
         }
         return made;
     }
@@ -297,13 +349,22 @@ final class Requests {
             earlyUntil.add(nowMillis + options.tickMillis());
             return;
         }
+        if (open.sessionId() == 0 && memory.budget().of(MemoryKind.SESSIONS).isFull()) {
+            events.limitReached(Limit.SESSIONS, open.connection().remoteAddress());
+            sessions.turnAway(open);
+            return;
+        }
         switch (sessions.open(open, mode)) {
-            case CREATE -> create(open.connection().sessionId(), open.timeoutMillis());
+            case CREATE -> createInOrder(open.connection().sessionId(), open.timeoutMillis());
             case VALIDATE ->
                     uplink.toLeader(
                             new QuorumMessage.Revalidate(open.sessionId(), open.timeoutMillis()));
             case ANSWERED -> {}
         }
+    }
+
+    private void createInOrder(long sessionId, int timeoutMillis) {
+        inOrder(() -> create(sessionId, timeoutMillis));
     }
 
     private void create(long sessionId, int timeoutMillis) {
@@ -322,9 +383,43 @@ final class Requests {
     // ---- learners
 
     /** A request that a learner forwarded. Each one except a sync becomes a transaction. */
-    void forwarded(Link learner, QuorumMessage.Request request) {
+    void forwarded(PeerLink learner, QuorumMessage.Request request) {
+        if (!mustWait()) {
+            process(learner, request);
+            return;
+        }
+        long cost =
+                Flow.cost(
+                        request.body().length(),
+                        request.authInfo() == null
+                                ? 0
+                                : HeapBytes.ofIdentities(request.authInfo()));
+        if (cost <= MemoryLimits.SMALL_BYTES || !waiting.isFull()) {
+            waiting.add(learner, cost, () -> process(learner, request));
+            return;
+        }
+        long sessionId = request.sessionId();
+        int xid = request.cxid();
+        int op = request.opCode();
+        if (op == OpCode.SYNC.code() || op == OpCode.CLOSE_SESSION.code()) {
+            // These cannot fail, and need neither a body nor identities.
+            QuorumMessage.Request bare =
+                    new QuorumMessage.Request(sessionId, xid, op, NO_BODY, List.of());
+            waiting.add(learner, Flow.cost(0, 0), () -> process(learner, bare));
+        } else {
+            events.limitReached(Limit.FORWARDED, learner.remoteAddress());
+            waiting.add(
+                    learner, Flow.cost(0, 0), () -> fail(sessionId, xid, ErrorCode.SYSTEMERROR));
+        }
+    }
+
+    void learnerLost(Link learner) {
+        waiting.removeAll(learner);
+    }
+
+    private void process(Link learner, QuorumMessage.Request request) {
         OpCode op = OpCode.of(request.opCode());
-        if (!consensus.isPrimary()) {
+        if (!isPrimary()) {
             return;
         }
         if (op == OpCode.SYNC) {
@@ -355,23 +450,30 @@ final class Requests {
             }
             refusal = made.refusal();
         }
-        propose(
-                new LoggedTxn(
-                        request.sessionId(),
-                        request.cxid(),
-                        consensus.nextZxid(),
-                        clock.wallMillis(),
-                        Txn.Failed.of(refusal)));
+        fail(request.sessionId(), request.cxid(), refusal);
+    }
+
+    private void fail(long sessionId, int xid, ErrorCode error) {
+        if (isPrimary()) {
+            propose(
+                    new LoggedTxn(
+                            sessionId,
+                            xid,
+                            consensus.nextZxid(),
+                            clock.wallMillis(),
+                            Txn.Failed.of(error)));
+        }
     }
 
     // ---- the server's own
 
     void closeSession(long sessionId) {
-        proposeOwn(sessionId, OpCode.CLOSE_SESSION, NO_BODY);
+        inOrder(() -> proposeOwn(sessionId, OpCode.CLOSE_SESSION, NO_BODY));
     }
 
     void deleteContainer(String path) {
-        proposeOwn(0, OpCode.DELETE_CONTAINER, record(new JuteWriter().writeString(path)));
+        inOrder(() ->
+                proposeOwn(0, OpCode.DELETE_CONTAINER, record(new JuteWriter().writeString(path))));
     }
 
     void changeMembers(String joining, String leaving, long version) {
@@ -381,7 +483,7 @@ final class Requests {
                         .writeString(leaving)
                         .writeString(null)
                         .writeLong(version);
-        proposeOwn(0, OpCode.RECONFIG, record(body));
+        inOrder(() -> proposeOwn(0, OpCode.RECONFIG, record(body)));
     }
 
     private static RequestRecord record(JuteWriter body) {
@@ -389,7 +491,7 @@ final class Requests {
     }
 
     private void proposeOwn(long sessionId, OpCode op, RequestRecord body) {
-        if (!consensus.isPrimary()) {
+        if (!isPrimary()) {
             return;
         }
         Prepared made =

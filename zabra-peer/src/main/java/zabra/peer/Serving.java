@@ -3,6 +3,7 @@ package zabra.peer;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.random.RandomGenerator;
+import zabra.peer.memory.Limit;
 import zabra.protocol.ConnectRequest;
 import zabra.protocol.Id;
 import zabra.protocol.JuteReader;
@@ -208,7 +209,7 @@ public final class Serving {
         events.connectionFailed(connection.remoteAddress(), cause);
     }
 
-    void outputTooLong(ClientConnection connection) {
-        events.outputTooLong(connection.remoteAddress(), options.pendingOutputMaxBytes());
+    void limitReached(Limit limit, String remoteAddress) {
+        events.limitReached(limit, remoteAddress);
     }
 }

@@ -77,7 +77,10 @@ final class StateComparison {
             return;
         }
         forEachZnode(own, znode -> compare(znode, received));
-        forEachZnode(received, znode -> compare(znode, own));
+        // An unloaded tree has only a sample of its znodes.
+        if (!own.isUnloaded()) {
+            forEachZnode(received, znode -> compare(znode, own));
+        }
     }
 
     /** What shows that the leader lacks committed transactions of this server, if anything does. */
@@ -145,28 +148,27 @@ final class StateComparison {
 
     /** Leaves out the znodes below /zookeeper, which servers change without transactions. */
     private static void forEachZnode(DataTree tree, Consumer<ZnodeRecord> action) {
-        tree.image()
-                .accept(
-                        new StateVisitor() {
-                            @Override
-                            public void begin(int sessionCount, int aclCount) {}
+        tree.accept(
+                new StateVisitor() {
+                    @Override
+                    public void begin(int sessionCount, int aclCount) {}
 
-                            @Override
-                            public void session(long sessionId, int timeoutMillis) {}
+                    @Override
+                    public void session(long sessionId, int timeoutMillis) {}
 
-                            @Override
-                            public void acl(long key, List<Acl> acl) {}
+                    @Override
+                    public void acl(long key, List<Acl> acl) {}
 
-                            @Override
-                            public void znode(ZnodeRecord znode) {
-                                if (!isSystem(znode)) {
-                                    action.accept(znode);
-                                }
-                            }
+                    @Override
+                    public void znode(ZnodeRecord znode) {
+                        if (!isSystem(znode)) {
+                            action.accept(znode);
+                        }
+                    }
 
-                            @Override
-                            public void end() {}
-                        });
+                    @Override
+                    public void end() {}
+                });
     }
 
     private static boolean isSystem(ZnodeRecord znode) {

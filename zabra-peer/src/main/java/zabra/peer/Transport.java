@@ -9,11 +9,22 @@ public interface Transport {
     /** Queues bytes for the client; they are copied before this returns. */
     void send(byte[] bytes, int offset, int length);
 
-    /** Starts to write the queued bytes. */
+    /**
+     * Starts to write the queued bytes. If some stay pending, {@link ClientConnection#onWritable}
+     * follows when they are written.
+     */
     void flush();
 
     /** Queued bytes that the operating system has not accepted yet. */
     long pendingBytes();
+
+    /**
+     * The time since the operating system last sent data to the client, or a very long one if that
+     * is not known. Its buffer can hide a slow reader's progress for many seconds.
+     */
+    default long millisSinceSent() {
+        return Long.MAX_VALUE;
+    }
 
     /** Closes the connection when everything is sent. */
     void closeAfterFlush();

@@ -11,6 +11,7 @@ final class FakeJournal implements Journal {
     final List<Long> flushed = new ArrayList<>();
     final List<DurableStep> steps = new ArrayList<>();
     int rolls;
+    long queuedBytes;
 
     /** What was appended last. */
     Proposal latest;
@@ -36,6 +37,11 @@ final class FakeJournal implements Journal {
     public void perform(DurableStep step) {
         flush();
         steps.add(step);
+    }
+
+    @Override
+    public long queuedBytes() {
+        return queuedBytes;
     }
 
     long last() {

@@ -9,8 +9,10 @@ import zabra.protocol.JuteReader;
 final class FakeTransport implements Transport {
     private final ByteArrayOutputStream queued = new ByteArrayOutputStream();
     private final ByteArrayOutputStream flushed = new ByteArrayOutputStream();
-    private int taken;
-    long pendingBytes;
+
+    /** Whether the socket accepts nothing. */
+    boolean full;
+
     boolean reading = true;
     boolean closed;
     boolean aborted;
@@ -23,13 +25,16 @@ final class FakeTransport implements Transport {
 
     @Override
     public void flush() {
+        if (full) {
+            return;
+        }
         flushed.writeBytes(queued.toByteArray());
         queued.reset();
     }
 
     @Override
     public long pendingBytes() {
-        return pendingBytes + queued.size();
+        return queued.size();
     }
 
     @Override
@@ -68,12 +73,18 @@ final class FakeTransport implements Transport {
     /** The frames that arrived since the last call, without their lengths. */
     List<JuteReader> frames() {
         byte[] all = flushed.toByteArray();
+        int taken = 0;
         List<JuteReader> frames = new ArrayList<>();
-        while (taken < all.length) {
+        while (taken + 4 <= all.length) {
             int length = new JuteReader().wrap(all, taken, 4).readInt();
+            if (taken + 4 + length > all.length) {
+                break;
+            }
             frames.add(new JuteReader().wrap(all, taken + 4, length));
             taken += 4 + length;
         }
+        flushed.reset();
+        flushed.write(all, taken, all.length - taken);
         return frames;
     }
 }

@@ -155,6 +155,9 @@ final class Members {
         final PeerHarness harness;
         private final List<MemoryLink> links = new ArrayList<>();
 
+        /** Lists of messages that it has received and not reported as processed. */
+        int unprocessed;
+
         /** Whether its disk does nothing. */
         boolean holdsDisk;
 
@@ -185,6 +188,7 @@ final class Members {
                             5,
                             500,
                             8L << 20,
+                            32L << 20,
                             alwaysSnapshot,
                             200,
                             ZabOptions.COUNTER_MAX);
@@ -284,7 +288,13 @@ final class Members {
             if (decoder.feed(sent.array(), 0, sent.position()) != sent.position()) {
                 throw new IllegalStateException("more than one message");
             }
+            owner.unprocessed++;
             owner.harness.peer.ensemble().messages(this, List.of(decoder.take()));
+        }
+
+        @Override
+        public void processed() {
+            owner.unprocessed--;
         }
 
         private void deliver(Runnable arrival) {

@@ -7,16 +7,19 @@ import org.junit.jupiter.api.Test;
 import zabra.protocol.JuteWriter;
 import zabra.protocol.MultiHeader;
 import zabra.protocol.OpCode;
+import zabra.tree.DataTree;
+import zabra.tree.TreeOptions;
 
 final class NamespaceStatsTest {
     private final NamespaceStats stats = new NamespaceStats();
+    private final DataTree tree = new DataTree(TreeOptions.DEFAULT);
 
     private static byte[] record(String path) {
         return new JuteWriter().writeString(path).writeInt(7).toByteArray();
     }
 
     private void add(String path, int bytes) {
-        stats.add(OpCode.SET_DATA, record(path), 0, bytes);
+        stats.add(OpCode.CREATE, record(path), 0, bytes, tree);
     }
 
     @Test
@@ -34,10 +37,10 @@ final class NamespaceStatsTest {
     void takesTheFirstPathOfAMulti() {
         JuteWriter multi = new JuteWriter();
         new MultiHeader(1, false, -1).write(multi);
-        multi.writeString("/m/x");
-        stats.add(OpCode.MULTI, multi.toByteArray(), 0, 3);
-        stats.add(OpCode.SYNC, record("/s"), 0, 3);
-        assertThat(stats.all()).containsOnlyKeys("m");
+        multi.writeString("/zookeeper/x");
+        stats.add(OpCode.MULTI, multi.toByteArray(), 0, 3, tree);
+        stats.add(OpCode.SYNC, record("/s"), 0, 3, tree);
+        assertThat(stats.all()).containsOnlyKeys("zookeeper");
     }
 
     @Test
@@ -62,15 +65,23 @@ final class NamespaceStatsTest {
 
     @Test
     void bearsWhatIsNoPath() {
-        byte[] whole = record("/app/x");
+        byte[] whole = record("/zookeeper/x");
         for (int length = 0; length < whole.length; length++) {
-            stats.add(OpCode.DELETE, Arrays.copyOf(whole, length), 0, 1);
+            stats.add(OpCode.DELETE, Arrays.copyOf(whole, length), 0, 1, tree);
         }
-        byte[] wrong = record("/app/x");
+        byte[] wrong = record("/zookeeper/x");
         for (byte high : new byte[] {-1, 127, 1}) {
             wrong[0] = high;
-            stats.add(OpCode.DELETE, wrong, 0, 1);
+            stats.add(OpCode.DELETE, wrong, 0, 1, tree);
         }
-        assertThat(stats.all().keySet()).containsExactly("app");
+        assertThat(stats.all().keySet()).containsExactly("zookeeper");
+    }
+
+    @Test
+    void keepsNeitherLongNamesNorThoseOfMissingZnodes() {
+        add("/" + "n".repeat(NamespaceStats.NAME_BYTES_MAX + 1), 1);
+        add("/missing/child", 1);
+        stats.add(OpCode.EXISTS, record("/mistyped"), 0, 1, tree);
+        assertThat(stats.all()).containsOnlyKeys("others");
     }
 }

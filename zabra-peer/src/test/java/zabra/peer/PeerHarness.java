@@ -7,9 +7,13 @@ import java.util.Random;
 import java.util.function.Consumer;
 import zabra.consensus.zab.Census;
 import zabra.peer.ensemble.Ensemble;
+import zabra.peer.memory.Limit;
+import zabra.peer.memory.MemoryKind;
+import zabra.peer.memory.MemoryLimits;
 import zabra.protocol.Acl;
 import zabra.protocol.ConnectRequest;
 import zabra.protocol.ConnectResponse;
+import zabra.protocol.ErrorCode;
 import zabra.protocol.JuteReader;
 import zabra.protocol.JuteWriter;
 import zabra.protocol.OpCode;
@@ -35,6 +39,9 @@ final class PeerHarness {
     /** What operators are told, in words. */
     final List<String> told = new ArrayList<>();
 
+    final List<Limit> limits = new ArrayList<>();
+    boolean snapshotting;
+
     final Peer peer;
     final Lane lane;
     long millis = 1_000_000;
@@ -42,6 +49,10 @@ final class PeerHarness {
 
     PeerHarness() {
         this(PeerOptions.defaults(2000));
+    }
+
+    PeerHarness(MemoryLimits memory) {
+        this(PeerOptions.defaults(2000).with(memory));
     }
 
     PeerHarness(PeerOptions options) {
@@ -73,7 +84,7 @@ final class PeerHarness {
                 new SnapshotPort() {
                     @Override
                     public boolean isBusy() {
-                        return false;
+                        return snapshotting;
                     }
 
                     @Override
@@ -83,6 +94,11 @@ final class PeerHarness {
                 };
         PeerEvents events =
                 new PeerEvents() {
+                    @Override
+                    public void limitReached(Limit limit, String address) {
+                        limits.add(limit);
+                    }
+
                     @Override
                     public void digestMismatch(long zxid, long expected, long actual) {
                         mismatches.add(zxid);
@@ -141,6 +157,20 @@ final class PeerHarness {
             peer.replica().durable(journal.last());
         }
         run();
+    }
+
+    /** Time passes, and the disk works until nothing more is logged. */
+    void pass(long moreMillis) {
+        millis += moreMillis;
+        int logged;
+        do {
+            logged = journal.flushed.size();
+            sync();
+        } while (journal.flushed.size() > logged);
+    }
+
+    long used(MemoryKind kind) {
+        return peer.budget().of(kind).used();
     }
 
     /** A client with an open session. */
@@ -206,6 +236,26 @@ final class PeerHarness {
         /** The headers of the frames that arrived since the last look. */
         List<ReplyHeader> headers() {
             return frames().stream().map(ReplyHeader::read).toList();
+        }
+
+        List<ErrorCode> errors() {
+            return headers().stream().map(header -> ErrorCode.of(header.error())).toList();
+        }
+
+        /** A socket that was full accepts what it has, and is full again. */
+        void readOnce() {
+            transport.full = false;
+            transport.flush();
+            transport.full = true;
+            connection.onWritable();
+            run();
+        }
+
+        /** A socket that was full accepts everything from now on. */
+        void readAll() {
+            transport.full = false;
+            connection.onWritable();
+            pass(0);
         }
 
         List<Integer> xids() {

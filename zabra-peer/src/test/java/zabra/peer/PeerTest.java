@@ -290,8 +290,7 @@ final class PeerTest {
                 d.outstandingBytesMax(),
                 d.largeRequestThresholdBytes(),
                 d.largeRequestMaxBytes(),
-                d.pendingOutputHighBytes(),
-                d.pendingOutputMaxBytes(),
+                d.memory(),
                 d.throttledOpWaitMillis(),
                 d.snapCount(),
                 d.snapSizeBytes(),
@@ -305,25 +304,15 @@ final class PeerTest {
     @Test
     void stopsReadingAClientThatDoesNotReadItsReplies() {
         PeerHarness.Client client = harness.connect();
-        client.transport.pendingBytes = 300 << 10;
-        client.create(1, "/a", "x");
-        assertThat(client.transport.reading).isFalse();
-        client.transport.pendingBytes = 0;
-        client.connection.onWritable();
-        harness.lane.flush();
+        client.transport.full = true;
+        int pings = 0;
+        for (; client.transport.reading; pings++) {
+            assertThat(pings).isLessThan(20_000);
+            client.request(-2, OpCode.PING, _ -> {});
+        }
+        client.readAll();
         assertThat(client.transport.reading).isTrue();
-    }
-
-    @Test
-    void closesAClientWhoseUnreadOutputGrowsWithoutEnd() {
-        PeerHarness.Client watcher = harness.connect();
-        watcher.request(1, OpCode.ADD_WATCH, out -> out.writeString("/").writeInt(1));
-        watcher.transport.pendingBytes = 65 << 20;
-        PeerHarness.Client writer = harness.connect();
-        writer.create(1, "/a", "x");
-        harness.sync();
-        assertThat(watcher.transport.aborted).isTrue();
-        assertThat(writer.xids()).containsExactly(1);
+        assertThat(client.frames()).hasSize(pings);
     }
 
     @Test

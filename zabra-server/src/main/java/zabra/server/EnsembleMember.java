@@ -31,6 +31,7 @@ import zabra.peer.TreeLock;
 import zabra.peer.ensemble.Ensemble;
 import zabra.peer.ensemble.LiveMembership;
 import zabra.peer.ensemble.MemberView;
+import zabra.peer.memory.MemoryLimits;
 import zabra.peer.network.ElectionOptions;
 import zabra.peer.network.LinkOptions;
 import zabra.peer.network.NetworkOptions;
@@ -121,7 +122,8 @@ final class EnsembleMember {
                 member.initLimit(),
                 member.syncLimit(),
                 member.windowTxns(),
-                Math.min(WINDOW_BYTES_MAX, heapBytes() / 32),
+                WINDOW_BYTES_MAX,
+                PeerLimits.memory(config).windowBytesMax(),
                 member.alwaysSnapshot(),
                 ELECTION_WAIT_MILLIS,
                 ZabOptions.COUNTER_MAX);
@@ -170,6 +172,7 @@ final class EnsembleMember {
         NetworkOptions defaults = all.connections();
         ElectionOptions election = defaults.election();
         LinkOptions links = defaults.links();
+        MemoryLimits memory = PeerLimits.memory(config);
         return new QuorumOptions(
                 ports.listenOnAll(),
                 ports.bindRetries(),
@@ -192,17 +195,13 @@ final class EnsembleMember {
                         new LinkOptions(
                                 links.linksMax(),
                                 links.messageBytesMax(),
-                                Math.min(links.queuedBytesMax(), heapBytes() / 16),
-                                Math.min(links.syncQueuedBytesMax(), heapBytes() / 4),
-                                links.unreadBytesMax())));
+                                memory.linkBytesMax(),
+                                Math.min(links.syncQueuedBytesMax(), memory.directBytes() / 4),
+                                Math.min(links.unreadBytesMax(), memory.linkInputBytesMax()))));
     }
 
     private static int saturated(long value) {
         return (int) Math.min(value, Integer.MAX_VALUE);
-    }
-
-    private static long heapBytes() {
-        return Runtime.getRuntime().maxMemory();
     }
 
     /** What the peer is made of. */

@@ -4,27 +4,36 @@ import com.sun.management.HotSpotDiagnosticMXBean;
 import java.lang.management.ManagementFactory;
 import zabra.tree.ChunkLayout;
 
-/** How the tree's memory is cut up so that the collector never moves it. */
+/** What the JVM's options say about its memory. */
 final class HeapLayout {
     private HeapLayout() {}
 
-    /** For this JVM's collector and largest heap. */
+    /** How the tree's memory is cut up so that the collector never moves it. */
     static ChunkLayout ofThisJvm() {
         return ChunkLayout.of(regionBytes(), Runtime.getRuntime().maxMemory());
     }
 
+    /** The most direct memory. By default the JVM allows as much as heap. */
+    static long directBytes() {
+        long given = Long.parseLong(option("MaxDirectMemorySize", "0"));
+        return given > 0 ? given : Runtime.getRuntime().maxMemory();
+    }
+
     /** The size of a region of the heap; 0 where the collector has none. */
     private static long regionBytes() {
-        HotSpotDiagnosticMXBean jvm =
-                ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+        // Where another collector is in use the size is that of a region it never made.
+        return Boolean.parseBoolean(option("UseG1GC", "false"))
+                ? Long.parseLong(option("G1HeapRegionSize", "0"))
+                : 0;
+    }
+
+    private static String option(String name, String ifUnknown) {
         try {
-            // Where another collector is in use the size is that of a region it never made.
-            return Boolean.parseBoolean(jvm.getVMOption("UseG1GC").getValue())
-                    ? Long.parseLong(jvm.getVMOption("G1HeapRegionSize").getValue())
-                    : 0;
+            return ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
+                    .getVMOption(name)
+                    .getValue();
         } catch (IllegalArgumentException e) {
-            // A JVM that knows no such option.
-            return 0;
+            return ifUnknown;
         }
     }
 }

@@ -17,6 +17,9 @@ import zabra.tree.Quotas;
 final class NamespaceMetrics {
     private static final String EXCEEDED = "quota_exceeded_error_per_namespace";
 
+    /** Clients can create quotas, and each is four lines of every report. */
+    private static final int QUOTAS_MAX = 5_000;
+
     private final Peer peer;
     private final EventLoops loops;
 
@@ -63,8 +66,12 @@ final class NamespaceMetrics {
             for (String path : known.paths()) {
                 Quotas.Limits limits = known.limits(path);
                 Quotas.Usage usage = known.usage(path);
-                if (limits != null && usage != null) {
-                    quotas.putIfAbsent(path.split("/", 3)[1], new Quota(limits, usage));
+                String name = path.split("/", 3)[1];
+                if (limits != null
+                        && usage != null
+                        && name.length() <= NamespaceStats.NAME_BYTES_MAX
+                        && quotas.size() < QUOTAS_MAX) {
+                    quotas.putIfAbsent(name, new Quota(limits, usage));
                 }
             }
         } finally {

@@ -7,6 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -16,6 +19,7 @@ import zabra.peer.Clock;
 import zabra.peer.LaneStats;
 import zabra.peer.Peer;
 import zabra.protocol.Acl;
+import zabra.protocol.HeapBytes;
 import zabra.server.admin.AdminCounts;
 import zabra.server.config.EnsembleConfig;
 import zabra.server.config.ServerConfig;
@@ -26,11 +30,16 @@ import zabra.server.words.ConnectionFacts;
 import zabra.server.words.Limits;
 import zabra.server.words.MemberFacts;
 import zabra.server.words.Metric;
+import zabra.server.words.ReportTooLargeException;
 import zabra.server.words.ServerFacts;
 import zabra.tree.ZnodeView;
+import zabra.tree.watch.WatchSummary;
 
 /** What operators ask of a running server, gathered from its parts. */
 final class PeerFacts implements ServerFacts {
+    /** A report exists as a growing buffer, as a string and as bytes. */
+    private static final int REPORT_COPIES = 4;
+
     private final ServerConfig config;
     private final Peer peer;
     private final Clock clock;
@@ -253,18 +262,34 @@ final class PeerFacts implements ServerFacts {
 
     @Override
     public Map<Long, List<String>> watchedPathsBySession() {
-        return read(() -> {
-            Map<Long, List<String>> all = new HashMap<>();
-            peer.watches().forEachWatcher(all::put);
-            return all;
-        });
+        return list("watches", peer.watches()::forEachWatcher);
+    }
+
+    @Override
+    public WatchSummary watchSummary() {
+        return peer.watches().summary();
     }
 
     @Override
     public Map<Long, List<String>> ephemeralPathsBySession() {
+        return list("ephemerals", peer.tree()::forEachEphemeralOwner);
+    }
+
+    /**
+     * @throws ReportTooLargeException if the text of these paths would not fit into the budget
+     */
+    private Map<Long, List<String>> list(
+            String what, Consumer<BiConsumer<Long, List<String>>> bySession) {
+        AtomicLong room = new AtomicLong(peer.budget().replyBytesMax());
         return read(() -> {
             Map<Long, List<String>> all = new HashMap<>();
-            peer.tree().forEachEphemeralOwner(all::put);
+            bySession.accept((session, paths) -> {
+                if (room.addAndGet(-REPORT_COPIES * paths.stream().mapToLong(HeapBytes::of).sum())
+                        < 0) {
+                    throw new ReportTooLargeException(what);
+                }
+                all.put(session, paths);
+            });
             return all;
         });
     }
@@ -366,7 +391,7 @@ final class PeerFacts implements ServerFacts {
      * that decision to its leader.
      */
     boolean refusesGrowth() {
-        return heap.isFull() && member.map(PeerMemberFacts::leads).orElse(true);
+        return peer.replica().isFull() && member.map(PeerMemberFacts::leads).orElse(true);
     }
 
     @Override

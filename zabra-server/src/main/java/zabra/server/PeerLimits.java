@@ -1,7 +1,10 @@
 package zabra.server;
 
 import java.util.Set;
+import zabra.network.client.EventLoops;
 import zabra.peer.PeerOptions;
+import zabra.peer.memory.MemoryLimits;
+import zabra.server.config.MemoryConfig;
 import zabra.server.config.RequestConfig;
 import zabra.server.config.ServerConfig;
 
@@ -18,11 +21,10 @@ final class PeerLimits {
                 config.requests().frameBytesMax(),
                 defaults.outstandingPerConnectionMax(),
                 outstandingMax(config.requests()),
-                outstandingBytesMax(defaults.outstandingBytesMax()),
+                defaults.outstandingBytesMax(),
                 config.requests().largeBytes(),
                 config.requests().largeBytesMax(),
-                defaults.pendingOutputHighBytes(),
-                defaults.pendingOutputMaxBytes(),
+                memory(config),
                 config.requests().throttledOpMillis(),
                 config.storage().snapCount(),
                 config.storage().snapSizeBytesMax(),
@@ -41,11 +43,28 @@ final class PeerLimits {
                 : requests.outstandingMax();
     }
 
-    /**
-     * Never more than a small part of the heap: a write on its way is there several times, as the
-     * frame, the request, the transaction and what is about to be logged.
-     */
-    private static long outstandingBytesMax(long most) {
-        return Math.min(most, Runtime.getRuntime().maxMemory() / 16);
+    static int lanes(ServerConfig config) {
+        return EventLoops.count(
+                config.connections().eventLoops(), Runtime.getRuntime().availableProcessors());
+    }
+
+    /** The memory budget of a server in this JVM. */
+    static MemoryLimits memory(ServerConfig config) {
+        RequestConfig requests = config.requests();
+        MemoryConfig memory = requests.memory();
+        long heap = Runtime.getRuntime().maxMemory();
+        long budget =
+                memory.budgetBytes() > 0
+                        ? Math.min(memory.budgetBytes(), heap)
+                        : MemoryLimits.budgetOf(heap, lanes(config));
+        // A leader closes the link if identities are longer than a packet. UTF-8 can double them.
+        long identitiesMax = ((long) requests.frameBytesMax() + requests.recordBytesExtra()) / 2;
+        return new MemoryLimits(
+                budget,
+                MemoryLimits.workingPartOf(budget),
+                HeapLayout.directBytes(),
+                Math.min(memory.identityBytesMax(), identitiesMax),
+                memory.multiReadOpsMax(),
+                memory.multiReadBytesMax());
     }
 }

@@ -36,6 +36,9 @@ final class PeerStateFiles implements StateFiles {
     public Taken take() throws IOException {
         Begun begun =
                 replica.ask(() -> {
+                    if (peer.tree().isUnloaded()) {
+                        return new Begun(0, CompletableFuture.completedFuture(-1L));
+                    }
                     StateImage image = peer.tree().image();
                     return new Begun(image.lastZxid(), disks.snapshots().saveAsked(image));
                 });
@@ -56,7 +59,7 @@ final class PeerStateFiles implements StateFiles {
         }
         DataTree state;
         try {
-            state = sent.read(snapshot);
+            state = sent.read(snapshot, peer.budget().freeBytes());
         } catch (StorageException e) {
             throw new IOException("the snapshot is damaged: " + e.getMessage(), e);
         }

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import zabra.storage.FileSystemDisk;
 import zabra.storage.SnapshotReader;
 import zabra.tree.DataTree;
+import zabra.tree.TreeTooLargeException;
 
 /**
  * Reads a snapshot that somebody sent. It lies in a directory of its own meanwhile, and is read
@@ -37,9 +38,10 @@ final class SentSnapshot {
     /**
      * The state inside.
      *
+     * @param heapBytesMax the memory that it may take
      * @throws IOException with what is wrong with it, or with the disk
      */
-    DataTree read(InputStream in) throws IOException {
+    DataTree read(InputStream in, long heapBytesMax) throws IOException {
         remove();
         Files.createDirectories(directory);
         try {
@@ -52,15 +54,23 @@ final class SentSnapshot {
                 out.write(head);
                 in.transferTo(out);
             }
-            return read(name);
+            return read(name, heapBytesMax);
         } finally {
             remove();
         }
     }
 
-    private DataTree read(String name) throws IOException {
+    private DataTree read(String name, long heapBytesMax) throws IOException {
         FileSystemDisk disk = new FileSystemDisk(directory, false);
-        SnapshotReader.Summary summary = SnapshotReader.read(disk, name, emptyTree.get().load(0));
+        SnapshotReader.Summary summary;
+        try {
+            summary = SnapshotReader.read(disk, name, emptyTree.get().load(0, heapBytesMax));
+        } catch (TreeTooLargeException e) {
+            throw new IOException(
+                    "the snapshot does not fit into memory beside the present data: delete znodes"
+                            + " first, or give this server more memory",
+                    e);
+        }
         if (!summary.hasLastZxid()) {
             throw new IOException(
                     "the snapshot does not say which transaction is its last: take one with"

@@ -1,9 +1,11 @@
 package zabra.server;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import zabra.consensus.quorum.Membership;
@@ -17,6 +19,8 @@ import zabra.peer.Distribution;
 import zabra.peer.PeerEvents;
 import zabra.peer.ensemble.LiveMembership;
 import zabra.peer.ensemble.MemberView;
+import zabra.peer.memory.Limit;
+import zabra.peer.memory.MemoryLimits;
 import zabra.protocol.Zxid;
 import zabra.server.audit.AuditLog;
 import zabra.server.config.MonitorConfig;
@@ -28,6 +32,9 @@ final class ServerEvents implements PeerEvents {
 
     /** One wrong znode makes every later digest wrong. */
     private static final long MISMATCH_PAUSE_MILLIS = 60_000;
+
+    /** A sync that takes this long is reported before it ends. */
+    private static final long STALLED_SYNC_MILLIS = 5_000;
 
     /** How a handshake begins, whatever the version: no length of a message is so great. */
     private static final int TLS_HANDSHAKE = 0x1603;
@@ -50,12 +57,14 @@ final class ServerEvents implements PeerEvents {
     private final RareLine missingLogins;
     private final RareLine largeRequests;
     private final RareLine longFrames;
-    private final RareLine longOutput;
+    private final LimitLog limits;
+    private final RareLine stalledDisk;
     private final RareLine connectionFailures;
     private final RareLine mismatches;
 
     private final AuditLog audit;
     private final PauseMonitor pauses;
+    private volatile LongSupplier syncMillis = () -> 0;
     private volatile Runnable changed = () -> {};
     private volatile Consumer<Membership> members = _ -> {};
 
@@ -69,8 +78,8 @@ final class ServerEvents implements PeerEvents {
     private final FirstTimes sequencesNearEnd = new FirstTimes(100);
 
     /** Begins to write down what {@code config} asks for. */
-    ServerEvents(Clock clock, MonitorConfig config) {
-        audit = new AuditLog(config.audits());
+    ServerEvents(Clock clock, MonitorConfig config, MemoryLimits memory) {
+        audit = new AuditLog(config.audits(), memory.auditBytesMax());
         pauses = new PauseMonitor(config.pauses(), StandStill::collectionMillis);
         pauses.start();
         ensemble = new EnsembleStats(clock);
@@ -81,7 +90,8 @@ final class ServerEvents implements PeerEvents {
         missingLogins = new RareLine(clock::monotonicMillis);
         largeRequests = new RareLine(clock::monotonicMillis);
         longFrames = new RareLine(clock::monotonicMillis);
-        longOutput = new RareLine(clock::monotonicMillis);
+        limits = new LimitLog(clock);
+        stalledDisk = new RareLine(clock::monotonicMillis);
         connectionFailures = new RareLine(clock::monotonicMillis);
         mismatches = new RareLine(clock::monotonicMillis, MISMATCH_PAUSE_MILLIS);
     }
@@ -150,13 +160,21 @@ final class ServerEvents implements PeerEvents {
 
     /** Why this member of an ensemble serves no clients, or only those that read. */
     String whyIdle() {
-        return quorum.whyIdle();
+        return diskProblem().orElseGet(quorum::whyIdle);
     }
 
     @Override
     public void tick(Census census) {
         standStill.tick().ifPresent(LOG::warn);
-        if (quorum != null) {
+        Optional<String> disk = diskProblem();
+        if (disk.isPresent()) {
+            stalledDisk.write(more ->
+                    LOG.warn(
+                            "This server cannot log writes: {}. Check the disk, or stop this"
+                                    + " server{}",
+                            disk.get(),
+                            more));
+        } else if (quorum != null) {
             quorum.tick(census).ifPresent(LOG::warn);
         }
     }
@@ -316,14 +334,37 @@ final class ServerEvents implements PeerEvents {
     }
 
     @Override
-    public void outputTooLong(String remoteAddress, long max) {
-        longOutput.write(more ->
-                LOG.warn(
-                        "Closing the connection of client {}: it does not read its replies, and"
-                                + " more than {} bytes wait for it{}",
-                        remoteAddress,
-                        max,
-                        more));
+    public void limitReached(Limit limit, String remoteAddress) {
+        limits.reached(limit, remoteAddress);
+    }
+
+    @Override
+    public void storeFull(boolean full, long bytes, long bytesMax) {
+        limits.storeFull(full, bytes, bytesMax);
+    }
+
+    LimitLog limits() {
+        return limits;
+    }
+
+    /** From now on it reports a disk that stands still. */
+    void watchDisk(LongSupplier runningSyncMillis) {
+        syncMillis = runningSyncMillis;
+    }
+
+    /** How long the running sync of the log has taken. */
+    long syncMillis() {
+        return syncMillis.getAsLong();
+    }
+
+    private Optional<String> diskProblem() {
+        long millis = syncMillis();
+        return millis < STALLED_SYNC_MILLIS
+                ? Optional.empty()
+                : Optional.of(
+                        "the disk of the transaction log has not finished a sync for "
+                                + millis / 1000
+                                + " s");
     }
 
     @Override

@@ -18,6 +18,9 @@ import zabra.peer.Distribution;
 import zabra.peer.LaneStats;
 import zabra.peer.Peer;
 import zabra.peer.ReplicaStats;
+import zabra.peer.memory.Limit;
+import zabra.peer.memory.MemoryBudget;
+import zabra.peer.memory.MemoryKind;
 import zabra.protocol.OpCode;
 import zabra.server.admin.AdminCounts;
 import zabra.server.run.DiskStats;
@@ -39,7 +42,7 @@ final class ServerMetrics {
 
     private final Peer peer;
     private final EventLoops loops;
-    private final ClientListener listener;
+
     private final ClientPorts ports;
     private final ServerEvents events;
     private final DiskStats disks;
@@ -72,7 +75,7 @@ final class ServerMetrics {
             BooleanSupplier full) {
         this.peer = peer;
         this.loops = loops;
-        this.listener = listener;
+
         this.ports = ports;
         this.events = events;
         this.disks = disks;
@@ -171,15 +174,39 @@ final class ServerMetrics {
     }
 
     private void memoryTo(List<Metric> all) {
+        long indexes;
         long stamp = peer.treeLock().readLock();
         try {
             all.add(keyed("znodes", MEMORY, peer.tree().liveBytes()));
             all.add(keyed("deleted", MEMORY, peer.tree().garbageBytes()));
+            indexes =
+                    peer.tree().heapBytes() - peer.tree().liveBytes() - peer.tree().garbageBytes();
         } finally {
             peer.treeLock().unlockRead(stamp);
         }
-        all.add(keyed("requests", MEMORY, peer.requestBytes()));
-        all.add(keyed("unread", MEMORY, listener.unreadBytes()));
+        MemoryBudget budget = peer.budget();
+        for (MemoryKind kind : MemoryKind.values()) {
+            long used = budget.of(kind).used();
+            // Znodes and deleted ones are named above, so that the keys add up.
+            all.add(
+                    kind == MemoryKind.TREE
+                            ? keyed("indexes", MEMORY, indexes)
+                            : keyed(name(kind), MEMORY, used));
+        }
+        for (MemoryKind kind : MemoryKind.values()) {
+            all.add(keyed(name(kind), "memory_limit_bytes", budget.of(kind).max()));
+        }
+        all.add(new Metric.Gauge("memory_budget_bytes", budget.limits().budgetBytes()));
+        all.add(
+                new Metric.Decimal(
+                        "memory_stored_ratio",
+                        (double) budget.storedBytes() / budget.limits().storedBytesMax()));
+        for (Limit limit : Limit.values()) {
+            all.add(
+                    new Metric.Keyed(
+                            name(limit),
+                            new Metric.Count("limit_reached_count", events.limits().count(limit))));
+        }
     }
 
     private void requestsTo(List<Metric> all) {
@@ -244,8 +271,8 @@ final class ServerMetrics {
         };
     }
 
-    private static String name(OpCode op) {
-        return op.name().toLowerCase(Locale.ROOT);
+    private static String name(Enum<?> constant) {
+        return constant.name().toLowerCase(Locale.ROOT);
     }
 
     /** Those that a lane answered itself took less than a millisecond. */
@@ -278,6 +305,7 @@ final class ServerMetrics {
 
     private void disksTo(List<Metric> all) {
         all.add(summary("fsynctime", disks.syncs()));
+        all.add(new Metric.Gauge("fsync_running_ms", events.syncMillis()));
         all.add(summary("snapshottime", disks.snapshots()));
         all.add(summary("restore_time", admin.restores()));
         all.add(Metric.Percentiles.ofMicros("sync_processor_queue_time_ms", disks.queued()));

@@ -173,7 +173,7 @@ public final class ZabraServer implements AutoCloseable {
         Fatal fatal = new Fatal();
         DiskStats stats = new DiskStats();
         SystemClock clock = new SystemClock();
-        ServerEvents events = new ServerEvents(clock, config.monitor());
+        ServerEvents events = new ServerEvents(clock, config.monitor(), PeerLimits.memory(config));
         Certificates certificates = certificates(config);
         ServerPages pages = null;
         DirectoryLocks locks = null;
@@ -250,9 +250,8 @@ public final class ZabraServer implements AutoCloseable {
         Acls acls = Authentication.acls(config.auth(), x509, disks.tree(), treeLock, events::meant);
         Ensemble ensemble = member == null ? null : member.ensemble();
         Peer peer = peer(config, disks, treeLock, acls, ensemble, clock, events);
-        EventLoops loops =
-                new EventLoops(peer, EventLoops.count(config.connections().eventLoops(), cores()));
-        HeapGuard heap = new HeapGuard(peer.replica()::setFull);
+        EventLoops loops = new EventLoops(peer, PeerLimits.lanes(config));
+        HeapGuard heap = new HeapGuard(peer.replica()::setHeapFull, peer.budget()::storedBytes);
         PeerFacts facts = new PeerFacts(config, peer, clock, events, stats, heap);
         FourLetterWords words = new FourLetterWords(facts, config);
         ClientListener listener =
@@ -354,6 +353,7 @@ public final class ZabraServer implements AutoCloseable {
                             peer.replica().performed(step, outcome);
                         });
         disks.snapshots().start();
+        events.watchDisk(disks.journal()::syncMillis);
         try {
             if (member == null) {
                 peer.replica().execute(peer.replica()::closeOrphans);
@@ -391,10 +391,6 @@ public final class ZabraServer implements AutoCloseable {
             beans.refresh();
         });
         configFile.ifPresent(file -> file.changed(ensemble.membership()));
-    }
-
-    private static int cores() {
-        return Runtime.getRuntime().availableProcessors();
     }
 
     /** The client port it listens on; -1 where it listens on none. */
@@ -472,13 +468,19 @@ public final class ZabraServer implements AutoCloseable {
                 await(peer.leave());
             }
             replica.stop();
-            disks.journal().stop();
+            boolean written = disks.journal().stop();
             if (member != null) {
                 member.stop();
             }
             loops.stop();
-            disks.snapshots().stop();
-            locks.close();
+            if (written) {
+                disks.snapshots().stop();
+                locks.close();
+            } else {
+                LOG.error(
+                        "Stopping without the last writes to the transaction log, because its disk"
+                                + " stands still. Nothing that was acknowledged is lost");
+            }
         } catch (IOException e) {
             LOG.warn("The data directory stays locked until the process ends", e);
         } catch (InterruptedException e) {

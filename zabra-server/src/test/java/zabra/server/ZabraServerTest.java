@@ -39,8 +39,6 @@ final class ZabraServerTest {
                     "zk_uptime",
                     "zk_znode_count",
                     "zk_approximate_data_size",
-                    "zk_znodes_memory_bytes",
-                    "zk_deleted_memory_bytes",
                     "zk_open_file_descriptor_count",
                     "zk_max_file_descriptor_count",
                     "zk_jvm_threads");
@@ -206,6 +204,7 @@ final class ZabraServerTest {
             assertThat(aboveZero(server))
                     .filteredOn(name ->
                             !name.endsWith("_prep_processor_queue_size")
+                                    && !name.contains("_memory_")
                                     && !name.equals("zk_heap_in_use_ratio"))
                     .isSubsetOf(GAUGES);
         }
@@ -224,6 +223,14 @@ final class ZabraServerTest {
             assertThat(client.create("/my-app/a", 0)).isZero();
             assertThat(client.create("/my-app/b", 0)).isEqualTo(ErrorCode.QUOTAEXCEEDED.code());
             assertThat(client.create("/two words", 0)).isZero();
+            assertThat(client.create("/a b", 0)).isZero();
+            assertThat(client.create("/a_b", 0)).isZero();
+            assertThat(
+                            ask(server, "mntr")
+                                    .lines()
+                                    .map(line -> line.substring(0, line.indexOf('\t'))))
+                    .doesNotHaveDuplicates()
+                    .contains("zk_cnt_a_b_write_per_namespace", "zk_cnt_a_b_2_write_per_namespace");
             assertThat(ask(server, "mntr"))
                     .contains("\nzk_cnt_two_words_write_per_namespace\t1\n")
                     .contains("\nzk_my-app_quota_count_limit_per_namespace\t2\n")

@@ -50,6 +50,23 @@ public interface EnsembleEffects extends Effects {
      */
     void locate(Link link, long zxid);
 
+    // ---- making room for a state
+
+    /**
+     * A state begins to arrive. The server may unload its own, if both would not fit into memory.
+     */
+    default void expectState() {}
+
+    /** Whether the server has unloaded its state, and has not got another. */
+    default boolean isUnloaded() {
+        return false;
+    }
+
+    /** Reads the whole history from disk again. A durable step; {@link Zab#onReloaded} follows. */
+    default void reload(long lastLogged) {
+        throw new IllegalStateException("no state was unloaded");
+    }
+
     // ---- comparing the leader's history with this server's
 
     /** Whether a transaction was made for the tree that this server has. */

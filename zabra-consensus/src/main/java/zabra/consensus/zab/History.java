@@ -27,6 +27,8 @@ final class History {
         record Installed(long zxid) implements Step {}
 
         record Admitted() implements Step {}
+
+        record Reloaded() implements Step {}
     }
 
     private final EnsembleEffects effects;
@@ -57,7 +59,12 @@ final class History {
         currentEpoch = recovered.currentEpoch();
         voting = lastLogged >= 0;
         mayBegin = recovered.mayBegin();
-        window = new Window(lastLogged, options.windowTxns(), options.windowBytes());
+        window =
+                new Window(
+                        lastLogged,
+                        options.windowTxns(),
+                        options.windowBytes(),
+                        options.windowHeapBytesMax());
     }
 
     /** The last transaction in the log; -1 without any history, not even an empty one. */
@@ -315,6 +322,18 @@ final class History {
             durable = 0;
             window.reset(0);
         }
+    }
+
+    /** No state came in the place of the one that was unloaded. */
+    void reload() {
+        steps.add(new Step.Reloaded());
+        effects.reload(lastLogged);
+    }
+
+    /** As after a restart, the state has all transactions of the log. */
+    void reloaded() {
+        report(new Step.Reloaded());
+        delivered = lastLogged;
     }
 
     private void report(Step step) {

@@ -136,6 +136,11 @@ final class JoiningLeader implements Phase {
         }
     }
 
+    /** See {@link Zab#heldBytes}. */
+    long heldBytes() {
+        return proposals == null ? 0 : proposals.heldBytes();
+    }
+
     /** Whether this server will observe. */
     boolean observes() {
         return observes;
@@ -298,6 +303,7 @@ final class JoiningLeader implements Phase {
                 }
                 snapshot = zxid;
                 stage = LearningStage.RECEIVING;
+                member.effects().expectState();
             }
             default -> throw unexpected(message);
         }

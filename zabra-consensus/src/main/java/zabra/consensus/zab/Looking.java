@@ -31,6 +31,10 @@ final class Looking implements Phase {
         if (electing || !history.isSettled()) {
             return;
         }
+        if (member.effects().isUnloaded()) {
+            history.reload();
+            return;
+        }
         long epoch = Zxid.epoch(history.lastLogged());
         if (epoch > history.currentEpoch() && epoch <= history.acceptedEpoch()) {
             // The synchronization with its leader was interrupted. But a history without gaps that

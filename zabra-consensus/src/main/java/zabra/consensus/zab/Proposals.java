@@ -32,6 +32,7 @@ final class Proposals {
     private final ArrayDeque<Proposal> committedWhileHolding = new ArrayDeque<>();
     private Stage stage = Stage.SYNCHRONIZING;
     private long received;
+    private long heldBytes;
     private long committed;
 
     /** Whether the leader is known to have the same data as this server. */
@@ -119,7 +120,10 @@ final class Proposals {
             pending.remove();
             switch (stage) {
                 case SYNCHRONIZING -> history.append(head);
-                case HOLDING -> committedWhileHolding.add(head);
+                case HOLDING -> {
+                    committedWhileHolding.add(head);
+                    heldBytes += head.heapBytes();
+                }
                 case LIVE -> {}
             }
             committed = head.zxid();
@@ -147,6 +151,11 @@ final class Proposals {
                     "its DIFF to " + Zxid.toString(reach) + " ended at " + Zxid.toString(received));
         }
         stage = Stage.HOLDING;
+    }
+
+    /** The heap of the transactions that were committed between NEWLEADER and UPTODATE. */
+    long heldBytes() {
+        return heldBytes;
     }
 
     /** UPTODATE came: the whole history is committed. */

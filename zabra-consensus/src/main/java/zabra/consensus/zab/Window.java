@@ -17,21 +17,25 @@ final class Window {
 
     private final int txnsKept;
     private final long bytesKept;
+    private final long heapBytesMax;
     private Proposal[] ring = new Proposal[INITIAL_CAPACITY];
     private int first;
     private int size;
     private long bytes;
+    private long heapBytes;
     private long floor;
 
     /**
      * @param floor the last transaction of the history so far
      * @param txnsKept the least number of transactions to keep
      * @param bytesKept more are kept up to this many bytes
+     * @param heapBytesMax fewer are kept if they would take more of the heap
      */
-    Window(long floor, int txnsKept, long bytesKept) {
+    Window(long floor, int txnsKept, long bytesKept, long heapBytesMax) {
         this.floor = floor;
         this.txnsKept = txnsKept;
         this.bytesKept = bytesKept;
+        this.heapBytesMax = heapBytesMax;
     }
 
     /** The transaction before the first entry. */
@@ -68,7 +72,16 @@ final class Window {
         }
         ring[(first + size) & (ring.length - 1)] = proposal;
         size++;
-        bytes += proposal.txn().length();
+        count(proposal, 1);
+    }
+
+    private void count(Proposal proposal, long sign) {
+        bytes += sign * proposal.txn().length();
+        heapBytes += sign * proposal.heapBytes();
+    }
+
+    long heapBytes() {
+        return heapBytes;
     }
 
     /** Whether {@code zxid} can come directly after {@code last} in a history. */
@@ -89,12 +102,13 @@ final class Window {
 
     /** Removes the oldest entries beyond the limits, but none after {@code settled}. */
     void trim(long settled) {
-        while (size > txnsKept && bytes > bytesKept && get(0).zxid() <= settled) {
+        while (((size > txnsKept && bytes > bytesKept) || heapBytes > heapBytesMax)
+                && get(0).zxid() <= settled) {
             Proposal oldest = get(0);
             ring[first] = null;
             first = (first + 1) & (ring.length - 1);
             size--;
-            bytes -= oldest.txn().length();
+            count(oldest, -1);
             floor = oldest.zxid();
         }
     }
@@ -107,7 +121,7 @@ final class Window {
         }
         while (size > 0 && last() > zxid) {
             int index = (first + size - 1) & (ring.length - 1);
-            bytes -= ring[index].txn().length();
+            count(ring[index], -1);
             ring[index] = null;
             size--;
         }
@@ -123,6 +137,7 @@ final class Window {
         first = 0;
         size = 0;
         bytes = 0;
+        heapBytes = 0;
         floor = zxid;
     }
 

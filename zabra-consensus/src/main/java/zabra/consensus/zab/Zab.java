@@ -181,6 +181,11 @@ public final class Zab implements Consensus {
         roles.phase().stored(true);
     }
 
+    public void onReloaded() {
+        history.reloaded();
+        roles.phase().stored(true);
+    }
+
     public void onAdmitted() {
         history.admitted();
         roles.phase().stored(true);
@@ -238,6 +243,28 @@ public final class Zab implements Consensus {
     /** Sends a message to the leader. Only while serving as a learner. It may be lost. */
     public void toLeader(QuorumMessage message) {
         roles.phase().toLeader(message);
+    }
+
+    // ---- memory
+
+    /** The heap that the window of recent transactions takes. */
+    public long windowBytes() {
+        return history.window().heapBytes();
+    }
+
+    /** The heap of the transactions that a joining learner keeps until it may serve. */
+    public long heldBytes() {
+        return roles.phase() instanceof JoiningLeader joining ? joining.heldBytes() : 0;
+    }
+
+    /** Whether a durable step is in progress. A learner keeps its leader's messages meanwhile. */
+    public boolean isStoring() {
+        return history.hasSteps();
+    }
+
+    /** Stops leading or following, as after a lost connection, and looks for a leader. */
+    public void abandonRole(String why) {
+        roles.look(why);
     }
 
     // ---- stopping

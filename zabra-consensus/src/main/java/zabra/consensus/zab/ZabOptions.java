@@ -16,6 +16,8 @@ import zabra.consensus.quorum.Membership;
  * @param syncLimit ticks within which the other side must be heard
  * @param windowTxns the least number of recent transactions to keep in memory for learners
  * @param windowBytes more than {@code windowTxns} are kept up to this many bytes
+ * @param windowHeapBytesMax fewer than {@code windowTxns} are kept if they would take more of the
+ *     heap
  * @param alwaysSnapshot whether a learner that misses anything gets a snapshot
  * @param electionWaitMillis silence that ends an election in which not every voter has voted
  * @param lastCounter the last counter of an epoch that this server leads; then the next epoch
@@ -32,6 +34,7 @@ public record ZabOptions(
         int syncLimit,
         int windowTxns,
         long windowBytes,
+        long windowHeapBytesMax,
         boolean alwaysSnapshot,
         int electionWaitMillis,
         long lastCounter) {
@@ -52,6 +55,7 @@ public record ZabOptions(
                 syncLimit,
                 500,
                 8L << 20,
+                32L << 20,
                 false,
                 200,
                 COUNTER_MAX);
@@ -70,6 +74,7 @@ public record ZabOptions(
                 syncLimit,
                 windowTxns,
                 windowBytes,
+                windowHeapBytesMax,
                 alwaysSnapshot,
                 electionWaitMillis,
                 counter);
@@ -88,6 +93,7 @@ public record ZabOptions(
                 syncLimit,
                 windowTxns,
                 windowBytes,
+                windowHeapBytesMax,
                 alwaysSnapshot,
                 electionWaitMillis,
                 lastCounter);

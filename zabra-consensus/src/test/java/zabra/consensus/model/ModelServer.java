@@ -113,6 +113,7 @@ final class ModelServer implements EnsembleEffects, ModelDisk.Reports {
                         options.syncLimit(),
                         faults.windowTxns(),
                         faults.windowBytes(),
+                        options.windowHeapBytesMax(),
                         faults.alwaysSnapshot(),
                         options.electionWaitMillis(),
                         faults.lastCounter());

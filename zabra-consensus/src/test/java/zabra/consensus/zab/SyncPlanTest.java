@@ -184,7 +184,7 @@ final class SyncPlanTest {
     }
 
     private static Window window(List<Long> history, int floor) {
-        Window window = new Window(last(history.subList(0, floor)), 10, 1_000);
+        Window window = new Window(last(history.subList(0, floor)), 10, 1_000, Long.MAX_VALUE);
         for (long zxid : history.subList(floor, history.size())) {
             window.add(new Proposal(zxid, new byte[1]));
         }
@@ -209,7 +209,7 @@ final class SyncPlanTest {
 
     @Test
     void theStartOfAnEpochIsNoPlaceToTruncateTo() {
-        Window window = new Window(Zxid.of(2, 0), 10, 1_000);
+        Window window = new Window(Zxid.of(2, 0), 10, 1_000, Long.MAX_VALUE);
         assertThat(SyncPlan.choose(Zxid.of(2, 3), window, Zxid.of(2, 0), false, true))
                 .isEqualTo(new SyncPlan.Snapshot());
     }

@@ -13,7 +13,7 @@ final class WindowTest {
     }
 
     private static Window of(int count) {
-        Window window = new Window(0, 3, 100);
+        Window window = new Window(0, 3, 100, Long.MAX_VALUE);
         for (int zxid = 1; zxid <= count; zxid++) {
             window.add(txn(zxid, 50));
         }
@@ -36,7 +36,7 @@ final class WindowTest {
 
     @Test
     void keepsMoreThanTheCountWhileTheyAreSmall() {
-        Window window = new Window(0, 3, 100);
+        Window window = new Window(0, 3, 100, Long.MAX_VALUE);
         for (int zxid = 1; zxid <= 20; zxid++) {
             window.add(txn(zxid, 10));
         }
@@ -68,10 +68,20 @@ final class WindowTest {
         window.truncate(3);
         assertThat(window.last()).isEqualTo(3);
         window.add(txn(4, 1));
-        Window young = new Window(7, 3, 100);
+        Window young = new Window(7, 3, 100, Long.MAX_VALUE);
         young.add(txn(8, 1));
         young.truncate(2);
         assertThat(young.floor()).isEqualTo(2);
         assertThat(young.size()).isZero();
+    }
+
+    @Test
+    void keepsFewerThanTheCountIfTheyTakeTooMuchHeap() {
+        Window window = new Window(0, 500, 100, 3_500_000);
+        for (int zxid = 1; zxid <= 20; zxid++) {
+            window.add(txn(zxid, 900_000));
+        }
+        window.trim(20);
+        assertThat(window.size()).isEqualTo(3);
     }
 }

@@ -38,7 +38,7 @@ final class FullHeapTest {
             assertThat(grow(server, before)).containsExactly("refused with SYSTEMERROR", "deleted");
             assertThat(FourLetterWord.ask(server.port(), "mntr"))
                     .contains("zk_heap_refuses_growth\t1\n")
-                    .containsPattern("zk_heap_in_use_ratio\t0\\.[89]");
+                    .containsPattern("zk_memory_stored_ratio\t(0\\.9|1\\.)");
             assertThat(grow(server, today)).containsExactly("refused with SYSTEMERROR", "deleted");
             assertThat(server.log()).contains("The heap is nearly full");
         }

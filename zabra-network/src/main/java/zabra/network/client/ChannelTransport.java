@@ -5,6 +5,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelOutboundBuffer;
+import io.netty.channel.epoll.EpollSocketChannel;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,17 +15,14 @@ import zabra.peer.SaslExchange;
 import zabra.peer.Transport;
 import zabra.protocol.Id;
 
-/**
- * One channel as a connection's transport. All on the channel's event loop, but for what {@link
- * SlowReaders} asks.
- */
-final class ChannelTransport implements Transport, SlowReaders.Reader {
+/** One channel as a connection's transport. All on the channel's event loop. */
+final class ChannelTransport implements Transport {
     private static final int CHUNK_BYTES = 256 << 10;
     private static final int FIRST_BYTES = 1024;
     private static final int LINGER_SECONDS = 10;
 
     private final Channel channel;
-    private final SlowReaders slow;
+    private final Runnable written;
     private final ConnectionLimits.Place place;
     private final String host;
     private final String address;
@@ -33,20 +31,22 @@ final class ChannelTransport implements Transport, SlowReaders.Reader {
     private final SaslServers saslServers;
     private SaslExchange sasl;
     private ByteBuf out;
+    private boolean awaitsSocket;
 
     /**
+     * @param written called when the socket has accepted what a flush left pending
      * @param secure whether TLS is between this and the socket
      * @param proved who the client is beside its address
      * @param saslServers null where clients cannot log in by SASL
      */
     ChannelTransport(
             Channel channel,
-            SlowReaders slow,
+            Runnable written,
             boolean secure,
             List<Id> proved,
             SaslServers saslServers) {
         this.channel = channel;
-        this.slow = slow;
+        this.written = written;
         this.place = ConnectionLimits.Place.of(channel);
         InetSocketAddress remote = (InetSocketAddress) channel.remoteAddress();
         this.host = remote.getAddress().getHostAddress();
@@ -81,14 +81,21 @@ final class ChannelTransport implements Transport, SlowReaders.Reader {
         } else {
             channel.flush();
         }
-        if (!channel.isWritable() && channel.isActive()) {
-            slow.waitsFor(this);
+        if (!awaitsSocket && untakenBytes() > 0) {
+            awaitsSocket = true;
+            channel.writeAndFlush(Unpooled.EMPTY_BUFFER)
+                    .addListener(_ -> {
+                        awaitsSocket = false;
+                        written.run();
+                    });
         }
     }
 
-    /** The client has taken most of what there was for it. */
-    void onWritable() {
-        slow.forget(this);
+    @Override
+    public long millisSinceSent() {
+        return channel instanceof EpollSocketChannel socket && socket.isActive()
+                ? socket.tcpInfo().lastDataSent()
+                : Long.MAX_VALUE;
     }
 
     @Override
@@ -96,15 +103,9 @@ final class ChannelTransport implements Transport, SlowReaders.Reader {
         return (out == null ? 0 : out.readableBytes()) + untakenBytes();
     }
 
-    @Override
-    public long untakenBytes() {
+    private long untakenBytes() {
         ChannelOutboundBuffer queued = channel.unsafe().outboundBuffer();
         return queued == null ? 0 : queued.totalPendingWriteBytes();
-    }
-
-    @Override
-    public void disconnect() {
-        channel.close();
     }
 
     @Override
@@ -133,7 +134,7 @@ final class ChannelTransport implements Transport, SlowReaders.Reader {
 
     /** The connection is at its end: lets go of what was not written. */
     void release() {
-        slow.forget(this);
+
         if (out != null) {
             out.release();
             out = null;
@@ -172,11 +173,6 @@ final class ChannelTransport implements Transport, SlowReaders.Reader {
 
     @Override
     public String remoteAddress() {
-        return address;
-    }
-
-    @Override
-    public String toString() {
         return address;
     }
 }

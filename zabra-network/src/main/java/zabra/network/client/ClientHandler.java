@@ -52,8 +52,16 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
     public void channelActive(ChannelHandlerContext ctx) {
         transport =
                 new ChannelTransport(
-                        ctx.channel(), listener.slowReaders(), secure, proved, listener.sasl());
+                        ctx.channel(),
+                        () -> connection.onWritable(),
+                        secure,
+                        proved,
+                        listener.sasl());
         connection = new ClientConnection(listener.serving(), loop.lane(), transport);
+        ctx.channel()
+                .config()
+                .<LimitedReads>getRecvByteBufAllocator()
+                .limitTo(connection::readBytesMax);
         listener.opened(connection, ctx.executor());
         int timeout = listener.limits().sessionlessTimeoutMillis();
         if (timeout > 0) {
@@ -146,16 +154,6 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
     @Override
     public void channelReadComplete(ChannelHandlerContext ctx) {
         loop.flushSoon();
-    }
-
-    @Override
-    public void channelWritabilityChanged(ChannelHandlerContext ctx) {
-        if (ctx.channel().isWritable() && connection != null) {
-            transport.onWritable();
-            connection.onWritable();
-            // Not at once: Netty may be in the middle of this channel's flush.
-            ctx.executor().execute(loop.lane()::flush);
-        }
     }
 
     @Override

@@ -5,7 +5,6 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
-import io.netty.channel.WriteBufferWaterMark;
 import io.netty.util.concurrent.EventExecutor;
 import java.io.IOException;
 import java.net.BindException;
@@ -38,9 +37,6 @@ import zabra.tree.acl.X509AuthProvider;
 public final class ClientListener {
     private static final Logger LOG = LoggerFactory.getLogger(ClientListener.class);
 
-    /** Of the heap's size: what all clients together may leave unread. It is beside the heap. */
-    private static final int UNREAD_PART = 8;
-
     /**
      * Where none is configured: so many may arrive at once; the kernel takes less where told so.
      */
@@ -55,7 +51,7 @@ public final class ClientListener {
     private final ConnectionLimits admission;
     private final ConcurrentHashMap<ClientConnection, EventExecutor> connections =
             new ConcurrentHashMap<>();
-    private final SlowReaders slowReaders;
+
     private final LongAdder sessionlessExpired = new LongAdder();
     private final CountDownLatch finished = new CountDownLatch(1);
     private volatile boolean finishing;
@@ -79,10 +75,7 @@ public final class ClientListener {
         this.limits = limits;
         this.admission = new ConnectionLimits(limits, FileHandles.forClients());
         this.words = words;
-        this.slowReaders =
-                new SlowReaders(
-                        Runtime.getRuntime().maxMemory() / UNREAD_PART,
-                        () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+
         this.x509 = x509;
         this.sasl = sasl;
     }
@@ -157,13 +150,11 @@ public final class ClientListener {
                         .childOption(ChannelOption.TCP_NODELAY, true)
                         .childOption(ChannelOption.SO_KEEPALIVE, true)
                         .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
-                        .childOption(
-                                ChannelOption.WRITE_BUFFER_WATER_MARK,
-                                new WriteBufferWaterMark(64 << 10, 256 << 10))
                         .childHandler(
                                 new ChannelInitializer<Channel>() {
                                     @Override
                                     protected void initChannel(Channel accepted) {
+                                        limitReads(accepted);
                                         greeting.accept(accepted);
                                     }
                                 });
@@ -173,6 +164,14 @@ public final class ClientListener {
             throw bindFailure(bound.cause());
         }
         return bound.channel();
+    }
+
+    private static void limitReads(Channel accepted) {
+        accepted.config()
+                .setRecvByteBufAllocator(
+                        new LimitedReads()
+                                .maxMessagesPerRead(
+                                        accepted.metadata().defaultMaxMessagesPerRead()));
     }
 
     private void serve(Channel accepted) {
@@ -236,10 +235,6 @@ public final class ClientListener {
         return serving;
     }
 
-    SlowReaders slowReaders() {
-        return slowReaders;
-    }
-
     ConnectionOptions limits() {
         return limits;
     }
@@ -288,11 +283,6 @@ public final class ClientListener {
 
     public Set<ClientConnection> connections() {
         return connections.keySet();
-    }
-
-    /** Bytes of answers that clients do not take. */
-    public long unreadBytes() {
-        return slowReaders.bytes();
     }
 
     /** {@code maxClientCnxns}, as it is now. */

@@ -110,7 +110,12 @@ public final class EventLoops {
             EventLoop loop = (EventLoop) executor;
             Lane[] lane = new Lane[1];
             Runnable onWakeUp = () -> lane[0].onWakeUp();
-            lane[0] = peer.newLane(() -> loop.execute(onWakeUp));
+            // A loop runs a task that it gives itself at once, and a scheduled one after its
+            // sockets.
+            lane[0] =
+                    peer.newLane(
+                            () -> loop.execute(onWakeUp),
+                            task -> loop.schedule(task, 0, TimeUnit.NANOSECONDS));
             contexts.put(loop, new LoopContext(loop, lane[0]));
         }
     }

@@ -18,10 +18,10 @@ import zabra.protocol.quorum.QuorumMessage;
  */
 final class BufferEncoder implements LinkEncoder {
     private static final int PIECE_BYTES = 256 << 10;
-    private static final int KEPT_BYTES_MAX = 1 << 20;
+    private static final int KEPT_BYTES_MAX = 768 << 10;
 
     private final ByteBufAllocator allocator = ByteBufAllocator.DEFAULT;
-    private JuteWriter out = new JuteWriter(64 << 10);
+    private final JuteWriter out = new JuteWriter(64 << 10);
     private List<Object> items = List.of();
     private List<Outgoing> encoded = List.of();
 
@@ -78,10 +78,7 @@ final class BufferEncoder implements LinkEncoder {
             encoded.add(
                     new BufferPiece(
                             allocator.directBuffer(length).writeBytes(out.array(), 0, length)));
-            out.clear();
-        }
-        if (length > KEPT_BYTES_MAX) {
-            out = new JuteWriter(64 << 10);
+            out.clearAndShrink(KEPT_BYTES_MAX);
         }
     }
 

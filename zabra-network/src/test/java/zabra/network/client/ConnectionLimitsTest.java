@@ -74,8 +74,7 @@ final class ConnectionLimitsTest {
     }
 
     private static ChannelTransport transport(Accepted accepted) {
-        return new ChannelTransport(
-                accepted, new SlowReaders(1 << 20, () -> 0), false, List.of(), null);
+        return new ChannelTransport(accepted, () -> {}, false, List.of(), null);
     }
 
     private static void serveAndClose(Accepted accepted) throws Exception {

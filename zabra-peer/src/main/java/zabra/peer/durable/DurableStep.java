@@ -44,4 +44,7 @@ public sealed interface DurableStep {
      * any data, the beginning of a new one.
      */
     record Admit() implements DurableStep {}
+
+    /** Reads the whole history into a new tree, and changes no file. It ends with {@code zxid}. */
+    record Reload(long zxid) implements DurableStep {}
 }

@@ -87,6 +87,11 @@ public final class DurableSteps {
                         now.proposed().map(Membership::text));
                 yield Outcome.DONE;
             }
+            case DurableStep.Reload(long zxid) -> {
+                log.rest();
+                log.continueAfter(zxid);
+                yield new Outcome(true, reload(zxid));
+            }
             case DurableStep.Admit _ -> {
                 snapshots.admit(emptyTree.get().image());
                 yield Outcome.DONE;
@@ -109,7 +114,7 @@ public final class DurableSteps {
         Recovery.Recovered recovered = recovery.reload(new RecoveredState(tree, digests));
         if (recovered.lastZxid() != zxid || tree.lastZxid() != zxid) {
             throw new IllegalStateException(
-                    "truncated to "
+                    "the history ended with "
                             + Zxid.toString(zxid)
                             + ", and then there was "
                             + recovered

@@ -27,4 +27,21 @@ public interface EnsemblePort {
 
     /** Sends everything that is queued: messages on links, and votes. */
     void flush();
+
+    /** The longest queue of a link, in bytes. */
+    default long queuedBytes() {
+        return 0;
+    }
+
+    /** Whether an image of the tree is being sent. */
+    default boolean isSendingState() {
+        return false;
+    }
+
+    /**
+     * Whether a leader should wait a moment for a learner, whose link it would soon have to close.
+     */
+    default boolean isCongested() {
+        return false;
+    }
 }

@@ -68,7 +68,12 @@ final class LinkConnection implements Receiver, SyncThreads.StateReceiver {
         this.end = new QueuedLink(port.connections(), this);
         this.output =
                 new LinkOutput(
-                        wire, port.threads(), port.options(), end.stats(), this::reportProgress);
+                        wire,
+                        port.loop(),
+                        port.threads(),
+                        port.options(),
+                        end.stats(),
+                        this::reportProgress);
         this.decoder = new QuorumDecoder(port.options().messageBytesMax());
         this.progressAt = port.loop().nanos();
     }
@@ -80,6 +85,10 @@ final class LinkConnection implements Receiver, SyncThreads.StateReceiver {
     /** The replica's side. */
     QueuedLink end() {
         return end;
+    }
+
+    LinkOutput output() {
+        return output;
     }
 
     ConnectionLog log() {
@@ -159,6 +168,9 @@ final class LinkConnection implements Receiver, SyncThreads.StateReceiver {
                 messages.add(message);
                 log().received(end, message);
                 if (message instanceof Snap snap) {
+                    // The replica may have to make room for the state first.
+                    waiting = true;
+                    readOrNot();
                     deliver();
                     state = port.threads().receive(snap.zxid(), this);
                 }

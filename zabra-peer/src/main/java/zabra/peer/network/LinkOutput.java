@@ -2,18 +2,26 @@ package zabra.peer.network;
 
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import zabra.peer.ensemble.LinkStats;
 
 /**
  * The output queue of one link: messages and transfers. A transfer is written by another thread,
- * before anything that follows it. Loop only, except for {@link #moved}.
+ * before anything that follows it. Loop only, unless a method says otherwise.
  *
  * <p>The wire gets as much as it accepts, and the rest waits here. If more waits than the limit,
  * the link is closed. During a transfer there is a larger limit, because the ensemble continues
  * while a learner reads a large state.
  */
 final class LinkOutput implements SyncThreads.Progress {
+    /** Nobody waits for a server that has read nothing for this long. */
+    private static final long STALLED_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    /** Nor for one that needs longer to read a quarter of the limit. */
+    private static final long CONGESTED_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
+
     private final Wire wire;
+    private final Loop loop;
     private final SyncThreads threads;
     private final LinkOptions options;
     private final LinkStats stats;
@@ -25,13 +33,25 @@ final class LinkOutput implements SyncThreads.Progress {
     /** From the start of a transfer until everything that gathered behind it is written. */
     private boolean syncing;
 
+    private volatile boolean congested;
+    private volatile long congestedAt;
+    private volatile long progressAt;
+    private volatile boolean sendingState;
+    private volatile boolean released;
+
     /**
      * @param stats is told how much waits
      * @param moved called from time to time during a transfer, on any thread
      */
     LinkOutput(
-            Wire wire, SyncThreads threads, LinkOptions options, LinkStats stats, Runnable moved) {
+            Wire wire,
+            Loop loop,
+            SyncThreads threads,
+            LinkOptions options,
+            LinkStats stats,
+            Runnable moved) {
         this.wire = wire;
+        this.loop = loop;
         this.threads = threads;
         this.options = options;
         this.stats = stats;
@@ -80,15 +100,49 @@ final class LinkOutput implements SyncThreads.Progress {
             wire.flush();
         }
         stats.setQueued(queue.size(), queuedBytes);
+        if (wrote && queuedBytes > 0) {
+            progressAt = loop.nanos();
+        }
+        if (congested) {
+            congested = queuedBytes > options.queuedBytesMax() / 4;
+        } else if (queuedBytes > options.queuedBytesMax() / 2) {
+            congestedAt = loop.nanos();
+            congested = true;
+        }
     }
 
+    /** Whether half of the limit waits for a server that is likely to catch up. Any thread. */
+    boolean isCongested() {
+        return congested
+                && loop.nanos() - congestedAt < CONGESTED_NANOS_MAX
+                && loop.nanos() - progressAt < STALLED_NANOS;
+    }
+
+    /** The next transfer is an image of the tree. Any thread. */
+    void expectState() {
+        sendingState = true;
+    }
+
+    /** Any thread. */
+    boolean isSendingState() {
+        return sendingState;
+    }
+
+    /** Whether the wire is closed. Any thread. */
+    boolean isReleased() {
+        return released;
+    }
+
+    /** Any thread. */
     @Override
     public void moved() {
+        progressAt = loop.nanos();
         moved.run();
     }
 
     @Override
     public void done() {
+        sendingState = false;
         transferring = false;
         pump();
     }
@@ -100,6 +154,7 @@ final class LinkOutput implements SyncThreads.Progress {
                 piece.release();
             }
         }
+        released = true;
         queue.clear();
         queuedBytes = 0;
     }

@@ -49,6 +49,7 @@ final class QueuedLink implements PeerLink {
 
     @Override
     public void sendSnapshot(StateImage image) {
+        link.output().expectState();
         queue(new Snap(image.lastZxid()));
         queue(new Transfer.State(image));
     }

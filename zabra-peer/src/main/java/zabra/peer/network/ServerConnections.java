@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import zabra.consensus.quorum.Membership;
 import zabra.peer.ensemble.Contact;
@@ -28,6 +29,9 @@ public final class ServerConnections implements EnsemblePort {
     private final QuorumPort quorumPort;
 
     private volatile EnsembleInbox inbox;
+
+    /** The links that something was sent on, until they are closed. */
+    private final List<QueuedLink> used = new ArrayList<>();
 
     // Collected during the replica's turn.
     private Map<Long, Notification> votes = new LinkedHashMap<>();
@@ -106,10 +110,42 @@ public final class ServerConnections implements EnsemblePort {
     /** The first message of this turn was queued on a link. */
     void hasQueued(QueuedLink link) {
         links.add(link);
+        if (!used.contains(link)) {
+            used.add(link);
+        }
+    }
+
+    @Override
+    public long queuedBytes() {
+        long longest = 0;
+        for (int i = 0; i < used.size(); i++) {
+            longest = Math.max(longest, used.get(i).stats().queuedBytes());
+        }
+        return longest;
+    }
+
+    @Override
+    public boolean isSendingState() {
+        return anyOutput(LinkOutput::isSendingState);
+    }
+
+    @Override
+    public boolean isCongested() {
+        return anyOutput(LinkOutput::isCongested);
+    }
+
+    private boolean anyOutput(Predicate<LinkOutput> test) {
+        for (int i = 0; i < used.size(); i++) {
+            if (test.test(used.get(i).link().output())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     @Override
     public void flush() {
+        used.removeIf(link -> link.link().output().isReleased());
         if (!votes.isEmpty()) {
             Map<Long, Notification> all = votes;
             votes = new LinkedHashMap<>();

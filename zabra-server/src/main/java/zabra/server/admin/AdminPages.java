@@ -1,7 +1,6 @@
 package zabra.server.admin;
 
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -18,8 +17,10 @@ import zabra.server.config.ServerConfig;
 import zabra.server.log.LogLevels;
 import zabra.server.words.EnvironmentReport;
 import zabra.server.words.MemberFacts;
+import zabra.server.words.ReportTooLargeException;
 import zabra.server.words.ServerFacts;
 import zabra.server.words.WatchReport;
+import zabra.tree.watch.WatchSummary;
 
 /** Answers the commands below {@code /commands}, and lists them there. Thread-safe. */
 public final class AdminPages implements HttpPage {
@@ -139,7 +140,13 @@ public final class AdminPages implements HttpPage {
             case SPREAD_CLIENTS ->
                     spread.map(ask -> AdminAnswer.of(ask.get()))
                             .orElseGet(() -> AdminAnswer.error("there is no other server"));
-            default -> AdminAnswer.of(fields(command));
+            default -> {
+                try {
+                    yield AdminAnswer.of(fields(command));
+                } catch (ReportTooLargeException e) {
+                    yield AdminAnswer.error(e.getMessage());
+                }
+            }
         };
     }
 
@@ -188,11 +195,11 @@ public final class AdminPages implements HttpPage {
     }
 
     private Map<String, ?> watchSummary() {
-        Map<Long, List<String>> watches = facts.watchedPathsBySession();
+        WatchSummary watches = facts.watchSummary();
         Map<String, Object> all = new LinkedHashMap<>();
-        all.put("num_connections", watches.size());
-        all.put("num_paths", WatchReport.sessionsByPath(watches).size());
-        all.put("num_total_watches", watches.values().stream().mapToInt(List::size).sum());
+        all.put("num_connections", watches.connections());
+        all.put("num_paths", watches.paths());
+        all.put("num_total_watches", watches.watches());
         return all;
     }
 

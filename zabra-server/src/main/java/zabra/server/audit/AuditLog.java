@@ -2,13 +2,15 @@ package zabra.server.audit;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import zabra.peer.AuditTrail;
+import zabra.protocol.HeapBytes;
 import zabra.protocol.Id;
 import zabra.tree.prepare.AskedChange;
 
@@ -22,7 +24,7 @@ public final class AuditLog implements AuditTrail, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LOGGER);
 
-    private static final int WAITING_MAX = 100_000;
+    private static final int ENTRY_BYTES = 128;
 
     /** Entries gather for so long: to wake a thread for each costs more than to write it. */
     private static final long GATHER_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
@@ -33,17 +35,21 @@ public final class AuditLog implements AuditTrail, AutoCloseable {
             new AuditEntry(0, "", List.of(), null, new AskedChange("", null, "", List.of()), "");
 
     private final boolean kept;
-    private final BlockingQueue<AuditEntry> waiting;
+    private final BlockingQueue<AuditEntry> waiting = new LinkedBlockingQueue<>();
+    private final int bytesMax;
+    private final Semaphore room;
     private final Thread thread = new Thread(this::run, "zabra-audit");
 
     /**
      * Begins to write.
      *
      * @param kept false for no log: all that is added is dropped
+     * @param waitingBytesMax the heap for entries that are not written yet
      */
-    public AuditLog(boolean kept) {
+    public AuditLog(boolean kept, long waitingBytesMax) {
         this.kept = kept;
-        this.waiting = new ArrayBlockingQueue<>(kept ? WAITING_MAX : 1);
+        this.bytesMax = Math.clamp(waitingBytesMax, 1, Integer.MAX_VALUE);
+        this.room = new Semaphore(bytesMax);
         if (kept) {
             thread.setDaemon(true);
             thread.start();
@@ -122,10 +128,23 @@ public final class AuditLog implements AuditTrail, AutoCloseable {
             return;
         }
         try {
+            room.acquire(heapBytes(entry));
             waiting.put(entry);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    private int heapBytes(AuditEntry entry) {
+        AskedChange change = entry.change();
+        long acl = change.acl() == null ? 0 : HeapBytes.ofAcl(change.acl());
+        return (int)
+                Math.min(
+                        bytesMax,
+                        ENTRY_BYTES
+                                + HeapBytes.of(change.path())
+                                + acl
+                                + HeapBytes.ofIdentities(entry.identities()));
     }
 
     private void run() {
@@ -138,6 +157,7 @@ public final class AuditLog implements AuditTrail, AutoCloseable {
                 waiting.drainTo(taken);
                 ended = taken.remove(END);
                 taken.forEach(AuditLog::write);
+                room.release(taken.stream().mapToInt(this::heapBytes).sum());
                 taken.clear();
             }
         } catch (InterruptedException e) {

@@ -127,6 +127,13 @@ final class AppliedKeys {
             whole("largeRequestThreshold", -1, INT_MAX, "(bytes)", -1);
     static final Applied<Integer> LARGE_REQUEST_BYTES =
             whole("largeRequestMaxBytes", 1, INT_MAX, "(bytes)", 100 << 20);
+    static final Applied<Integer> MULTI_READ_OPS =
+            whole("multiRead.maxOps", Integer.MIN_VALUE, INT_MAX, "", 0);
+    static final Applied<Long> MULTI_READ_BYTES =
+            key(
+                    Names.prefixed("multiRead.maxResponseBytes"),
+                    Values.wholeLong(Long.MIN_VALUE, Long.MAX_VALUE, "(bytes)"),
+                    MemoryConfig.DEFAULT.multiReadBytesMax());
 
     static final Applied<Integer> TOKENS =
             throttle("tokens", "connectionMaxTokens", Values.whole(0, INT_MAX, ""), 0);

@@ -233,7 +233,12 @@ final class ConfigAssembly {
                 settings.get(AppliedKeys.PIPELINE_MAX),
                 settings.get(AppliedKeys.THROTTLED_OP),
                 settings.get(AppliedKeys.LARGE_REQUEST),
-                settings.get(AppliedKeys.LARGE_REQUEST_BYTES));
+                settings.get(AppliedKeys.LARGE_REQUEST_BYTES),
+                new MemoryConfig(
+                        Math.max(0, settings.get(OwnKeys.MEMORY_BUDGET)),
+                        settings.get(OwnKeys.IDENTITY_BYTES),
+                        settings.get(AppliedKeys.MULTI_READ_OPS),
+                        settings.get(AppliedKeys.MULTI_READ_BYTES)));
     }
 
     private AuthConfig auth(TlsConfig tls) {

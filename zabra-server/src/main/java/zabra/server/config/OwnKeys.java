@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import zabra.network.http.HttpPortOptions;
+import zabra.peer.memory.MemoryLimits;
 import zabra.server.config.Known.Applied;
 import zabra.server.config.Known.Names;
 
@@ -59,6 +60,14 @@ final class OwnKeys {
 
     /** Whether clients move where this server has far more than the others. */
     static final Applied<Boolean> CLIENT_SPREAD = key("client.spread", Values.trueOrFalse(), false);
+
+    static final Applied<Long> MEMORY_BUDGET =
+            key("memory.budgetBytes", Values.wholeLong(16L << 20, Long.MAX_VALUE, "(bytes)"), -1L);
+    static final Applied<Integer> IDENTITY_BYTES =
+            key(
+                    "memory.identityBytes",
+                    Values.whole(MemoryLimits.SMALL_BYTES, Integer.MAX_VALUE, "(bytes)"),
+                    MemoryConfig.DEFAULT.identityBytesMax());
 
     /** All of them. */
     static List<Applied<?>> all() {

@@ -12,6 +12,7 @@ package zabra.server.config;
  * @param throttledOpMillis a request that waited longer is answered THROTTLEDOP; 0 for off
  * @param largeBytes {@code largeRequestThreshold}: a request above it is large; -1 for none is
  * @param largeBytesMax {@code largeRequestMaxBytes}: large requests in flight, in bytes
+ * @param memory the memory budget
  */
 public record RequestConfig(
         int frameBytesMax,
@@ -20,7 +21,28 @@ public record RequestConfig(
         int pipelineMax,
         int throttledOpMillis,
         int largeBytes,
-        int largeBytesMax) {
+        int largeBytesMax,
+        MemoryConfig memory) {
     public static final RequestConfig DEFAULT =
             new RequestConfig(0xfffff, 0xfffff, 10_000, 0, 0, -1, 100 << 20);
+
+    /** With the default memory budget. */
+    public RequestConfig(
+            int frameBytesMax,
+            int recordBytesExtra,
+            int outstandingMax,
+            int pipelineMax,
+            int throttledOpMillis,
+            int largeBytes,
+            int largeBytesMax) {
+        this(
+                frameBytesMax,
+                recordBytesExtra,
+                outstandingMax,
+                pipelineMax,
+                throttledOpMillis,
+                largeBytes,
+                largeBytesMax,
+                MemoryConfig.DEFAULT);
+    }
 }

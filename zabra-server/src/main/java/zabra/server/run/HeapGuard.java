@@ -10,7 +10,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import javax.management.ListenerNotFoundException;
 import javax.management.Notification;
 import javax.management.NotificationEmitter;
@@ -20,21 +22,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks after each garbage collection how much of the heap is left, and says when it is so little
- * that the tree must not grow: an error for one client is better than the end of the process, which
- * would meet the same data at its next start. Has spare heap given back where the tree is large,
- * see {@link SpareHeap}.
+ * Stops the growth of the tree if the heap is full of something that the memory budget does not
+ * know, such as the data of an application that embeds the server. Only a collection of the whole
+ * heap proves that. Has spare heap given back where the tree is large, see {@link SpareHeap}.
  */
 public final class HeapGuard implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HeapGuard.class);
 
-    /** What is above must do for requests on their way, learners that are behind, and snapshots. */
-    private static final int FULL_PERCENT = 85;
+    /** The default budget never takes more. */
+    private static final int FULL_PERCENT = 92;
 
     /** So that it does not change its mind with every collection. */
-    private static final int ROOM_PERCENT = 75;
+    private static final int ROOM_PERCENT = 88;
+
+    /** While the heap is full, it is collected this often, or sooner after data was deleted. */
+    private static final int COLLECT_SECONDS = 60;
 
     private final Consumer<Boolean> full;
+    private final LongSupplier storedBytes;
+    private Thread collecting;
     private final NotificationListener listener = this::collected;
     private final Set<String> heapPools;
     private final SpareHeap spare = new SpareHeap();
@@ -43,13 +49,15 @@ public final class HeapGuard implements AutoCloseable {
 
     /**
      * @param full is told when it becomes full, and when it has room again; on a thread of the JVM
+     * @param storedBytes falls when clients delete data
      */
-    public HeapGuard(Consumer<Boolean> full) {
-        this(full, poolsOfThisJvm());
+    public HeapGuard(Consumer<Boolean> full, LongSupplier storedBytes) {
+        this(full, storedBytes, poolsOfThisJvm());
     }
 
-    HeapGuard(Consumer<Boolean> full, Set<String> heapPools) {
+    HeapGuard(Consumer<Boolean> full, LongSupplier storedBytes, Set<String> heapPools) {
         this.full = full;
+        this.storedBytes = storedBytes;
         this.heapPools = heapPools;
     }
 
@@ -92,22 +100,26 @@ public final class HeapGuard implements AutoCloseable {
                 || !(notification.getUserData() instanceof CompositeData data)) {
             return;
         }
-        Map<String, MemoryUsage> after =
-                GarbageCollectionNotificationInfo.from(data).getGcInfo().getMemoryUsageAfterGc();
+        GarbageCollectionNotificationInfo info = GarbageCollectionNotificationInfo.from(data);
+        Map<String, MemoryUsage> after = info.getGcInfo().getMemoryUsageAfterGc();
         long used = 0;
         for (String pool : heapPools) {
             MemoryUsage usage = after.get(pool);
             used += usage == null ? 0 : usage.getUsed();
         }
         spare.used(used);
-        left(used, Runtime.getRuntime().maxMemory());
+        left(used, Runtime.getRuntime().maxMemory(), !info.getGcAction().contains("minor"));
     }
 
-    /** After a collection so many bytes are in use, of so many. */
-    synchronized void left(long used, long max) {
+    /**
+     * After a collection so many bytes are in use, of so many.
+     *
+     * @param whole false if the collection has left the garbage among old objects
+     */
+    synchronized void left(long used, long max, boolean whole) {
         inUseRatio = (double) used / max;
         long percent = used * 100 / max;
-        if (!isFull && percent >= FULL_PERCENT) {
+        if (!isFull && whole && percent >= FULL_PERCENT) {
             isFull = true;
             LOG.warn(
                     "The heap is nearly full: {} of {} MiB in use after a collection. While this"
@@ -116,10 +128,15 @@ public final class HeapGuard implements AutoCloseable {
                             + " this server more memory",
                     used >> 20, max >> 20, ROOM_PERCENT);
             full.accept(true);
+            collecting =
+                    Thread.ofVirtual()
+                            .name("zabra-heap")
+                            .start(() -> collectAfterDeletes(max / 50));
         } else if (isFull && percent < ROOM_PERCENT) {
             isFull = false;
             LOG.warn("The heap has room again: {} of {} MiB", used >> 20, max >> 20);
             full.accept(false);
+            stopCollecting();
         }
     }
 
@@ -128,14 +145,36 @@ public final class HeapGuard implements AutoCloseable {
         return inUseRatio;
     }
 
-    /** Whether it is so full that the tree must not grow. */
-    public boolean isFull() {
-        return isFull;
+    /**
+     * A server that refuses writes makes little garbage, so no collection would show that there is
+     * room again.
+     */
+    private void collectAfterDeletes(long deletedBytes) {
+        try {
+            while (true) {
+                long before = storedBytes.getAsLong();
+                for (int i = 0;
+                        i < COLLECT_SECONDS && before - storedBytes.getAsLong() < deletedBytes;
+                        i++) {
+                    TimeUnit.SECONDS.sleep(1);
+                }
+                System.gc();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private synchronized void stopCollecting() {
+        if (collecting != null) {
+            collecting.interrupt();
+        }
     }
 
     /** Looks no more. */
     @Override
     public void close() {
+        stopCollecting();
         for (GarbageCollectorMXBean collector : ManagementFactory.getGarbageCollectorMXBeans()) {
             if (collector instanceof NotificationEmitter emitter) {
                 try {

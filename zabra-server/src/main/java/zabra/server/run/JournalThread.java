@@ -1,11 +1,13 @@
 package zabra.server.run;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 import org.slf4j.Logger;
@@ -32,6 +34,9 @@ public final class JournalThread implements Journal {
      */
     private static final int SYNC_BYTES_MAX = 4 << 20;
 
+    /** A server that stops waits this long for one sync. */
+    private static final int STOP_SYNC_MILLIS_MAX = 10_000;
+
     /** What the replica handed over in one go. */
     private static final class Batch {
         private Proposal[] txns = new Proposal[64];
@@ -40,6 +45,7 @@ public final class JournalThread implements Journal {
         /** When it was handed over, {@link System#nanoTime}. */
         private long since;
 
+        private long heapBytes;
         private boolean rollFirst;
 
         /** To be done after all else of the batch; null for nothing. */
@@ -50,6 +56,7 @@ public final class JournalThread implements Journal {
                 txns = Arrays.copyOf(txns, count * 2);
             }
             txns[count++] = txn;
+            heapBytes += txn.heapBytes();
         }
     }
 
@@ -61,6 +68,7 @@ public final class JournalThread implements Journal {
     private final Fatal fatal;
     private final DiskStats stats;
     private final BlockingQueue<Batch> queue = new LinkedBlockingQueue<>();
+    private final AtomicLong queuedBytes = new AtomicLong();
     private final Thread thread;
     private LongConsumer durable;
     private BiConsumer<DurableStep, Outcome> performed;
@@ -69,11 +77,18 @@ public final class JournalThread implements Journal {
     /** Transactions appended since the last sync. */
     private int unsynced;
 
+    private long unsyncedBytes;
+    private long unsyncedHeapBytes;
+    private long lastAppended;
+
     /** Whether the kernel was told to hurry. */
     private boolean prompt;
 
     /** The start of the current batch, {@link System#nanoTime}; 0 while the thread waits. */
     private volatile long busySince;
+
+    /** The same for the sync that is running. */
+    private volatile long syncingSince;
 
     /**
      * @param steps for the same log
@@ -99,15 +114,32 @@ public final class JournalThread implements Journal {
         thread.start();
     }
 
-    /** Writes what was flushed, closes the log, ends the thread. After the replica has stopped. */
-    public void stop() throws InterruptedException {
+    /**
+     * Writes what was flushed, closes the log, ends the thread. After the replica has stopped.
+     *
+     * @return false if the thread still waits for a disk that stands still
+     */
+    public boolean stop() throws InterruptedException {
         queue.add(STOP);
-        thread.join();
+        while (!thread.join(Duration.ofSeconds(1))) {
+            if (syncMillis() > STOP_SYNC_MILLIS_MAX) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** How long it has been at what it took last; 0 while it waits for more. Any thread. */
     public long busyMillis() {
-        long since = busySince;
+        return millisSince(busySince);
+    }
+
+    /** How long the running sync has taken; 0 if none is running. Any thread. */
+    public long syncMillis() {
+        return millisSince(syncingSince);
+    }
+
+    private static long millisSince(long since) {
         return since == 0 ? 0 : (System.nanoTime() - since) / 1_000_000;
     }
 
@@ -116,6 +148,11 @@ public final class JournalThread implements Journal {
     @Override
     public void append(Proposal txn) {
         current.add(txn);
+    }
+
+    @Override
+    public long queuedBytes() {
+        return queuedBytes.get() + current.heapBytes;
     }
 
     @Override
@@ -128,6 +165,7 @@ public final class JournalThread implements Journal {
     public void flush() {
         if (current.count > 0) {
             current.since = System.nanoTime();
+            queuedBytes.addAndGet(current.heapBytes);
             queue.add(current);
             current = new Batch();
         }
@@ -157,37 +195,20 @@ public final class JournalThread implements Journal {
                 taken.add(next);
                 queue.drainTo(taken);
                 boolean stop = false;
-                long last = -1;
-                long bytes = 0;
+
                 for (Batch batch : taken) {
                     stop |= batch == STOP;
                     if (batch.count > 0) {
                         stats.queued().add((busySince - batch.since) / 1000);
                     }
-                    if (batch.rollFirst) {
-                        log.roll();
-                    }
-                    for (int i = 0; i < batch.count; i++) {
-                        Proposal txn = batch.txns[i];
-                        log.append(txn.zxid(), txn.txn());
-                        last = txn.zxid();
-                        bytes += txn.txn().length();
-                        unsynced++;
-                        if (bytes >= SYNC_BYTES_MAX) {
-                            settle(last);
-                            last = -1;
-                            bytes = 0;
-                        }
-                    }
+                    append(batch);
                     if (batch.step != null) {
-                        settle(last);
-                        last = -1;
+                        settle();
                         performed.accept(batch.step, steps.perform(batch.step));
                     }
                 }
                 taken.clear();
-                settle(last);
-                if (last != -1 && queue.isEmpty()) {
+                if (settle() && queue.isEmpty()) {
                     log.zeroAhead();
                 }
                 if (stop) {
@@ -216,18 +237,43 @@ public final class JournalThread implements Journal {
         }
     }
 
-    /** Syncs what was appended, up to {@code last}; -1 for nothing. */
-    private void settle(long last) throws IOException {
-        if (last != -1) {
-            sync(unsynced);
-            unsynced = 0;
-            durable.accept(last);
+    private void append(Batch batch) throws IOException {
+        if (batch.rollFirst) {
+            log.roll();
         }
+        for (int i = 0; i < batch.count; i++) {
+            Proposal txn = batch.txns[i];
+            batch.txns[i] = null;
+            log.append(txn.zxid(), txn.txn());
+            lastAppended = txn.zxid();
+            unsyncedBytes += txn.txn().length();
+            unsyncedHeapBytes += txn.heapBytes();
+            unsynced++;
+            if (unsyncedBytes >= SYNC_BYTES_MAX) {
+                settle();
+            }
+        }
+    }
+
+    /** Syncs what was appended. Returns whether there was anything. */
+    private boolean settle() throws IOException {
+        if (unsynced == 0) {
+            return false;
+        }
+        sync(unsynced);
+        queuedBytes.addAndGet(-unsyncedHeapBytes);
+        unsynced = 0;
+        unsyncedBytes = 0;
+        unsyncedHeapBytes = 0;
+        durable.accept(lastAppended);
+        return true;
     }
 
     private void sync(int txns) throws IOException {
         long start = System.nanoTime();
+        syncingSince = start | 1;
         log.sync();
+        syncingSince = 0;
         long nanos = System.nanoTime() - start;
         stats.synced(nanos, txns);
         if (nanos / 1_000_000 > warnMillis) {

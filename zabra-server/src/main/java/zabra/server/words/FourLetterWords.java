@@ -53,7 +53,11 @@ public final class FourLetterWords implements Words {
 
     @Override
     public byte[] answer(int word, long argument) {
-        return text(known(word), argument).getBytes(StandardCharsets.UTF_8);
+        try {
+            return text(known(word), argument).getBytes(StandardCharsets.UTF_8);
+        } catch (ReportTooLargeException e) {
+            return (e.getMessage() + "\n").getBytes(StandardCharsets.UTF_8);
+        }
     }
 
     private static FourLetterWord known(int word) {
@@ -85,7 +89,7 @@ public final class FourLetterWords implements Words {
             case DUMP -> DumpReport.dump(facts);
             case ENVI -> EnvironmentReport.envi();
             case HASH -> DumpReport.hash(facts);
-            case WCHS -> WatchReport.summary(facts.watchedPathsBySession());
+            case WCHS -> WatchReport.summary(facts.watchSummary());
             case WCHC -> WatchReport.bySession(facts.watchedPathsBySession());
             case WCHP -> WatchReport.byPath(facts.watchedPathsBySession());
             case GTMK -> Long.toString(traceMask.get());

@@ -156,7 +156,11 @@ public sealed interface Metric {
         /** A key may be a znode's name: whatever would end a name or a line is not told. */
         @Override
         public void tell(Readings.Form form) {
-            metric.named(key.replaceAll("[\\p{Z}\\p{C}]", "_") + "_" + name()).tell(form);
+            metric.named(plainKey() + "_" + name()).tell(form);
+        }
+
+        String plainKey() {
+            return key.replaceAll("[\\p{Z}\\p{C}]", "_");
         }
 
         @Override

@@ -1,11 +1,23 @@
 package zabra.server.words;
 
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
 /**
  * {@code mntr}: one {@code zk_key TAB value} a line. Whole numbers stay whole: many readers take
  * nothing else, and some stop at a line that is not of this form.
  */
 final class MonitorReport implements Readings.Form {
     private final StringBuilder out = new StringBuilder(8000);
+
+    private final Set<List<String>> keys = new HashSet<>();
+
+    /**
+     * Metrics of znodes like {@code /a b}, which must not get the name of those of {@code /a_b}.
+     */
+    private final List<Metric.Keyed> renamed = new ArrayList<>();
 
     private MonitorReport() {}
 
@@ -15,12 +27,25 @@ final class MonitorReport implements Readings.Form {
         report.line("server_state", facts.mode());
         facts.member().ifPresent(member -> report.line("peer_state", member.peerState()));
         Readings.tell(facts, report);
+        report.renamed.forEach(report::keyed);
         return report.out.toString();
     }
 
     @Override
     public void metric(Metric metric) {
-        metric.tell(this);
+        switch (metric) {
+            case Metric.Keyed keyed when keyed.plainKey().equals(keyed.key()) -> keyed(keyed);
+            case Metric.Keyed keyed -> renamed.add(keyed);
+            default -> metric.tell(this);
+        }
+    }
+
+    private void keyed(Metric.Keyed metric) {
+        String key = metric.plainKey();
+        for (int i = 2; !keys.add(List.of(key, metric.name())); i++) {
+            key = metric.plainKey() + "_" + i;
+        }
+        new Metric.Keyed(key, metric.metric()).tell(this);
     }
 
     @Override

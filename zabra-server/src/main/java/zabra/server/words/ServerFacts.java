@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import zabra.tree.watch.WatchSummary;
 
 /**
  * What the words tell of a server. Every method may be called from any thread at any time, takes a
@@ -77,6 +78,9 @@ public interface ServerFacts {
 
     /** Data watches, persistent ones too: session id to paths. */
     Map<Long, List<String>> watchedPathsBySession();
+
+    /** The numbers of {@link #watchedPathsBySession}, however many there are. */
+    WatchSummary watchSummary();
 
     /** Session id to the paths of its ephemerals; sessions without any are absent. */
     Map<Long, List<String>> ephemeralPathsBySession();

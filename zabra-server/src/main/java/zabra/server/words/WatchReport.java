@@ -5,21 +5,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import zabra.protocol.Printable;
+import zabra.tree.watch.WatchSummary;
 
 /** The watches: {@code wchs}, {@code wchc}, {@code wchp}. */
 public final class WatchReport {
     private WatchReport() {}
 
-    static String summary(Map<Long, List<String>> pathsBySession) {
-        int total = 0;
-        for (List<String> paths : pathsBySession.values()) {
-            total += paths.size();
-        }
-        return pathsBySession.size()
+    static String summary(WatchSummary all) {
+        return all.connections()
                 + " connections watching "
-                + sessionsByPath(pathsBySession).size()
+                + all.paths()
                 + " paths\nTotal watches:"
-                + total
+                + all.watches()
                 + "\n";
     }
 

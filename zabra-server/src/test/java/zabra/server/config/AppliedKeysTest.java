@@ -252,6 +252,13 @@ class AppliedKeysTest {
                 key("request_throttle_max_requests", c -> c.requests().pipelineMax(), 0, "7", 7),
                 key("throttled_op_wait_time", c -> c.requests().throttledOpMillis(), 0, "7", 7),
                 key("largeRequestThreshold", c -> c.requests().largeBytes(), -1, "100", 100),
+                key("multiRead.maxOps", c -> c.requests().memory().multiReadOpsMax(), 0, "5", 5),
+                key(
+                        "multiRead.maxResponseBytes",
+                        c -> c.requests().memory().multiReadBytesMax(),
+                        64L << 20,
+                        "5",
+                        5L),
                 key(
                         "largeRequestMaxBytes",
                         c -> c.requests().largeBytesMax(),

@@ -9,6 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import zabra.peer.Admission;
 import zabra.peer.ConnectionThrottle;
+import zabra.tree.watch.WatchSummary;
 
 /** A server that tells what a test wrote into its fields. */
 final class FakeServerFacts implements ServerFacts {
@@ -229,5 +230,13 @@ final class FakeServerFacts implements ServerFacts {
     @Override
     public void resetConnectionStatistics() {
         connectionResets++;
+    }
+
+    @Override
+    public WatchSummary watchSummary() {
+        return new WatchSummary(
+                watches.size(),
+                WatchReport.sessionsByPath(watches).size(),
+                watches.values().stream().mapToInt(List::size).sum());
     }
 }

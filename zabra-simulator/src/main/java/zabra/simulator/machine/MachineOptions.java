@@ -5,6 +5,7 @@ import zabra.consensus.quorum.Membership;
 import zabra.consensus.zab.ZabOptions;
 import zabra.peer.PeerOptions;
 import zabra.peer.ensemble.MemberOptions;
+import zabra.peer.memory.MemoryLimits;
 import zabra.simulator.world.Dice;
 import zabra.storage.Snapshots;
 import zabra.storage.TxnLogOptions;
@@ -22,6 +23,7 @@ import zabra.storage.TxnLogOptions;
  * @param windowBytes more than those up to this size; small, so that logs and snapshots are sent
  * @param clients how members treat clients
  * @param lastCounter of an epoch: small in some, so that leaders change to the next
+ * @param isShortOfMemory whether writes often wait at the leader, and replies for their sockets
  */
 public record MachineOptions(
         int tickMillis,
@@ -32,12 +34,18 @@ public record MachineOptions(
         int windowTxns,
         long windowBytes,
         MemberOptions clients,
-        long lastCounter) {
+        long lastCounter,
+        boolean isShortOfMemory) {
 
     /** Ticks for discovery and synchronization, each. */
     private static final int INIT_LIMIT = 10;
 
     private static final int SYNC_LIMIT = 5;
+
+    /** Room for two or three transactions in progress, and for any tree. */
+    private static final MemoryLimits SHORT =
+            new MemoryLimits(
+                    1L << 30, 8 << 10, 64 << 10, MemoryLimits.IDENTITY_BYTES_DEFAULT, 0, 0);
 
     /**
      * A server's place in the ensemble.
@@ -69,6 +77,7 @@ public record MachineOptions(
                     zab.syncLimit(),
                     options.windowTxns,
                     options.windowBytes,
+                    zab.windowHeapBytesMax(),
                     zab.alwaysSnapshot(),
                     zab.electionWaitMillis(),
                     options.lastCounter);
@@ -89,7 +98,8 @@ public record MachineOptions(
                 dice.between(2, 500),
                 dice.oneIn(2) ? 8L << 20 : dice.between(0L, 10_000L),
                 new MemberOptions(dice.oneIn(4), !dice.oneIn(4), dice.oneIn(2)),
-                dice.oneIn(5) ? dice.between(20L, 2_000L) : ZabOptions.COUNTER_MAX);
+                dice.oneIn(5) ? dice.between(20L, 2_000L) : ZabOptions.COUNTER_MAX,
+                dice.named("memory").oneIn(3));
     }
 
     /** After which questions on an election connection had no answer for too long. */
@@ -110,8 +120,7 @@ public record MachineOptions(
                 defaults.outstandingBytesMax(),
                 defaults.largeRequestThresholdBytes(),
                 defaults.largeRequestMaxBytes(),
-                defaults.pendingOutputHighBytes(),
-                defaults.pendingOutputMaxBytes(),
+                isShortOfMemory ? SHORT : defaults.memory(),
                 defaults.throttledOpWaitMillis(),
                 snapCount,
                 defaults.snapSizeBytes(),

@@ -217,7 +217,13 @@ final class ServerProcess {
 
     private SimulatedTransport accept(Socket socket) {
         SimulatedTransport client =
-                new SimulatedTransport(life, socket, peer.serving(), lane, tampering);
+                new SimulatedTransport(
+                        life,
+                        socket,
+                        peer.serving(),
+                        lane,
+                        tampering,
+                        machine.options().isShortOfMemory() ? dice : null);
         clients.add(client);
         return client;
     }
@@ -315,6 +321,7 @@ final class ServerProcess {
             case DurableStep.AcceptedEpoch _,
                     DurableStep.CurrentEpoch _,
                     DurableStep.Admit _,
+                    DurableStep.Reload _,
                     DurableStep.Belongs _ -> {}
         }
     }
@@ -322,7 +329,7 @@ final class ServerProcess {
     private void performed(DurableStep step, Outcome outcome) {
         machine.trace(step.toString().replaceFirst(", tree=.*", "") + " " + outcome.done());
         switch (step) {
-            case DurableStep.Admit _, DurableStep.Belongs _ -> {}
+            case DurableStep.Admit _, DurableStep.Reload _, DurableStep.Belongs _ -> {}
             case DurableStep.AcceptedEpoch _, DurableStep.CurrentEpoch _ ->
                     checks.epochs(
                             name,

@@ -6,6 +6,7 @@ import zabra.peer.Lane;
 import zabra.peer.Serving;
 import zabra.peer.Transport;
 import zabra.protocol.JuteWriter;
+import zabra.simulator.world.Dice;
 import zabra.simulator.world.Incarnation;
 import zabra.simulator.world.Network;
 import zabra.simulator.world.Socket;
@@ -21,8 +22,19 @@ final class SimulatedTransport implements Transport, Network.Receiver {
     private boolean reading = true;
     private boolean closed;
 
+    /** Decides when the socket is full for a moment; null for never. */
+    private final Dice congestion;
+
+    private boolean full;
+
     SimulatedTransport(
-            Incarnation process, Socket socket, Serving serving, Lane lane, Tampering tampering) {
+            Incarnation process,
+            Socket socket,
+            Serving serving,
+            Lane lane,
+            Tampering tampering,
+            Dice congestion) {
+        this.congestion = congestion;
         this.process = process;
         this.socket = socket;
         this.lane = lane;
@@ -73,6 +85,24 @@ final class SimulatedTransport implements Transport, Network.Receiver {
 
     @Override
     public void flush() {
+        if (!full && congestion != null && queued.position() > 0 && congestion.oneIn(8)) {
+            full = true;
+            process.after(
+                    congestion.between(10L, 20_000L),
+                    () -> {
+                        full = false;
+                        if (!closed) {
+                            write();
+                            connection.onWritable();
+                        }
+                    });
+        }
+        if (!full) {
+            write();
+        }
+    }
+
+    private void write() {
         byte[] bytes = queued.toByteArray();
         queued.clear();
         socket.send(bytes);
@@ -80,12 +110,12 @@ final class SimulatedTransport implements Transport, Network.Receiver {
 
     @Override
     public long pendingBytes() {
-        return 0;
+        return queued.position();
     }
 
     @Override
     public void closeAfterFlush() {
-        flush();
+        write();
         socket.close();
         process.after(0, this::gone);
     }

@@ -1,6 +1,7 @@
 package zabra.tree.prepare;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import zabra.protocol.Acl;
@@ -10,6 +11,7 @@ import zabra.protocol.MarshallingException;
 import zabra.protocol.OpCode;
 import zabra.protocol.Paths;
 import zabra.protocol.Slice;
+import zabra.protocol.Zxid;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.protocol.txn.Txn;
 import zabra.tree.DataTree;
@@ -27,6 +29,13 @@ import zabra.tree.acl.Acls;
 public final class Preparer {
     private static final String CONFIG = "/zookeeper/config";
 
+    /**
+     * A closeSession whose pending znodes would take more than this {@linkplain #isBlocked blocks}.
+     */
+    private static final long CLOSE_BYTES_MAX = 1 << 20;
+
+    private static final long NOT_BLOCKED = -1;
+
     private final SessionCheck sessions;
     private final PrepareOptions options;
     private final PendingTree tree;
@@ -36,6 +45,13 @@ public final class Preparer {
     private final Acls acls;
     private final MembershipChanges membership;
     private final JuteReader in = new JuteReader();
+    private long blockedUntilZxid = NOT_BLOCKED;
+
+    /** The objects of a transaction that is not applied yet, beyond those that each one has. */
+    private record Decoded(long zxid, long heapBytes) {}
+
+    private final ArrayDeque<Decoded> decoded = new ArrayDeque<>();
+    private long decodedBytes;
 
     public Preparer(
             DataTree tree,
@@ -68,9 +84,13 @@ public final class Preparer {
      * Txn.Failed}; a refused request of the server itself consumes none.
      *
      * @param nowMillis the wall clock
-     * @throws IllegalStateException where the request is no write
+     * @throws IllegalStateException where the request is no write, or while {@link #isBlocked}
      */
     public Prepared prepare(WriteRequest request, long zxid, long nowMillis) {
+        if (isBlocked()) {
+            throw new IllegalStateException(
+                    "a write before " + Zxid.toString(blockedUntilZxid) + " is applied");
+        }
         request.body().readBy(in);
         tree.begin(zxid, nowMillis);
         Txn txn;
@@ -88,7 +108,12 @@ public final class Preparer {
             return Prepared.refused(ErrorCode.of(error));
         }
         tree.prepared(zxid);
-        boolean hasDigest = options.digest() && !failed;
+        long extra = TxnSize.extraHeapBytes(txn);
+        if (extra > 0) {
+            decoded.add(new Decoded(zxid, extra));
+            decodedBytes += extra;
+        }
+        boolean hasDigest = options.digest() && !failed && !isBlocked();
         return new Prepared(
                 new LoggedTxn(
                         request.sessionId(),
@@ -118,7 +143,7 @@ public final class Preparer {
             case MULTI -> multi(request, nowMillis);
             case RECONFIG -> reconfig(request, zxid);
             case CREATE_SESSION -> new Txn.CreateSession(in.readInt());
-            case CLOSE_SESSION -> closeSession(request);
+            case CLOSE_SESSION -> closeSession(request, zxid);
             default -> throw new IllegalStateException(request.op() + " is no write");
         };
     }
@@ -129,6 +154,7 @@ public final class Preparer {
         List<Txn> parts = new ArrayList<>(ops.size());
         tree.mark();
         boolean failed = false;
+        long bound = 0;
         for (WriteOp op : ops) {
             if (failed) {
                 parts.add(Failures.of(ErrorCode.RUNTIMEINCONSISTENCY));
@@ -136,6 +162,11 @@ public final class Preparer {
             }
             Txn part = writes.write(op);
             parts.add(part);
+            bound += TxnSize.atMost(part);
+            if (sizes.isFarTooLarge(bound)) {
+                // Each part can grow to all identities of the client.
+                break;
+            }
             if (part instanceof Txn.Failed(int error)) {
                 failed = true;
                 if (error == ErrorCode.SESSIONMOVED.code()) {
@@ -185,16 +216,20 @@ public final class Preparer {
         return new Txn.SetData(OpCode.RECONFIG, CONFIG, Slice.of(text), -1);
     }
 
-    private Txn closeSession(WriteRequest request) {
+    private Txn closeSession(WriteRequest request, long zxid) {
         ErrorCode refusal = sessions.check(request.sessionId(), request.attachment());
         if (refusal != ErrorCode.OK) {
             return Failures.of(refusal);
         }
         sessions.setClosing(request.sessionId());
         List<String> paths = tree.ephemerals(request.sessionId());
-        for (String path : paths) {
-            PendingZnode znode = tree.find(path);
-            tree.delete(tree.find(Paths.parent(path)), znode);
+        if (paths.stream().mapToLong(PendingTree::heapBytes).sum() > CLOSE_BYTES_MAX) {
+            blockedUntilZxid = zxid;
+        } else {
+            for (String path : paths) {
+                PendingZnode znode = tree.find(path);
+                tree.delete(tree.find(Paths.parent(path)), znode);
+            }
         }
         if (!options.closeSessionPaths()) {
             return new Txn.CloseSession(null);
@@ -229,11 +264,34 @@ public final class Preparer {
     /** All up to {@code zxid} are applied to the tree: what was remembered of them is dropped. */
     public void applied(long zxid) {
         tree.applied(zxid);
+        while (!decoded.isEmpty() && decoded.getFirst().zxid() <= zxid) {
+            decodedBytes -= decoded.removeFirst().heapBytes();
+        }
+        if (zxid >= blockedUntilZxid) {
+            blockedUntilZxid = NOT_BLOCKED;
+        }
     }
 
     /** Forgets everything not applied: it will never be (leadership lost). */
     public void reset() {
         tree.reset();
+        decoded.clear();
+        decodedBytes = 0;
+        blockedUntilZxid = NOT_BLOCKED;
+    }
+
+    /**
+     * Whether nothing may be prepared until the last transaction is applied. It closes a session
+     * with so many ephemerals that remembering their deletion could fill the heap. It has no digest
+     * for the same reason.
+     */
+    public boolean isBlocked() {
+        return blockedUntilZxid != NOT_BLOCKED;
+    }
+
+    /** The heap that is needed to remember what is prepared and not applied. */
+    public long heapBytes() {
+        return tree.heapBytes() + decodedBytes;
     }
 
     /** How many znodes are remembered because a change of them is not applied. */

@@ -2,6 +2,7 @@ package zabra.tree.prepare;
 
 import java.util.List;
 import zabra.protocol.Acl;
+import zabra.protocol.HeapBytes;
 import zabra.protocol.JuteWriter;
 import zabra.protocol.Slice;
 import zabra.protocol.txn.Txn;
@@ -18,6 +19,7 @@ final class TxnSize {
 
     private static final int FIXED_FIELDS_BYTES = 32;
     private static final int UTF8_BYTES_MAX = 3;
+    private static final int PART_HEAP_BYTES = 112;
 
     private final int bytesMax;
 
@@ -31,7 +33,38 @@ final class TxnSize {
     }
 
     boolean fits(Txn txn) {
-        return atMost(txn) <= recordBytesMax() || exact(txn) <= recordBytesMax();
+        long bound = atMost(txn);
+        return bound <= recordBytesMax()
+                || (!isFarTooLarge(bound) && exact(txn) <= recordBytesMax());
+    }
+
+    /**
+     * Whether a transaction cannot fit, judged by {@link #atMost} alone. It must not be encoded
+     * then.
+     */
+    boolean isFarTooLarge(long atMost) {
+        return atMost > (UTF8_BYTES_MAX + 1L) * bytesMax;
+    }
+
+    /**
+     * The heap that ACLs and the parts of a multi take as objects, which is many times their bytes.
+     */
+    static long extraHeapBytes(Txn txn) {
+        return switch (txn) {
+            case Txn.SetData _ -> 0;
+            case Txn.Create t -> HeapBytes.ofAcl(t.acl());
+            case Txn.CreateContainer t -> HeapBytes.ofAcl(t.acl());
+            case Txn.CreateTtl t -> HeapBytes.ofAcl(t.acl());
+            case Txn.SetAcl t -> HeapBytes.ofAcl(t.acl());
+            case Txn.Multi t -> {
+                long sum = 0;
+                for (Txn part : t.parts()) {
+                    sum += PART_HEAP_BYTES + extraHeapBytes(part);
+                }
+                yield sum;
+            }
+            default -> 0;
+        };
     }
 
     private static int exact(Txn txn) {
@@ -41,7 +74,7 @@ final class TxnSize {
     }
 
     /** A bound that costs nothing to compute: nearly every transaction is far below the limit. */
-    private static long atMost(Txn txn) {
+    static long atMost(Txn txn) {
         return switch (txn) {
             case Txn.Create t -> atMost(t.path(), t.data(), t.acl());
             case Txn.CreateContainer t -> atMost(t.path(), t.data(), t.acl());

@@ -1,4 +1,4 @@
-package zabra.peer;
+package zabra.peer.memory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,0 +1,45 @@
+package zabra.network.client;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
+import io.netty.util.UncheckedBooleanSupplier;
+import java.util.function.IntSupplier;
+
+/**
+ * Chooses the size of a socket's reads as Netty does, but never above what the connection has room
+ * for.
+ */
+@SuppressWarnings("deprecation") // The allocator's own signature has the deprecated Handle.
+final class LimitedReads extends AdaptiveRecvByteBufAllocator {
+    private IntSupplier bytesMax = () -> Integer.MAX_VALUE;
+
+    /** The channel's event loop. */
+    void limitTo(IntSupplier bytes) {
+        bytesMax = bytes;
+    }
+
+    @Override
+    public Handle newHandle() {
+        return new Limited((ExtendedHandle) super.newHandle());
+    }
+
+    private final class Limited extends DelegatingHandle implements ExtendedHandle {
+        private final ExtendedHandle adaptive;
+
+        Limited(ExtendedHandle adaptive) {
+            super(adaptive);
+            this.adaptive = adaptive;
+        }
+
+        @Override
+        public ByteBuf allocate(ByteBufAllocator allocator) {
+            return allocator.ioBuffer(Math.min(guess(), bytesMax.getAsInt()));
+        }
+
+        @Override
+        public boolean continueReading(UncheckedBooleanSupplier maybeMore) {
+            return adaptive.continueReading(maybeMore);
+        }
+    }
+}

@@ -1,0 +1,148 @@
+package zabra.peer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import zabra.peer.memory.Limit;
+import zabra.peer.memory.MemoryKind;
+import zabra.peer.memory.MemoryLimits;
+import zabra.protocol.ErrorCode;
+import zabra.protocol.OpCode;
+import zabra.protocol.ReplyHeader;
+import zabra.protocol.SetWatches;
+import zabra.protocol.WatcherEvent;
+
+/** Watches and their events stay within the memory budget. */
+final class WatchMemoryTest {
+    private static final String LONG = "/" + "n".repeat(100_000);
+    private final PeerHarness harness = new PeerHarness(MemoryLimits.ofHeap(32L << 20));
+    private final PeerHarness.Client writer = harness.connect();
+
+    private PeerHarness.Client watcher(int mode) {
+        PeerHarness.Client client = harness.connect();
+        client.request(1, OpCode.ADD_WATCH, out -> out.writeString("/").writeInt(mode));
+        client.frames();
+        client.transport.full = true;
+        return client;
+    }
+
+    private static List<String> paths(PeerHarness.Client client) {
+        return client.frames().stream()
+                .map(frame -> {
+                    ReplyHeader.read(frame);
+                    return WatcherEvent.read(frame).path();
+                })
+                .toList();
+    }
+
+    private static void exists(PeerHarness.Client client, String path) {
+        client.request(1, OpCode.EXISTS, out -> out.writeString(path).writeBoolean(true));
+    }
+
+    @Test
+    void manyWatchersShareTheEventsOfOneTransaction() {
+        List<String> paths = IntStream.range(10_000, 20_000).mapToObj(i -> "/e" + i).toList();
+        paths.forEach(
+                path -> writer.request(1, OpCode.CREATE, PeerHarness.createBody(path, "", 1)));
+        harness.pass(0);
+        List<PeerHarness.Client> watchers =
+                IntStream.range(0, 100).mapToObj(i -> watcher(i % 2)).toList();
+        writer.request(2, OpCode.CLOSE_SESSION, _ -> {});
+        harness.pass(0);
+        assertThat(harness.used(MemoryKind.EVENTS) + harness.used(MemoryKind.UNREAD))
+                .isLessThan(5L << 20);
+        for (int i = 0; i < watchers.size(); i++) {
+            watchers.get(i).readAll();
+            assertThat(paths(watchers.get(i)))
+                    .isEqualTo(i % 2 == 1 ? paths : Collections.nCopies(paths.size(), "/"));
+        }
+        assertThat(harness.used(MemoryKind.EVENTS)).isZero();
+    }
+
+    /** Returns the number of writes. The last one is not answered. */
+    private int writeUntilEventsFillTheBudget() {
+        writer.create(1, LONG, "");
+        int writes = 1;
+        for (harness.pass(2); !writer.frames().isEmpty(); harness.pass(2)) {
+            assertThat(writes++).isLessThan(200);
+            writer.setData(2, LONG, "");
+        }
+        return writes;
+    }
+
+    @Test
+    void writesWaitForAWatcherThatCatchesUp() {
+        PeerHarness.Client watcher = watcher(1);
+        int writes = writeUntilEventsFillTheBudget();
+        watcher.readAll();
+        harness.pass(2);
+        assertThat(writer.frames()).hasSize(1);
+        assertThat(paths(watcher).stream().filter(LONG::equals).count()).isEqualTo(writes);
+    }
+
+    @Test
+    void aWatcherThatDoesNotCatchUpIsDisconnected() {
+        PeerHarness.Client watcher = watcher(1);
+        writeUntilEventsFillTheBudget();
+        harness.pass(ReplicaMemory.EVENTS_WAIT_MILLIS);
+        harness.pass(2);
+        assertThat(watcher.transport.aborted).isTrue();
+        assertThat(harness.limits).containsExactly(Limit.EVENTS);
+        assertThat(writer.frames()).hasSize(1);
+    }
+
+    @Test
+    void aGreedyWatcherIsRefusedAndAModestOneIsNot() {
+        for (int i = 0; i < 200_000; i++) {
+            exists(writer, "/missing" + i);
+        }
+        assertThat(writer.errors().stream().distinct())
+                .containsExactly(ErrorCode.NONODE, ErrorCode.SYSTEMERROR);
+        PeerHarness.Client modest = harness.connect();
+        exists(modest, "/missing-as-well");
+        assertThat(modest.errors()).containsExactly(ErrorCode.NONODE);
+        harness.pass(1000);
+        assertThat(writer.transport.closed).isFalse();
+        writer.connection.onClosed();
+        harness.pass(2);
+        harness.pass(2);
+        assertThat(harness.used(MemoryKind.WATCHES)).isBetween(1L, 200L);
+        // The watch that is left survives the shrinking of the tables.
+        harness.pass(1000);
+        modest.create(2, "/missing-as-well", "");
+        harness.pass(2);
+        assertThat(modest.xids()).containsExactly(-1, 2);
+    }
+
+    @Test
+    void watchesThatCannotBeRestoredCloseTheConnection() {
+        for (int i = 0; i < 100; i++) {
+            SetWatches watches =
+                    new SetWatches(
+                            0, List.of(), List.of(LONG + i), List.of(), List.of(), List.of());
+            writer.request(-8, OpCode.SET_WATCHES, out -> watches.write(out, OpCode.SET_WATCHES));
+        }
+        assertThat(writer.errors())
+                .containsOnly(ErrorCode.OK)
+                .hasSize(harness.peer.watches().count());
+        assertThat(writer.transport.closed).isTrue();
+    }
+
+    @Test
+    void onlyTheGreedyWatcherSuffersWhenTheRoomShrinks() {
+        PeerHarness.Client modest = harness.connect();
+        for (int i = 0; i < 70; i++) {
+            exists(writer, LONG + i);
+        }
+        harness.peer.budget().of(MemoryKind.IDENTITIES).add(10L << 20);
+        harness.pass(2);
+        exists(modest, "/missing");
+        assertThat(modest.errors()).containsExactly(ErrorCode.NONODE);
+        harness.pass(1000);
+        assertThat(writer.transport.aborted).isTrue();
+        assertThat(harness.limits).containsExactly(Limit.WATCHER);
+    }
+}

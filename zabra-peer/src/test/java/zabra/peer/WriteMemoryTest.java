@@ -1,0 +1,183 @@
+package zabra.peer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import zabra.peer.memory.Limit;
+import zabra.peer.memory.MemoryKind;
+import zabra.peer.memory.MemoryLimits;
+import zabra.protocol.Acl;
+import zabra.protocol.ConnectResponse;
+import zabra.protocol.ErrorCode;
+import zabra.protocol.Id;
+import zabra.protocol.OpCode;
+
+/** Requests, transactions and the tree stay within the memory budget. */
+final class WriteMemoryTest {
+    private final PeerHarness harness = new PeerHarness(MemoryLimits.ofHeap(32L << 20));
+    private final PeerHarness.Client writer = harness.connect();
+
+    private ErrorCode answer() {
+        harness.pass(2);
+        return writer.errors().getLast();
+    }
+
+    /** Returns the number of znodes that fit. */
+    private int fill(int size) {
+        for (int count = 0; ; count++) {
+            assertThat((long) count * size).isLessThan(16L << 20);
+            writer.create(1, "/n" + count, "x".repeat(size));
+            if (answer() == ErrorCode.SYSTEMERROR) {
+                return count;
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1000, 100_000, 600_000})
+    void deletingSomeZnodesLiftsTheRefusal(int size) {
+        int count = fill(size);
+        for (int i = 0; i < count; i += 3) {
+            String path = "/n" + i;
+            writer.request(2, OpCode.DELETE, out -> out.writeString(path).writeInt(-1));
+        }
+        for (int i = 0; i < 100; i++) {
+            harness.pass(2);
+        }
+        writer.create(3, "/again", "");
+        assertThat(answer()).isEqualTo(ErrorCode.OK);
+    }
+
+    @Test
+    void aFullServerRefusesNewAclsButNotKnownOnes() {
+        fill(600_000);
+        for (List<Acl> acl :
+                List.of(List.of(new Acl(Acl.ALL, new Id("ip", "10.0.0.1"))), Acl.OPEN)) {
+            writer.request(
+                    2,
+                    OpCode.SET_ACL,
+                    out -> {
+                        Acl.writeList(out.writeString("/n0"), acl);
+                        out.writeInt(-1);
+                    });
+        }
+        harness.pass(2);
+        assertThat(writer.errors()).containsExactly(ErrorCode.SYSTEMERROR, ErrorCode.OK);
+    }
+
+    @Test
+    void writesWaitWhileASnapshotKeepsTooManyOldVersions() {
+        int count = fill(600_000);
+        harness.peer.snapshots().now(harness.peer.tree());
+        harness.snapshotting = true;
+        for (int i = 0; i < count; i++) {
+            writer.setData(2, "/n" + i, "y".repeat(600_000));
+            harness.pass(2);
+        }
+        int answered = writer.frames().size();
+        assertThat(answered).isBetween(1, count - 1);
+        harness.snapshotting = false;
+        harness.pass(2);
+        assertThat(writer.errors()).hasSize(count - answered).containsOnly(ErrorCode.OK);
+    }
+
+    @Test
+    void closingAHugeSessionRemembersNoZnodeAndLaterWritesSeeItsResult() {
+        for (int i = 0; i < 20_000; i++) {
+            writer.request(1, OpCode.CREATE, PeerHarness.createBody("/e" + i, "", 1));
+        }
+        harness.pass(2);
+        PeerHarness.Client other = harness.connect();
+        writer.request(2, OpCode.CLOSE_SESSION, _ -> {});
+        other.create(1, "/e7", "");
+        other.getData(2, "/e8", false);
+        harness.run();
+        harness.millis += 2;
+        harness.run();
+        assertThat(harness.used(MemoryKind.LOG)).isBetween(1L, 1L << 20);
+        harness.pass(2);
+        assertThat(other.errors()).containsExactly(ErrorCode.OK, ErrorCode.NONODE);
+        assertThat(harness.mismatches).isEmpty();
+    }
+
+    @Test
+    void largeRequestsOfManyClientsWaitInTheirSockets() {
+        writer.create(1, "/b", "");
+        List<PeerHarness.Client> clients =
+                IntStream.range(0, 30).mapToObj(_ -> harness.connect()).toList();
+        byte[] frame =
+                PeerHarness.frame(
+                        1,
+                        OpCode.SET_DATA,
+                        out -> out.writeString("/b").writeBuffer(new byte[900_000]).writeInt(-1));
+        clients.forEach(client -> client.send(Arrays.copyOf(frame, 100)));
+        assertThat(clients)
+                .filteredOn(client -> client.transport.reading)
+                .containsExactly(clients.getFirst());
+        // The first one never sends the rest.
+        harness.pass(SlowClients.STALLED_MILLIS);
+        assertThat(harness.limits).containsExactly(Limit.STALLED_SENDER);
+        List<PeerHarness.Client> left = new ArrayList<>(clients.subList(1, clients.size()));
+        while (!left.isEmpty()) {
+            PeerHarness.Client next =
+                    left.stream()
+                            .filter(client -> client.transport.reading)
+                            .findFirst()
+                            .orElseThrow();
+            left.remove(next);
+            next.send(Arrays.copyOfRange(frame, 100, frame.length));
+            harness.pass(2);
+            assertThat(next.errors()).containsExactly(ErrorCode.OK);
+        }
+        assertThat(harness.used(MemoryKind.REQUESTS) + harness.used(MemoryKind.INPUT)).isZero();
+    }
+
+    @Test
+    void nothingIsProposedWhileTheQueueOfTheLogIsFull() {
+        harness.journal.queuedBytes = 8 << 20;
+        writer.create(1, "/a", "");
+        writer.getData(2, "/a", false);
+        harness.pass(2);
+        assertThat(writer.frames()).isEmpty();
+        harness.journal.queuedBytes = 0;
+        harness.pass(2);
+        assertThat(writer.errors()).containsExactly(ErrorCode.OK, ErrorCode.OK);
+    }
+
+    @Test
+    void tooManyIdentitiesAreRefused() {
+        for (int i = 0; i < 2500; i++) {
+            String login = "u".repeat(1000) + i + ":password";
+            writer.request(
+                    -4,
+                    OpCode.AUTH,
+                    out -> out.writeInt(0).writeString("digest").writeString(login));
+        }
+        assertThat(writer.errors())
+                .hasSizeBetween(300, 400)
+                .endsWith(ErrorCode.OK, ErrorCode.AUTHFAILED);
+        assertThat(writer.transport.closed).isTrue();
+    }
+
+    @Test
+    void sessionsWithoutConnectionsAreLimitedAndOldOnesMayReturn() {
+        for (int i = 0; i < 20_000 && harness.limits.isEmpty(); i++) {
+            PeerHarness.Client client = harness.new Client();
+            client.connect(0, new byte[16]);
+            harness.pass(1);
+            client.connection.onClosed();
+        }
+        assertThat(harness.limits).containsExactly(Limit.SESSIONS);
+        PeerHarness.Client returning = harness.new Client();
+        returning.connect(writer.sessionId, writer.password);
+        harness.run();
+        assertThat(ConnectResponse.read(returning.frames().getFirst()).sessionId())
+                .isEqualTo(writer.sessionId);
+    }
+}
