@@ -1,0 +1,183 @@
+package zabra.interop.ensemble;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import zabra.interop.hostile.GreedyClient;
+import zabra.interop.server.Await;
+import zabra.interop.server.FourLetterWord;
+import zabra.interop.server.JavaCommand;
+import zabra.interop.server.ServerKind;
+import zabra.interop.server.ServerOptions;
+import zabra.interop.wire.RawClient;
+import zabra.interop.wire.Request;
+import zabra.protocol.JuteWriter;
+import zabra.protocol.OpCode;
+
+/**
+ * Greedy but legal clients against three servers with small heaps. No server ends, no election
+ * happens, and a modest client of each server keeps its connection and gets its answers.
+ *
+ * <p>{@code -Dinterop.greedy.seconds} and {@code -Dinterop.greedy.seed} choose another run.
+ */
+final class GreedyClientsTest {
+    private static final int SECONDS = Integer.getInteger("interop.greedy.seconds", 120);
+    private static final int SEED = Integer.getInteger("interop.greedy.seed", 1);
+    private static final int CLIENTS = 8;
+    private static final int PURGE_SECONDS = 60;
+    private static final ServerOptions SMALL =
+            ServerOptions.defaults()
+                    .with("tickTime", "2000")
+                    .with("initLimit", "10")
+                    .with("syncLimit", "5")
+                    .with("maxSessionTimeout", "40000")
+                    .with("maxClientCnxns", "0")
+                    .with("snapSizeLimitInKb", "300000")
+                    .withHeapMib(128)
+                    .withFlags("-XX:+UseG1GC", "-XX:MaxTenuringThreshold=1");
+
+    @TempDir Path directory;
+
+    private final Map<String, Long> counts = new ConcurrentHashMap<>();
+    private final CountDownLatch end = new CountDownLatch(1);
+    private final List<Throwable> failures = new CopyOnWriteArrayList<>();
+
+    private interface Step {
+        void run() throws Exception;
+    }
+
+    @Test
+    void noServerEndsAndModestClientsAreServed() throws Exception {
+        try (Ensemble ensemble =
+                Ensemble.startDirect(directory, Ensemble.all(ServerKind.ZABRA, 3), SMALL)) {
+            List<Step> steps = new ArrayList<>();
+            List<RawClient> modest = new ArrayList<>();
+            for (Member member : ensemble.members()) {
+                RawClient client = RawClient.connect(member.port(), 30_000);
+                modest.add(client);
+                String path = "/modest" + member.id();
+                client.succeed(Request.create(path, new byte[Long.BYTES], 1));
+                steps.add(() -> modestRound(client, path));
+                steps.add(() -> operate(member));
+            }
+            for (int i = 0; i < CLIENTS; i++) {
+                steps.add(new GreedyClient(100L * SEED + i, ensemble.ports(), counts)::next);
+            }
+            try (ExecutorService threads = Executors.newCachedThreadPool()) {
+                steps.forEach(step -> threads.execute(() -> repeat(step)));
+                end.await(SECONDS, TimeUnit.SECONDS);
+                end.countDown();
+            }
+            for (RawClient client : modest) {
+                client.close();
+            }
+            System.out.println("greedy clients, seed " + SEED + ": " + new TreeMap<>(counts));
+            assertThat(failures).as(() -> "seed " + SEED + "\n" + warnings(ensemble)).isEmpty();
+            assertThat(warnings(ensemble)).doesNotContain("ERROR");
+            for (Member member : ensemble.members()) {
+                awaitMemoryReturned(member);
+            }
+            // What it accepted, a server can also read again.
+            ensemble.members().forEach(Member::kill);
+            ensemble.members().forEach(ensemble::start);
+            ensemble.awaitAll();
+        }
+    }
+
+    private void repeat(Step step) {
+        try {
+            while (end.getCount() > 0) {
+                step.run();
+            }
+        } catch (Exception | AssertionError e) {
+            failures.add(e);
+            end.countDown();
+        }
+    }
+
+    private void modestRound(RawClient client, String path)
+            throws IOException, InterruptedException {
+        long start = System.nanoTime();
+        byte[] data = new JuteWriter().writeLong(start).toByteArray();
+        client.succeed(Request.setData(path, data, -1));
+        assertThat(client.succeed(Request.read(OpCode.GET_DATA, path, true)).reader().readBuffer())
+                .isEqualTo(data);
+        client.events();
+        counts.merge("modest rounds", 1L, Long::sum);
+        counts.merge(
+                "slowest modest round in ms", (System.nanoTime() - start) / 1_000_000, Math::max);
+        end.await(50, TimeUnit.MILLISECONDS);
+    }
+
+    /** Monitors the server, and purges its files, which would fill a disk in an hour. */
+    private void operate(Member member) throws IOException, InterruptedException {
+        for (int i = 0; i < PURGE_SECONDS; i++) {
+            if (end.await(1, TimeUnit.SECONDS)) {
+                return;
+            }
+            if (FourLetterWord.ask(member.port(), "mntr").contains("zk_heap_refuses_growth\t1")) {
+                counts.merge("seconds with a full tree", 1L, Long::sum);
+            }
+        }
+        List<String> purge = List.of("purge", member.directory().resolve("zoo.cfg").toString());
+        assertThat(
+                        new ProcessBuilder(JavaCommand.of("zabra.cli.Main", Map.of(), 64, purge))
+                                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                                .start()
+                                .waitFor())
+                .isZero();
+    }
+
+    private static void awaitMemoryReturned(Member member) {
+        for (String kind :
+                List.of(
+                        "input",
+                        "requests",
+                        "forwarded",
+                        "replies",
+                        "events",
+                        "unread",
+                        "watches",
+                        "identities",
+                        "connections")) {
+            Await.until(
+                    member + " has released all memory of " + kind,
+                    Ensemble.PATIENCE,
+                    () -> mntr(member).contains("zk_" + kind + "_memory_bytes\t0\n"));
+        }
+    }
+
+    private static String mntr(Member member) {
+        try {
+            return FourLetterWord.ask(member.port(), "mntr");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static String warnings(Ensemble ensemble) {
+        return ensemble.members().stream()
+                .flatMap(member ->
+                        member.log()
+                                .lines()
+                                .filter(line -> !line.contains("INFO"))
+                                .map(line -> member.id() + ": " + line))
+                .collect(Collectors.joining("\n"));
+    }
+}
