@@ -129,7 +129,7 @@ final class Handover {
     void gone(LearnerState learner) {
         if (learner == successor) {
             fail();
-        } else if (isUnderWay()) {
+        } else if (isUnderWay() && learner.isAtLeast(LearnerState.Stage.INTRODUCED)) {
             prepared.remove(learner.sid());
         }
     }

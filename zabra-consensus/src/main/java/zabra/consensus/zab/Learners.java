@@ -144,11 +144,12 @@ final class Learners {
         Set<Long> sids = new TreeSet<>();
         sids.add(member.options().sid());
         for (LearnerState learner : byLink.values()) {
+            if (learner.stage() != LearnerState.Stage.SERVING) {
+                continue;
+            }
             boolean observes =
                     now.members().containsKey(learner.sid()) && !now.isVoter(learner.sid());
-            if (learner.stage() == LearnerState.Stage.SERVING
-                    && learner.isFollower()
-                    && !observes) {
+            if (learner.isFollower() && !observes) {
                 sids.add(learner.sid());
             }
         }

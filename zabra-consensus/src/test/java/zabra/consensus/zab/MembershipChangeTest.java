@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import zabra.consensus.zab.Ensemble.Server;
+import zabra.protocol.quorum.QuorumMessage;
 
 /** Members that come and go while the ensemble serves. */
 final class MembershipChangeTest {
@@ -247,6 +248,44 @@ final class MembershipChangeTest {
         assertThat(four.servers.get(other).zab.role()).isEqualTo(Role.OBSERVING);
         assertThat(four.serving()).containsExactly(1L, 2L, 3L, 4L);
         assertThat(four.leader().memberships.current().voters()).doesNotContain(other).hasSize(3);
+    }
+
+    /** Somebody connects to the leader's quorum port, and has not said who it is yet. */
+    private static Link connectSilently(Server leader) {
+        Link link =
+                new Link() {
+                    @Override
+                    public void send(QuorumMessage message) {}
+
+                    @Override
+                    public void sendHistory(long after, long upTo) {}
+
+                    @Override
+                    public void close() {}
+                };
+        leader.zab.onAccepted(link);
+        return link;
+    }
+
+    @Test
+    void aSilentConnectionDoesNotDisturbAChange() {
+        startThree();
+        connectSilently(ensemble.leader());
+        assertRefused(
+                MembershipRefusedException.Reason.NO_QUORUM,
+                server(4) + "," + server(5) + "," + server(6),
+                null);
+    }
+
+    @Test
+    void aSilentConnectionThatClosesDoesNotDisturbAHandover() {
+        startThree();
+        Server leader = ensemble.leader();
+        Link silent = connectSilently(leader);
+        leader.zab.resign();
+        leader.zab.onClosed(silent);
+        ensemble.run(500);
+        assertThat(ensemble.leader()).isNotSameAs(leader);
     }
 
     @Test
