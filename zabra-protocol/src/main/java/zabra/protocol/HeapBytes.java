@@ -60,7 +60,7 @@ public final class HeapBytes {
 
     /** An ACL; 0 for the open one, which all znodes share. */
     public static long ofAcl(List<Acl> acl) {
-        if (acl.equals(Acl.OPEN)) {
+        if (acl == null || acl.equals(Acl.OPEN)) {
             return 0;
         }
         long sum = 0;

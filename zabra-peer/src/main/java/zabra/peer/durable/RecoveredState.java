@@ -17,6 +17,9 @@ import zabra.tree.TreeListener;
 public final class RecoveredState implements Recovery.Target {
     private static final Logger LOG = LoggerFactory.getLogger(RecoveredState.class);
 
+    private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
+    private static final long GARBAGE_BYTES_MIN = 8L << 20;
+
     private final DataTree tree;
     private final boolean digests;
     private final Consumer<String> alarm;
@@ -90,6 +93,9 @@ public final class RecoveredState implements Recovery.Target {
     @Override
     public void txn(LoggedTxn txn) {
         tree.apply(txn, TreeListener.NONE);
+        while (isShortOfMemory() && tree.compact()) {
+            // The server did the same between these transactions.
+        }
         long zxid = txn.zxid();
         if (zxid == expectedZxid) {
             compare("the snapshot", zxid, expectedDigest);
@@ -99,6 +105,11 @@ public final class RecoveredState implements Recovery.Target {
         } else if (expectedZxid < 0 && txn.hasDigest()) {
             compareTxns = txn.digest() == tree.digest();
         }
+    }
+
+    private boolean isShortOfMemory() {
+        return tree.garbageBytes() > Math.max(GARBAGE_BYTES_MIN, tree.liveBytes() / 16)
+                && tree.heapBytes() > HEAP_BYTES / 2;
     }
 
     private void compare(String source, long zxid, long expected) {

@@ -137,7 +137,7 @@ public final class AuditLog implements AuditTrail, AutoCloseable {
 
     private int heapBytes(AuditEntry entry) {
         AskedChange change = entry.change();
-        long acl = change.acl() == null ? 0 : HeapBytes.ofAcl(change.acl());
+        long acl = HeapBytes.ofAcl(change.acl());
         return (int)
                 Math.min(
                         bytesMax,

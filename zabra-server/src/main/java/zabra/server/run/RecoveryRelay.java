@@ -5,12 +5,13 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import zabra.protocol.Acl;
 import zabra.protocol.snapshot.StateVisitor;
 import zabra.protocol.snapshot.ZnodeRecord;
 import zabra.protocol.txn.LoggedTxn;
-import zabra.protocol.txn.Txn;
+import zabra.protocol.txn.TxnHeap;
 import zabra.storage.Recovery;
 
 /**
@@ -24,16 +25,17 @@ import zabra.storage.Recovery;
 final class RecoveryRelay implements Recovery.Target, StateVisitor {
     private static final int TXNS_MAX = 512;
 
-    /** So many bytes of data end a batch, too. */
+    /** So many bytes of heap end a batch, too. */
     private static final int BYTES_MAX = 1 << 20;
 
-    /** After larger batches this thread waits, so that not many of them are in memory. */
-    private static final int AHEAD_MAX = 8 << 20;
+    /** This thread waits if the batches that the other has not finished take more heap. */
+    private static final int AHEAD_MAX = 4 << 20;
 
     private static final int SPARE_MAX = 8;
 
     private final Recovery.Target target;
     private final Consumer<Runnable> other;
+    private final AtomicLong ahead = new AtomicLong();
 
     /** Batches to be used again. */
     private final BlockingQueue<ZnodeBatch> spare = new ArrayBlockingQueue<>(SPARE_MAX);
@@ -66,6 +68,7 @@ final class RecoveryRelay implements Recovery.Target, StateVisitor {
     private void awaitOther() {
         CompletableFuture<Throwable> settled = new CompletableFuture<>();
         other.accept(() -> {
+            ahead.set(0);
             settled.complete(failure);
             failure = null;
         });
@@ -85,8 +88,12 @@ final class RecoveryRelay implements Recovery.Target, StateVisitor {
 
     /** As the other, for a batch of data. */
     private void pass(long bytes, Runnable call) {
-        pass(call);
-        if (bytes > AHEAD_MAX) {
+        ahead.addAndGet(bytes);
+        pass(() -> {
+            call.run();
+            ahead.addAndGet(-bytes);
+        });
+        if (ahead.get() > AHEAD_MAX) {
             awaitOther();
         }
     }
@@ -168,18 +175,10 @@ final class RecoveryRelay implements Recovery.Target, StateVisitor {
     @Override
     public void txn(LoggedTxn txn) {
         txns[txnCount++] = txn;
-        txnBytes += bytes(txn.txn());
+        txnBytes += TxnHeap.bytes(txn.txn());
         if (txnCount == TXNS_MAX || txnBytes >= BYTES_MAX) {
             handOverTxns();
         }
-    }
-
-    private static long bytes(Txn txn) {
-        return switch (txn) {
-            case Txn.WithData t -> t.data() == null ? 0 : t.data().length();
-            case Txn.Multi t -> t.parts().stream().mapToLong(RecoveryRelay::bytes).sum();
-            default -> 0;
-        };
     }
 
     private void handOverTxns() {

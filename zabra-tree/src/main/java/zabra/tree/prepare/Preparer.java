@@ -14,6 +14,7 @@ import zabra.protocol.Slice;
 import zabra.protocol.Zxid;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.protocol.txn.Txn;
+import zabra.protocol.txn.TxnHeap;
 import zabra.tree.DataTree;
 import zabra.tree.acl.Acls;
 
@@ -33,6 +34,9 @@ public final class Preparer {
      * A closeSession whose pending znodes would take more than this {@linkplain #isBlocked blocks}.
      */
     private static final long CLOSE_BYTES_MAX = 1 << 20;
+
+    /** Transactions whose objects take no more are not counted one by one. */
+    private static final int DECODED_BYTES_USUAL = 320;
 
     private static final long NOT_BLOCKED = -1;
 
@@ -108,8 +112,8 @@ public final class Preparer {
             return Prepared.refused(ErrorCode.of(error));
         }
         tree.prepared(zxid);
-        long extra = TxnSize.extraHeapBytes(txn);
-        if (extra > 0) {
+        long extra = TxnHeap.bytes(txn) - request.body().length();
+        if (extra > DECODED_BYTES_USUAL) {
             decoded.add(new Decoded(zxid, extra));
             decodedBytes += extra;
         }

@@ -2,7 +2,6 @@ package zabra.tree.prepare;
 
 import java.util.List;
 import zabra.protocol.Acl;
-import zabra.protocol.HeapBytes;
 import zabra.protocol.JuteWriter;
 import zabra.protocol.Slice;
 import zabra.protocol.txn.Txn;
@@ -19,7 +18,6 @@ final class TxnSize {
 
     private static final int FIXED_FIELDS_BYTES = 32;
     private static final int UTF8_BYTES_MAX = 3;
-    private static final int PART_HEAP_BYTES = 112;
 
     private final int bytesMax;
 
@@ -44,27 +42,6 @@ final class TxnSize {
      */
     boolean isFarTooLarge(long atMost) {
         return atMost > (UTF8_BYTES_MAX + 1L) * bytesMax;
-    }
-
-    /**
-     * The heap that ACLs and the parts of a multi take as objects, which is many times their bytes.
-     */
-    static long extraHeapBytes(Txn txn) {
-        return switch (txn) {
-            case Txn.SetData _ -> 0;
-            case Txn.Create t -> HeapBytes.ofAcl(t.acl());
-            case Txn.CreateContainer t -> HeapBytes.ofAcl(t.acl());
-            case Txn.CreateTtl t -> HeapBytes.ofAcl(t.acl());
-            case Txn.SetAcl t -> HeapBytes.ofAcl(t.acl());
-            case Txn.Multi t -> {
-                long sum = 0;
-                for (Txn part : t.parts()) {
-                    sum += PART_HEAP_BYTES + extraHeapBytes(part);
-                }
-                yield sum;
-            }
-            default -> 0;
-        };
     }
 
     private static int exact(Txn txn) {
