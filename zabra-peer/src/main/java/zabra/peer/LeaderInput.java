@@ -38,9 +38,14 @@ final class LeaderInput {
 
     /** Lets the links read again, if there is room. */
     void readOn() {
-        while (!unreported.isEmpty()
-                && (zab.role() == Role.LEADING || (memory.mayReceive() && !zab.isStoring()))) {
+        while (!unreported.isEmpty() && (zab.role() == Role.LEADING || hasRoom())) {
             unreported.remove().processed();
         }
+    }
+
+    private boolean hasRoom() {
+        return memory.mayReceive()
+                && !(zab.isStoring()
+                        && zab.heldBytes() > memory.budget().limits().workingBytes() / 4);
     }
 }

@@ -206,7 +206,9 @@ final class ReplicaMemory {
         boolean exceeded = budget.freeBytes() < limits.workingBytes() / 4;
         snapshotTooLarge = exceeded && snapshot.isFull();
         decideOnEvents(exceeded, nowMillis);
-        decideOnGrowth();
+        if (!tree.isUnloaded()) {
+            decideOnGrowth();
+        }
     }
 
     /**

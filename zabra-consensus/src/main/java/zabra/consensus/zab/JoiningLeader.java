@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import zabra.consensus.quorum.InvalidMembershipException;
 import zabra.consensus.quorum.Membership;
+import zabra.protocol.HeapBytes;
 import zabra.protocol.Slice;
 import zabra.protocol.Zxid;
 import zabra.protocol.quorum.LearnerInfo;
@@ -65,6 +66,7 @@ final class JoiningLeader implements Phase {
     /** Whether this server has connected again to ask for the whole state. */
     private boolean needsState;
 
+    private long waitingBytes;
     private long reach;
     private long snapshot = -1;
     private Proposals proposals;
@@ -138,7 +140,7 @@ final class JoiningLeader implements Phase {
 
     /** See {@link Zab#heldBytes}. */
     long heldBytes() {
-        return proposals == null ? 0 : proposals.heldBytes();
+        return proposals == null ? waitingBytes : proposals.heldBytes();
     }
 
     /** Whether this server will observe. */
@@ -185,6 +187,12 @@ final class JoiningLeader implements Phase {
         hearing.heard();
         if (prospective || stage == LearningStage.TRUNCATING || stage == LearningStage.INSTALLING) {
             waiting.add(message);
+            waitingBytes +=
+                    switch (message) {
+                        case Proposal m -> m.heapBytes();
+                        case Inform m -> HeapBytes.ofArray(m.txn().length());
+                        default -> 0;
+                    };
             return;
         }
         try {
@@ -347,6 +355,7 @@ final class JoiningLeader implements Phase {
     private void askForState() {
         needsState = true;
         waiting.clear();
+        waitingBytes = 0;
         link.close();
         link = null;
         dialAnew();
