@@ -35,7 +35,17 @@ final class MonitoringTest {
                     + " true}}\nobservers: {replicas: 1}";
 
     private static final Set<String> LANGUAGE =
-            Set.of("sum", "max", "rate", "increase", "absent", "floor", "and", "or", "by");
+            Set.of(
+                    "sum",
+                    "max",
+                    "rate",
+                    "increase",
+                    "absent",
+                    "floor",
+                    "and",
+                    "or",
+                    "unless",
+                    "by");
 
     private static final Pattern STRING = Pattern.compile("\"[^\"]*\"");
     private static final Pattern LABELS = Pattern.compile("\\{[^}]*\\}|\\[[^]]*]");

@@ -51,6 +51,9 @@ class PlantedDiskBugsTest {
             if (!outcome.isGood()) {
                 return List.of(outcome.violation().rule());
             }
+            if (tampering instanceof TamperedLinks tampered) {
+                tampered.forgetLinks();
+            }
         }
         return List.of();
     }

@@ -61,6 +61,11 @@ abstract class TamperedLinks implements Tampering {
 
     private final IdentityHashMap<PeerLink, Tampered> links = new IdentityHashMap<>();
 
+    /** A simulation is over. Its links would keep all its servers in memory. */
+    void forgetLinks() {
+        links.clear();
+    }
+
     /** A link as the replica gets it. */
     final class Tampered implements PeerLink {
         private final PeerLink real;
@@ -176,6 +181,8 @@ abstract class TamperedLinks implements Tampering {
             @Override
             public void messages(PeerLink link, List<QuorumMessage> messages) {
                 receiving(tampered(link), messages);
+                // The replica may get other lists, so its reports cannot be passed on.
+                link.processed();
             }
 
             @Override

@@ -136,18 +136,7 @@ public final class GreedyClient {
         int burst = Math.min(upTo(50_000), BURST_BYTES / size);
         String name = "/" + "n".repeat(size);
         switch (greed) {
-            case READS_BEHIND_WRITES -> {
-                int every = Math.max(upTo(1000), size / 40_000);
-                pipeline(
-                        client,
-                        upTo(900),
-                        i ->
-                                i == 0
-                                        ? SYNC
-                                        : i % every == 0
-                                                ? Request.setData(large(i), data, -1)
-                                                : read(i));
-            }
+            case READS_BEHIND_WRITES -> readsBehindWrites(client, data);
             case LARGE_WRITES -> {
                 byte[] much = data(random.nextInt(DATA_MAX / 2, DATA_MAX));
                 pipeline(client, upTo(100), i -> Request.setData(large(i), much, -1));
@@ -161,47 +150,10 @@ public final class GreedyClient {
                 pipeline(client, 3, _ -> Request.ofPath(OpCode.GET_EPHEMERALS, "/"));
             }
             case WATCHERS -> watchers();
-            case WATCHES -> {
-                String missing = home + "/" + "w".repeat(random.nextBoolean() ? 1 : size);
-                pipeline(
-                        client,
-                        Math.min(upTo(1_000_000), 2 * BURST_BYTES / missing.length()),
-                        i -> Request.read(OpCode.EXISTS, missing + i, true));
-            }
-            case MULTIS -> {
-                Request multi =
-                        Request.multi(
-                                OpCode.MULTI,
-                                Collections.nCopies(
-                                        upTo(12_000),
-                                        random.nextBoolean()
-                                                ? ephemeral()
-                                                : Request.setData(home, null, -1)));
-                pipeline(client, upTo(20), _ -> multi);
-            }
-            case MULTI_READS -> {
-                Request multi =
-                        Request.multi(
-                                OpCode.MULTI_READ,
-                                IntStream.range(0, upTo(300))
-                                        .mapToObj(GreedyClient::read)
-                                        .toList());
-                pipeline(client, upTo(10), i -> i % 4 == 1 ? SYNC : multi);
-            }
-            case ACLS -> {
-                int entries = upTo(20_000);
-                pipeline(
-                        client,
-                        upTo(30),
-                        i ->
-                                withAcl(
-                                        IntStream.range(0, entries)
-                                                .mapToObj(user ->
-                                                        new Acl(
-                                                                Acl.ALL,
-                                                                new Id("digest", user + ":" + i)))
-                                                .toList()));
-            }
+            case WATCHES -> watches(client, size);
+            case MULTIS -> multis(client);
+            case MULTI_READS -> multiReads(client);
+            case ACLS -> acls(client);
             case LONG_PATHS ->
                     pipeline(
                             client,
@@ -211,25 +163,8 @@ public final class GreedyClient {
                                             ? Request.read(OpCode.EXISTS, name + i, false)
                                             : Request.create(
                                                     home + name, null, EPHEMERAL_SEQUENTIAL));
-            case DEPTH -> {
-                int depth = upTo(3000);
-                pipeline(client, depth, i -> Request.create(home + "/d".repeat(i + 1), null, 0));
-                pipeline(client, depth, i -> Request.delete(home + "/d".repeat(depth - i), -1));
-            }
-            case IDENTITIES -> {
-                String user = "u".repeat(upTo(1000));
-                pipeline(
-                        client,
-                        upTo(5000),
-                        i ->
-                                Request.auth(
-                                        "digest",
-                                        (user + i + ":p").getBytes(StandardCharsets.US_ASCII)));
-                pipeline(
-                        client,
-                        upTo(100),
-                        _ -> withAcl(List.of(new Acl(Acl.ALL, new Id("auth", "")))));
-            }
+            case DEPTH -> depth(client);
+            case IDENTITIES -> identities(client);
             case CROWD ->
                     together(
                             connectMany(100),
@@ -244,6 +179,73 @@ public final class GreedyClient {
             case SLOW_READER -> pipeline(client, upTo(40), i -> i == 0 ? SYNC : read(i), 100);
             case STALLED -> stall();
         }
+    }
+
+    private void readsBehindWrites(RawClient client, byte[] data) throws IOException {
+        int every = Math.max(upTo(1000), data.length / 40_000);
+        pipeline(
+                client,
+                upTo(900),
+                i ->
+                        i == 0
+                                ? SYNC
+                                : i % every == 0 ? Request.setData(large(i), data, -1) : read(i));
+    }
+
+    private void watches(RawClient client, int size) throws IOException {
+        String missing = home + "/" + "w".repeat(random.nextBoolean() ? 1 : size);
+        pipeline(
+                client,
+                Math.min(upTo(1_000_000), 2 * BURST_BYTES / missing.length()),
+                i -> Request.read(OpCode.EXISTS, missing + i, true));
+    }
+
+    private void multis(RawClient client) throws IOException {
+        Request multi =
+                Request.multi(
+                        OpCode.MULTI,
+                        Collections.nCopies(
+                                upTo(12_000),
+                                random.nextBoolean()
+                                        ? ephemeral()
+                                        : Request.setData(home, null, -1)));
+        pipeline(client, upTo(20), _ -> multi);
+    }
+
+    private void multiReads(RawClient client) throws IOException {
+        Request multi =
+                Request.multi(
+                        OpCode.MULTI_READ,
+                        IntStream.range(0, upTo(300)).mapToObj(GreedyClient::read).toList());
+        pipeline(client, upTo(10), i -> i % 4 == 1 ? SYNC : multi);
+    }
+
+    private void acls(RawClient client) throws IOException {
+        int entries = upTo(20_000);
+        pipeline(
+                client,
+                upTo(30),
+                i ->
+                        withAcl(
+                                IntStream.range(0, entries)
+                                        .mapToObj(user ->
+                                                new Acl(Acl.ALL, new Id("digest", user + ":" + i)))
+                                        .toList()));
+    }
+
+    private void depth(RawClient client) throws IOException {
+        int depth = upTo(3000);
+        pipeline(client, depth, i -> Request.create(home + "/d".repeat(i + 1), null, 0));
+        pipeline(client, depth, i -> Request.delete(home + "/d".repeat(depth - i), -1));
+    }
+
+    private void identities(RawClient client) throws IOException {
+        String user = "u".repeat(upTo(1000));
+        pipeline(
+                client,
+                upTo(5000),
+                i -> Request.auth("digest", (user + i + ":p").getBytes(StandardCharsets.US_ASCII)));
+        pipeline(client, upTo(100), _ -> withAcl(List.of(new Acl(Acl.ALL, new Id("auth", "")))));
     }
 
     private void delete(RawClient client) throws IOException {
