@@ -3,7 +3,6 @@ package zabra.cli.data;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
@@ -47,7 +46,7 @@ final class Directories {
             throw new IOException(place + " says where the log is: remove --log");
         }
         try {
-            return ConfigReader.ofThisProcess().read(place, List.of()).config().dirs();
+            return ConfigReader.ofThisProcess().readDirs(place);
         } catch (ConfigException e) {
             throw new IOException(place + " is not a valid configuration: " + e.getMessage(), e);
         }

@@ -2,6 +2,7 @@ package zabra.server.config;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -62,7 +63,7 @@ final class ConfigAssembly {
                 ensemble.config());
     }
 
-    private DataDirs dirs() {
+    DataDirs dirs() {
         Path data = settings.get(AppliedKeys.DATA_DIR);
         if (data == null) {
             if (!settings.has(AppliedKeys.DATA_DIR)) {
@@ -235,7 +236,7 @@ final class ConfigAssembly {
                 settings.get(AppliedKeys.LARGE_REQUEST),
                 settings.get(AppliedKeys.LARGE_REQUEST_BYTES),
                 new MemoryConfig(
-                        Math.max(0, settings.get(OwnKeys.MEMORY_BUDGET)),
+                        Objects.requireNonNullElse(settings.get(OwnKeys.MEMORY_BUDGET), 0L),
                         settings.get(OwnKeys.IDENTITY_BYTES),
                         settings.get(AppliedKeys.MULTI_READ_OPS),
                         settings.get(AppliedKeys.MULTI_READ_BYTES)));

@@ -50,21 +50,46 @@ public final class ConfigReader {
     public LoadedConfig read(Path file, List<String> overrides) throws ConfigException {
         Settings settings = new Settings();
         Families families = new Families(settings);
-        fromProperties(settings, families);
-        List<Given> unknown = file == null ? List.of() : ZooCfg.take(file, settings, families);
-        fromEnvironment(settings, families);
-        fromCommandLine(overrides, settings, families);
-        unknown.forEach(given -> settings.refuseIfStrict(ignored(given)));
+        gather(file, overrides, settings, families);
         ServerConfig config = new ConfigAssembly(settings, families).assemble();
         announce(settings);
-        if (!settings.problems().isEmpty()) {
-            throw new ConfigException(settings.problems(), settings.advice());
-        }
+        refuseProblems(settings);
         return new LoadedConfig(
                 isUpdated(file, settings, families) ? updating(config, file) : config,
                 settings.warnings(),
                 settings.describe(),
                 shown(file));
+    }
+
+    /**
+     * Reads only where the files are. A tool for these needs neither the server's JAAS file nor its
+     * key stores.
+     *
+     * @throws ConfigException if a directory is wrong, or a key is unknown and may be a misspelt
+     *     one
+     */
+    public DataDirs readDirs(Path file) throws ConfigException {
+        Settings settings = new Settings();
+        Families families = new Families(settings);
+        gather(file, List.of(), settings, families);
+        DataDirs dirs = new ConfigAssembly(settings, families).dirs();
+        refuseProblems(settings);
+        return dirs;
+    }
+
+    private void gather(Path file, List<String> overrides, Settings settings, Families families)
+            throws ConfigException {
+        fromProperties(settings, families);
+        List<Given> unknown = file == null ? List.of() : ZooCfg.take(file, settings, families);
+        fromEnvironment(settings, families);
+        fromCommandLine(overrides, settings, families);
+        unknown.forEach(given -> settings.refuseIfStrict(ignored(given)));
+    }
+
+    private static void refuseProblems(Settings settings) throws ConfigException {
+        if (!settings.problems().isEmpty()) {
+            throw new ConfigException(settings.problems(), settings.advice());
+        }
     }
 
     /** Lines from elsewhere would contradict those that the file gets. */

@@ -62,7 +62,7 @@ final class OwnKeys {
     static final Applied<Boolean> CLIENT_SPREAD = key("client.spread", Values.trueOrFalse(), false);
 
     static final Applied<Long> MEMORY_BUDGET =
-            key("memory.budgetBytes", Values.wholeLong(16L << 20, Long.MAX_VALUE, "(bytes)"), -1L);
+            key("memory.budgetBytes", Values.wholeLong(16L << 20, Long.MAX_VALUE, "(bytes)"), null);
     static final Applied<Integer> IDENTITY_BYTES =
             key(
                     "memory.identityBytes",
