@@ -13,6 +13,7 @@ import zabra.cli.terminal.Failure;
 import zabra.network.client.ClientPortOptions;
 import zabra.network.http.HttpBindException;
 import zabra.network.quorum.QuorumBindException;
+import zabra.server.PeerLimits;
 import zabra.server.config.ConfigException;
 import zabra.server.config.ConfigReader;
 import zabra.server.config.LoadedConfig;
@@ -117,6 +118,7 @@ final class ForegroundServer {
         Logger log = LoggerFactory.getLogger(ForegroundServer.class);
         log.info("Zabra {}", ServerVersion.CURRENT.asReference());
         loaded.warnings().forEach(log::warn);
+        PeerLimits.warnings(loaded.config(), Runtime.getRuntime().maxMemory()).forEach(log::warn);
         loaded.settings().forEach(log::info);
         ServerConfig config = loaded.withFile();
         NameCache.off();

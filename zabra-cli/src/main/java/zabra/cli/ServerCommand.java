@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -20,6 +21,7 @@ import picocli.CommandLine.Spec;
 import zabra.cli.check.ConfigSummary;
 import zabra.network.tls.Certificates;
 import zabra.network.tls.TlsException;
+import zabra.server.PeerLimits;
 import zabra.server.StoredMembership;
 import zabra.server.config.LoadedConfig;
 import zabra.server.config.ServerConfig;
@@ -96,7 +98,11 @@ final class ServerCommand implements Callable<Integer> {
 
     private int report(LoadedConfig loaded) {
         PrintWriter out = spec.commandLine().getOut();
-        loaded.warnings().forEach(warning -> out.println("warning: " + warning));
+        Stream.concat(
+                        loaded.warnings().stream(),
+                        PeerLimits.warnings(loaded.config(), Runtime.getRuntime().maxMemory())
+                                .stream())
+                .forEach(warning -> out.println("warning: " + warning));
         loaded.settings().forEach(out::println);
         ServerConfig config;
         try {

@@ -1,5 +1,7 @@
 package zabra.server;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import zabra.network.client.EventLoops;
 import zabra.peer.PeerOptions;
@@ -9,8 +11,32 @@ import zabra.server.config.RequestConfig;
 import zabra.server.config.ServerConfig;
 
 /** What the configuration says, and the heap allows, as the options of a peer. */
-final class PeerLimits {
+public final class PeerLimits {
+    /** A server has many buffers that grow to the longest request. */
+    private static final int FRAMES_IN_HEAP = 128;
+
     private PeerLimits() {}
+
+    /** Settings with which clients can fill a heap of this size in spite of the budget. */
+    public static List<String> warnings(ServerConfig config, long heapBytes) {
+        List<String> warnings = new ArrayList<>();
+        RequestConfig requests = config.requests();
+        String risk = " for a heap of " + (heapBytes >> 20) + " MiB: clients could fill it. ";
+        long budget = MemoryLimits.budgetOf(heapBytes, lanes(config));
+        if (requests.memory().budgetBytes() > budget) {
+            warnings.add("memory.budgetBytes is too large" + risk + "The default is " + budget);
+        }
+        if (requests.frameBytesMax()
+                > Math.max(RequestConfig.DEFAULT.frameBytesMax(), heapBytes / FRAMES_IN_HEAP)) {
+            warnings.add(
+                    "jute.maxbuffer is large"
+                            + risk
+                            + "A heap of "
+                            + FRAMES_IN_HEAP
+                            + " times its value is safe");
+        }
+        return warnings;
+    }
 
     static PeerOptions of(ServerConfig config) {
         PeerOptions defaults = PeerOptions.defaults(config.sessions().tickMillis());
@@ -41,6 +67,11 @@ final class PeerLimits {
         return requests.pipelineMax() > 0
                 ? Math.min(requests.outstandingMax(), requests.pipelineMax())
                 : requests.outstandingMax();
+    }
+
+    /** The heap that a server in this JVM has for znodes, sessions, watches and connections. */
+    public static long storedBytesMax(ServerConfig config) {
+        return memory(config).storedBytesMax();
     }
 
     static int lanes(ServerConfig config) {

@@ -15,6 +15,7 @@ import zabra.protocol.Zxid;
 import zabra.protocol.snapshot.StateVisitor;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.server.Occupant;
+import zabra.server.PeerLimits;
 import zabra.server.config.DataDirs;
 import zabra.server.config.ServerConfig;
 import zabra.storage.Disk;
@@ -33,6 +34,8 @@ import zabra.tree.TreeOptions;
  * may be using it meanwhile.
  */
 final class DirectoryCheck {
+    private static final double NEARLY_FULL = 0.85;
+
     /** What a server writes may look damaged for a moment. */
     private static final int ATTEMPTS = 3;
 
@@ -224,6 +227,7 @@ final class DirectoryCheck {
         }
         space(trial.tree.snapshotBytes());
         needs(trial.tree);
+        config.ifPresent(known -> memory(trial.tree.heapBytes(), PeerLimits.storedBytesMax(known)));
     }
 
     private boolean holdsLogs() throws IOException {
@@ -252,6 +256,25 @@ final class DirectoryCheck {
                                 + " MB.",
                         "Make room: a server whose disk is full ends.");
             }
+        }
+    }
+
+    /** This command runs with the heap of a server. */
+    private void memory(long bytes, long bytesMax) {
+        String size =
+                "The znodes take "
+                        + (bytes >> 20)
+                        + " MiB, and the memory budget has "
+                        + (bytesMax >> 20)
+                        + " MiB for them.";
+        String advice =
+                "Give the server more heap with ZK_SERVER_HEAP, or raise memory.budgetBytes if it"
+                        + " is set.";
+        if (bytes >= bytesMax) {
+            findings.inTheWay(
+                    "data-memory", dirs.data(), size + " The server would refuse creates.", advice);
+        } else if (bytes > bytesMax * NEARLY_FULL) {
+            findings.know("data-memory", dirs.data(), size, advice);
         }
     }
 

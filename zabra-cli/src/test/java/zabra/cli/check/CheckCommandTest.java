@@ -90,6 +90,21 @@ class CheckCommandTest {
     }
 
     @Test
+    void dataThatFillsTheMemoryBudgetIsInTheWay() throws Exception {
+        Path data = directory.resolve("data");
+        server(data, "/" + "n".repeat(600_000)).close();
+        assertThat(
+                        check(
+                                "--offline",
+                                config(
+                                        "dataDir=" + data,
+                                        "clientPort=2181",
+                                        "memory.budgetBytes=16777216")))
+                .isEqualTo(1);
+        assertThat(out.toString()).contains("has 10 MiB for them").contains("refuse creates");
+    }
+
+    @Test
     void aDirectoryThatIsInUseCanBeLookedAt() throws Exception {
         Path data = directory.resolve("data");
         try (ZabraServer _ = server(data)) {
