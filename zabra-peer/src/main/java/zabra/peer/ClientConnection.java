@@ -289,6 +289,10 @@ public final class ClientConnection implements Watcher, FrameInput.Owner {
         int xid = in.readInt();
         OpCode op = OpCode.of(in.readInt());
         Route route = Route.of(op);
+        if (needsNoReservation(op, route, length)) {
+            request(xid, op, route, in, 0);
+            return true;
+        }
         long replyBytes = reserve(op, route, in);
         if (replyBytes == WAIT || state == State.CLOSED) {
             return false;
@@ -298,15 +302,23 @@ public final class ClientConnection implements Watcher, FrameInput.Owner {
         return true;
     }
 
+    /** Most requests are small, and come while there is room. */
+    private boolean needsNoReservation(OpCode op, Route route, int length) {
+        if (Flow.cost(length, login.heapBytes()) > MemoryLimits.SMALL_BYTES || flow.hasClaims()) {
+            return false;
+        }
+        return flow.inFlight() > 0
+                ? route == Route.ORDERED
+                : ReplySizes.isAtMostOneZnode(op) && lane.memory.allReplies.hasPlenty();
+    }
+
     /**
      * Reserves memory for a request and its reply. Returns the expected size of the reply, or
      * {@link #WAIT}.
      */
     private long reserve(OpCode op, Route route, JuteReader in) {
         boolean local = route == Route.READ && flow.inFlight() == 0;
-        if (local && ReplySizes.isAtMostOneZnode(op) && lane.memory.allReplies.hasPlenty()) {
-            return 0;
-        }
+
         if ((route != Route.READ && route != Route.ORDERED) || !login.isEnough()) {
             return 0;
         }

@@ -31,6 +31,7 @@ public final class Flow {
     private int inFlight;
     private long bytesInFlight;
     private long receivedMillis;
+    private boolean hasClaims;
 
     /** For each request in flight, in order: the charge for it, and the room for its reply. */
     private final IntQueue charges = new IntQueue();
@@ -112,6 +113,7 @@ public final class Flow {
 
     private boolean acquire(Account.Claim claim, long bytes) {
         receivedMillis = lane.nowMillis();
+        hasClaims = true;
         boolean held = claim.acquire(bytes, inFlight > 0 || input.hasLaterFrames());
         if (!held) {
             pause();
@@ -121,18 +123,23 @@ public final class Flow {
 
     /** The admitted request is charged or answered, or the connection is closed. */
     void releaseClaims() {
+        hasClaims = false;
         requestRoom.release();
         replyRoom.release();
     }
 
+    boolean hasClaims() {
+        return hasClaims;
+    }
+
     /** Whether the connection waits for memory. */
     boolean isWaiting() {
-        return requestRoom.isWaiting() || replyRoom.isWaiting();
+        return hasClaims && (requestRoom.isWaiting() || replyRoom.isWaiting());
     }
 
     /** Whether room is reserved for a request that is not processed yet. */
     boolean isReceiving() {
-        return requestRoom.isHeld();
+        return hasClaims && requestRoom.isHeld();
     }
 
     /** For how long no byte of that request has come although the socket was read. */

@@ -1,6 +1,6 @@
 package zabra.peer;
 
-import java.util.ArrayList;
+import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.List;
 import zabra.peer.memory.MemoryKind;
@@ -44,8 +44,10 @@ final class OutBatch {
     private int[] latencies = new int[64];
     private int count;
 
-    /** By section: what follows its frames. */
-    private final List<List<Backlog.Entry>> attached = new ArrayList<>();
+    /** What follows the frames of a section. Few sections have any. */
+    private record Rest(int section, List<Backlog.Entry> entries) {}
+
+    private final ArrayDeque<Rest> rests = new ArrayDeque<>();
 
     /** Where the next events go; null if there were none. */
     private EventBlock events;
@@ -120,7 +122,9 @@ final class OutBatch {
         ends[count] = frames.position();
         requestBytes[count] = completedBytes;
         latencies[count] = latencyMillis;
-        attached.add(rest);
+        if (!rest.isEmpty()) {
+            rests.add(new Rest(count, rest));
+        }
         count++;
     }
 
@@ -136,8 +140,11 @@ final class OutBatch {
             if (requestBytes[i] >= 0) {
                 targets[i].completed(requestBytes[i]);
             }
-            targets[i].deliver(
-                    kinds[i], frames.array(), start, end - start, latencies[i], attached.get(i));
+            List<Backlog.Entry> rest =
+                    rests.isEmpty() || rests.getFirst().section() != i
+                            ? List.of()
+                            : rests.removeFirst().entries();
+            targets[i].deliver(kinds[i], frames.array(), start, end - start, latencies[i], rest);
             start = end;
         }
     }
@@ -145,7 +152,7 @@ final class OutBatch {
     /** Empties the batch. Returns false if it is too large to be reused. */
     boolean recycle() {
         Arrays.fill(targets, 0, count, null);
-        attached.clear();
+
         count = 0;
         boolean keep = frames.array().length <= KEEP_BYTES_MAX && ends.length <= KEEP_SECTIONS_MAX;
         frames.clear();

@@ -120,6 +120,10 @@ public sealed interface QuorumMessage {
 
         private final long zxid;
         private final Slice txn;
+
+        /** Kept here, because the array has left the cache when the window drops it. */
+        private final int heapBytes;
+
         private LoggedTxn decoded;
 
         /**
@@ -129,6 +133,7 @@ public sealed interface QuorumMessage {
         public Proposal(long zxid, Slice txn) {
             this.zxid = zxid;
             this.txn = txn;
+            this.heapBytes = Math.toIntExact(OBJECT_BYTES + HeapBytes.ofArray(txn.array().length));
         }
 
         /** As the other, for a transaction in an array of its own. */
@@ -148,7 +153,7 @@ public sealed interface QuorumMessage {
 
         /** The heap that this takes while it is not decoded. */
         public long heapBytes() {
-            return OBJECT_BYTES + HeapBytes.ofArray(txn.array().length);
+            return heapBytes;
         }
 
         /** The encoded transaction. */
