@@ -100,7 +100,8 @@ final class WriteMemoryTest {
         harness.run();
         harness.millis += 2;
         harness.run();
-        assertThat(harness.used(MemoryKind.LOG)).isBetween(1L, 1L << 20);
+        // The list of paths is counted. Pending znodes would take another 5 MB.
+        assertThat(harness.used(MemoryKind.LOG)).isBetween(1L, 4L << 20);
         harness.pass(2);
         assertThat(other.errors()).containsExactly(ErrorCode.OK, ErrorCode.NONODE);
         assertThat(harness.mismatches).isEmpty();
