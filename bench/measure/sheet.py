@@ -163,13 +163,14 @@ def markdown(stored):
     every = [v for line in lines.values() for vs in line["values"].values() for v in vs]
     void = sum(1 for v in every if v["void"])
     text = [
-        f"JDK {facts['java']}, heap {facts['heap']} MiB (each of three: "
+        f"Last run: JDK {facts['java']}, heap {facts['heap']} MiB (each of three: "
         f"{facts['ensembleHeap']}). fdatasync of 4 KiB takes {facts['fsyncMicros']:.0f} µs. "
-        f"{len(every)} values, {void} of them void; {rounds_text(lines)}.",
+        f"The table has {len(every)} values, {void} of them void; {rounds_text(lines)}.",
         "",
-        "| | workload | unit | zabra | reference | reference tuned | limit | factor | goal | |",
-        "| --- | --- | --- | ---: | ---: | ---: | ---: | ---: | --- | --- |",
+        "| | workload | unit | zabra | reference | reference tuned | limit | factor | goal | | set-up |",
+        "| --- | --- | --- | ---: | ---: | ---: | ---: | ---: | --- | --- | ---: |",
     ]
+    setups = {}
     for key in sorted(lines, key=order(lines)):
         line = lines[key]
         values = line["values"]
@@ -177,15 +178,14 @@ def markdown(stored):
         tuned = values.get("reference tuned")
         cells = [key.split()[0], line["title"], line["unit"], cell(values.get("zabra"))]
         cells += [cell(values.get("reference")), cell(tuned), cell(values.get("limit"))]
-        text.append("| " + " | ".join([*cells, ratio, goal, outcome]) + " |")
+        setup = setups.setdefault((line["machine"], line["commit"], line["date"]), len(setups) + 1)
+        text.append("| " + " | ".join([*cells, ratio, goal, outcome, str(setup)]) + " |")
     absent = [name for name in ALL if not any(key.split()[0] == name for key in lines)]
     if absent:
         text += ["", f"Not measured: {', '.join(absent)}."]
-    sets = {}
-    for line in lines.values():
-        sets.setdefault(line["machine"], set()).add(f"{line['date']}, commit {line['commit']}")
-    places = [f"on {machine}: {'; '.join(sorted(each))}" for machine, each in sets.items()]
-    text += ["", f"Measured {', and '.join(places)}. Last command: `{facts['command']}`"]
+    text += ["", "| set-up | machine | commit | date |", "| ---: | --- | --- | --- |"]
+    text += [f"| {setup} | {' | '.join(parts)} |" for parts, setup in setups.items()]
+    text += ["", f"Last command: `{facts['command']}`"]
     return "\n".join(text)
 
 

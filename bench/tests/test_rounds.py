@@ -45,6 +45,15 @@ class Rounds(unittest.TestCase):
         self.assertEqual(2, self.call(3))
         self.assertEqual([1, 2, 3], self.values())
 
+    def test_each_row_names_its_setup(self):
+        self.call(1)
+        self.call(2, key="W5 getData", commit="def5678", machine="4 cores")
+        last_run = {"java": "25", "heap": 1, "ensembleHeap": 1, "fsyncMicros": 1, "command": ""}
+        self.call(3, key="W6", **last_run)
+        table = sheet.markdown(json.loads(self.store.read_text())).splitlines()
+        self.assertEqual(["1", "2", "1"], [r.split()[-2] for r in table if r.startswith("| W")])
+        self.assertIn("| 2 | 4 cores | def5678 | 2026-01-01 |", table)
+
     def test_another_commit_begins_anew(self):
         self.call(1, 2)
         self.assertEqual(0, self.call(3, commit="def5678"))
