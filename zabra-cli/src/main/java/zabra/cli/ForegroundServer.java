@@ -11,6 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import zabra.cli.terminal.Failure;
 import zabra.network.client.ClientPortOptions;
+import zabra.network.client.EventLoops;
 import zabra.network.http.HttpBindException;
 import zabra.network.quorum.QuorumBindException;
 import zabra.server.PeerLimits;
@@ -122,6 +123,7 @@ final class ForegroundServer {
         loaded.settings().forEach(log::info);
         ServerConfig config = loaded.withFile();
         NameCache.off();
+        EventLoops.disableLeakDetection();
         try {
             config.dirs().create();
             return running.run(config);

@@ -29,13 +29,6 @@ import zabra.peer.Peer;
  * else NIO.
  */
 public final class EventLoops {
-    static {
-        if (System.getProperty("io.netty.leakDetection.level") == null) {
-            // Leak detection records the stack of one buffer in a hundred. Switch it on to search
-            // for a leak.
-            ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.DISABLED);
-        }
-    }
 
     private final MultiThreadIoEventLoopGroup group;
     private final MultiThreadIoEventLoopGroup acceptor;
@@ -94,6 +87,15 @@ public final class EventLoops {
      */
     public static int count(int wanted, int cores) {
         return wanted > 0 ? wanted : Math.max(1, cores - 1);
+    }
+
+    /** Turns off Netty's leak detection in the whole JVM. Only the launcher may call this. */
+    public static void disableLeakDetection() {
+        if (System.getProperty("io.netty.leakDetection.level") == null) {
+            // Leak detection records the stack of one buffer in a hundred. Switch it on to search
+            // for a leak.
+            ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.DISABLED);
+        }
     }
 
     public EventLoops(Peer peer, int threads) {
