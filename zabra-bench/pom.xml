@@ -10,12 +10,17 @@
     </parent>
     <artifactId>zabra-bench</artifactId>
     <name>zabra-bench</name>
-    <description>Lean client: a pure session machine and a socket driver</description>
+    <description>The load generator of zabra bench</description>
 
     <dependencies>
         <dependency>
             <groupId>io.zabra</groupId>
             <artifactId>zabra-protocol</artifactId>
+            <version>${project.version}</version>
+        </dependency>
+        <dependency>
+            <groupId>io.zabra</groupId>
+            <artifactId>zabra-json</artifactId>
             <version>${project.version}</version>
         </dependency>
         <dependency>

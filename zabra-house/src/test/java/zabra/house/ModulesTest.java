@@ -20,6 +20,7 @@ final class ModulesTest {
     private static final Map<String, List<String>> ALLOWED =
             Map.ofEntries(
                     Map.entry("protocol", List.of()),
+                    Map.entry("json", List.of("zabra.protocol", "tools.jackson.core")),
                     Map.entry("consensus", List.of("zabra.protocol")),
                     Map.entry("tree", List.of("zabra.protocol", "javax.security.auth.x500")),
                     Map.entry("storage", List.of("zabra.protocol", "org.xerial.snappy")),
@@ -42,6 +43,7 @@ final class ModulesTest {
                                     "zabra.peer",
                                     "org.slf4j",
                                     "com.sun.management",
+                                    "zabra.json",
                                     "io.netty",
                                     "javax.crypto",
                                     "javax.naming",
@@ -58,6 +60,7 @@ final class ModulesTest {
                                     "zabra.network",
                                     "org.slf4j",
                                     "ch.qos.logback",
+                                    "zabra.json",
                                     "io.prometheus",
                                     "com.sun.management",
                                     "javax.management")),
@@ -66,7 +69,11 @@ final class ModulesTest {
                             List.of("zabra.protocol", "javax.net.ssl", "javax.security.sasl")),
                     Map.entry(
                             "bench",
-                            List.of("zabra.protocol", "org.HdrHistogram", "javax.net.ssl")),
+                            List.of(
+                                    "zabra.protocol",
+                                    "zabra.json",
+                                    "org.HdrHistogram",
+                                    "javax.net.ssl")),
                     Map.entry(
                             "simulator",
                             List.of(
@@ -88,6 +95,7 @@ final class ModulesTest {
                                     "zabra.client",
                                     "zabra.bench",
                                     "zabra.simulator",
+                                    "zabra.json",
                                     "org.HdrHistogram",
                                     "javax.net.ssl",
                                     "org.slf4j",

@@ -2,9 +2,8 @@ package zabra.bench.crowd;
 
 import java.util.Arrays;
 import java.util.LinkedHashMap;
-import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Collectors;
+import zabra.json.JsonFormat;
 
 /** Named numbers, in the order in which they were found. Used by one thread. */
 public final class Findings {
@@ -29,9 +28,7 @@ public final class Findings {
 
     /** One JSON object without an end of line. */
     public String json() {
-        return numbers.entrySet().stream()
-                .map(e -> String.format(Locale.ROOT, "\"%s\": %.3f", e.getKey(), e.getValue()))
-                .collect(Collectors.joining(", ", "{", "}"));
+        return JsonFormat.SPACED.write(numbers);
     }
 
     /** The middle one, of any order; of none it is not a number. */

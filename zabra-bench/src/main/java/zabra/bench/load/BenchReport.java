@@ -3,6 +3,7 @@ package zabra.bench.load;
 import java.util.Formatter;
 import java.util.Locale;
 import java.util.Map;
+import zabra.json.JsonObject;
 
 /** A result as text for a person, and as JSON for a program. */
 public final class BenchReport {
@@ -93,58 +94,60 @@ public final class BenchReport {
     /** One object, latencies in microseconds, without an end of line. */
     public static String json(BenchResult result) {
         BenchOptions options = result.options();
-        JsonWriter out = new JsonWriter().open('{');
-        out.key("workload").value(options.workload().word());
-        out.key("servers").open('[');
-        options.servers().forEach(s -> out.value(s.getHostString() + ":" + s.getPort()));
-        out.close(']');
-        out.key("connections").value(options.connections());
-        out.key("outstanding").value(options.outstanding());
-        out.key("threads").value(options.threads());
-        out.key("size").value(options.dataSize());
-        out.key("znodes").value(options.znodes());
-        out.key("reads").value(options.readPercent());
-        out.key("rate").value(options.rate());
-        out.key("burst").value(options.burst());
-        out.key("seconds").value(result.seconds());
-        out.key("operations").value(result.all().operations());
-        out.key("operationsPerSecond").value(result.operationsPerSecond());
-        out.key("errorCount").value(result.errorCount());
-        out.key("errors").open('{');
-        result.errors().forEach((code, count) -> out.key(Integer.toString(code)).value(count));
-        out.close('}');
-        latency(out.key("latencyMicros"), result.all());
-        latency(out.key("readLatencyMicros"), result.reads());
-        latency(out.key("writeLatencyMicros"), result.writes());
-        out.key("generatorCores").value(result.generatorCores());
-        out.key("bytesPerSecond").value(result.bytesPerSecond());
-        out.key("processes").open('[');
-        for (BenchResult.ProcessCost cost : result.processes()) {
-            out.open('{').key("pid").value(cost.pid());
-            out.key("cores").value(cost.cores());
-            out.key("cpuMicrosPerOperation").value(cost.microsPerOperation());
-            out.key("residentBytes").value(cost.residentBytes()).close('}');
-        }
-        out.close(']');
-        out.key("series").open('[');
-        for (Interval interval : result.series()) {
-            out.open('{').key("at").value(interval.atSeconds());
-            out.key("seconds").value(interval.seconds());
-            out.key("operations").value(interval.operations());
-            out.key("p50Micros").value(interval.p50Micros());
-            out.key("p99Micros").value(interval.p99Micros());
-            out.key("maxMicros").value(interval.maxMicros()).close('}');
-        }
-        return out.close(']').close('}').toString();
+        JsonObject out = new JsonObject();
+        out.put("workload", options.workload().word());
+        out.put(
+                "servers",
+                options.servers().stream().map(s -> s.getHostString() + ":" + s.getPort()));
+        out.put("connections", options.connections());
+        out.put("outstanding", options.outstanding());
+        out.put("threads", options.threads());
+        out.put("size", options.dataSize());
+        out.put("znodes", options.znodes());
+        out.put("reads", options.readPercent());
+        out.put("rate", options.rate());
+        out.put("burst", options.burst());
+        out.put("seconds", result.seconds());
+        out.put("operations", result.all().operations());
+        out.put("operationsPerSecond", result.operationsPerSecond());
+        out.put("errorCount", result.errorCount());
+        out.put("errors", result.errors());
+        out.put("latencyMicros", json(result.all()));
+        out.put("readLatencyMicros", json(result.reads()));
+        out.put("writeLatencyMicros", json(result.writes()));
+        out.put("generatorCores", result.generatorCores());
+        out.put("bytesPerSecond", result.bytesPerSecond());
+        out.put("processes", result.processes().stream().map(BenchReport::json));
+        out.put("series", result.series().stream().map(BenchReport::json));
+        return out.toString();
     }
 
-    private static void latency(JsonWriter out, LatencySummary latency) {
-        out.open('{').key("operations").value(latency.operations());
-        out.key("mean").value(latency.meanMicros());
-        out.key("p50").value(latency.p50Micros());
-        out.key("p90").value(latency.p90Micros());
-        out.key("p99").value(latency.p99Micros());
-        out.key("p999").value(latency.p999Micros());
-        out.key("max").value(latency.maxMicros()).close('}');
+    private static JsonObject json(BenchResult.ProcessCost cost) {
+        return new JsonObject()
+                .put("pid", cost.pid())
+                .put("cores", cost.cores())
+                .put("cpuMicrosPerOperation", cost.microsPerOperation())
+                .put("residentBytes", cost.residentBytes());
+    }
+
+    private static JsonObject json(Interval interval) {
+        return new JsonObject()
+                .put("at", interval.atSeconds())
+                .put("seconds", interval.seconds())
+                .put("operations", interval.operations())
+                .put("p50Micros", interval.p50Micros())
+                .put("p99Micros", interval.p99Micros())
+                .put("maxMicros", interval.maxMicros());
+    }
+
+    private static JsonObject json(LatencySummary latency) {
+        return new JsonObject()
+                .put("operations", latency.operations())
+                .put("mean", latency.meanMicros())
+                .put("p50", latency.p50Micros())
+                .put("p90", latency.p90Micros())
+                .put("p99", latency.p99Micros())
+                .put("p999", latency.p999Micros())
+                .put("max", latency.maxMicros());
     }
 }

@@ -1,10 +1,8 @@
 package zabra.cli.aot;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.net.URI;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +15,8 @@ import zabra.bench.load.BenchException;
 import zabra.bench.load.BenchOptions;
 import zabra.bench.load.Workload;
 import zabra.client.FourLetterWord;
+import zabra.network.http.HttpAnswer;
+import zabra.network.http.HttpClient;
 
 /**
  * What servers are asked in their training run: all that clients ask, and each of it so often that
@@ -110,9 +110,9 @@ final class Lessons {
         for (String word : List.of("ruok", "srvr", "mntr", "cons")) {
             FourLetterWord.ask(clients, word, PATIENCE_MILLIS, Socket::new);
         }
-        URI ready = URI.create("http://127.0.0.1:" + pages.getPort() + "/readyz");
-        try (InputStream page = ready.toURL().openStream()) {
-            page.readAllBytes();
-        }
+        HttpClient.plain()
+                .get("127.0.0.1", pages.getPort(), "/readyz")
+                .filter(HttpAnswer::isOk)
+                .orElseThrow(() -> new IOException("the training failed: the server is not ready"));
     }
 }

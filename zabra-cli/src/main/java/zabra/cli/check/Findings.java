@@ -3,8 +3,8 @@ package zabra.cli.check;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
-import zabra.bench.load.JsonWriter;
 import zabra.cli.check.Finding.Severity;
+import zabra.json.JsonObject;
 
 /** All that a check found out, in the order it did, and how that is told. One thread. */
 final class Findings {
@@ -63,22 +63,18 @@ final class Findings {
 
     /** For programs: one object. */
     String json() {
-        JsonWriter json = new JsonWriter().open('{').key("free").value(isFree());
-        json.key("findings").open('[');
-        for (Finding finding : all) {
-            json.open('{')
-                    .key("severity")
-                    .value(finding.severity().id())
-                    .key("id")
-                    .value(finding.id())
-                    .key("about")
-                    .value(finding.about())
-                    .key("text")
-                    .value(finding.text())
-                    .key("remedy")
-                    .value(finding.remedy())
-                    .close('}');
-        }
-        return json.close(']').close('}').toString();
+        return new JsonObject()
+                .put("free", isFree())
+                .put("findings", all.stream().map(Findings::json))
+                .toString();
+    }
+
+    private static JsonObject json(Finding finding) {
+        return new JsonObject()
+                .put("severity", finding.severity().id())
+                .put("id", finding.id())
+                .put("about", finding.about())
+                .put("text", finding.text())
+                .put("remedy", finding.remedy());
     }
 }

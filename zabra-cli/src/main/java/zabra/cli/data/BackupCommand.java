@@ -11,6 +11,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import zabra.cli.terminal.ProgressLine;
+import zabra.json.JsonObject;
 import zabra.protocol.Zxid;
 import zabra.server.config.DataDirs;
 import zabra.storage.Backup;
@@ -124,12 +125,10 @@ public final class BackupCommand implements Callable<Integer> {
     }
 
     static String json(Backup.Summary summary) {
-        return "{\"snapshotZxid\":\""
-                + Zxid.toString(summary.snapshotZxid())
-                + "\",\"lastZxid\":\""
-                + Zxid.toString(summary.lastZxid())
-                + "\",\"transactions\":"
-                + summary.txnCount()
-                + "}";
+        return new JsonObject()
+                .put("snapshotZxid", Zxid.toString(summary.snapshotZxid()))
+                .put("lastZxid", Zxid.toString(summary.lastZxid()))
+                .put("transactions", summary.txnCount())
+                .toString();
     }
 }

@@ -2,6 +2,8 @@ package zabra.cli.dev;
 
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -9,6 +11,10 @@ import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import zabra.client.ConnectString;
+import zabra.client.FourLetterWord;
 
 /**
  * The servers while they run: starts them, waits until they serve, tells when one ends and starts
@@ -17,6 +23,8 @@ import java.util.concurrent.TimeUnit;
 public final class Ensemble {
     private static final long START_PATIENCE_MILLIS = 60_000;
     private static final long POLL_MILLIS = 100;
+    private static final int ASK_MILLIS = 2000;
+    private static final Pattern MODE = Pattern.compile("(?m)^Mode: (.*)");
     private static final long STOP_PATIENCE_MILLIS = 15_000;
 
     /** Time for a Ctrl-C, which reaches every process at once, to reach this one, too. */
@@ -98,8 +106,17 @@ public final class Ensemble {
         child.process().onExit().thenRun(() -> ended.add(child));
     }
 
+    /** The mode that {@code srvr} reports, such as {@code leader}; empty if it does not serve. */
     private String mode(Child child) {
-        return Srvr.mode(layout.host(), child.server().clientPort());
+        InetSocketAddress address =
+                ConnectString.parse(layout.address(child.server())).servers().getFirst();
+        try {
+            Matcher mode =
+                    MODE.matcher(FourLetterWord.ask(address, "srvr", ASK_MILLIS, Socket::new));
+            return mode.find() ? mode.group(1) : "";
+        } catch (IOException e) {
+            return "";
+        }
     }
 
     private void report(Child child, String what) {

@@ -14,11 +14,11 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-import zabra.bench.load.JsonWriter;
 import zabra.cli.client.Access;
 import zabra.cli.terminal.ProgressLine;
 import zabra.client.ConnectString;
 import zabra.consensus.quorum.Member;
+import zabra.json.JsonObject;
 
 /** Shows the members of an ensemble, and changes them. */
 @Command(
@@ -211,9 +211,6 @@ public final class EnsembleCommand implements Callable<Integer> {
             lines.forEach(out::println);
             return;
         }
-        JsonWriter object = new JsonWriter().open('{').key("possible").value(possible);
-        object.key("text").open('[');
-        lines.forEach(object::value);
-        out.println(object.close(']').close('}'));
+        out.println(new JsonObject().put("possible", possible).put("text", lines));
     }
 }

@@ -4,7 +4,7 @@ import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import zabra.bench.load.JsonWriter;
+import zabra.json.JsonObject;
 
 /** How the members of an ensemble are shown. */
 final class SurveyReport {
@@ -56,40 +56,24 @@ final class SurveyReport {
 
     /** For programs: one object. */
     String json() {
-        JsonWriter json =
-                new JsonWriter()
-                        .open('{')
-                        .key("version")
-                        .value(Long.toHexString(survey.membership().version()))
-                        .key("quorum")
-                        .value(survey.hasQuorum() || survey.hasUnseenLeader())
-                        .key("survivesOneFailure")
-                        .value(survey.hasQuorum() && survey.needed().isEmpty());
-        json.key("servers").open('[');
-        for (Seat seat : survey.seats().values()) {
-            json.open('{')
-                    .key("id")
-                    .value(seat.sid())
-                    .key("address")
-                    .value(seat.address())
-                    .key("role")
-                    .value(role(seat).replace(' ', '-'))
-                    .key("state")
-                    .value(seat.standing().name().toLowerCase(Locale.ROOT))
-                    .key("behind")
-                    .value(seat.behind())
-                    .key("version")
-                    .value(seat.version())
-                    .key("problem")
-                    .value(seat.silence())
-                    .close('}');
-        }
-        return json.close(']')
-                .key("unseen")
-                .value(survey.unseen())
-                .key("outlook")
-                .value(Sentences.outlook(survey))
-                .close('}')
+        return new JsonObject()
+                .put("version", Long.toHexString(survey.membership().version()))
+                .put("quorum", survey.hasQuorum() || survey.hasUnseenLeader())
+                .put("survivesOneFailure", survey.hasQuorum() && survey.needed().isEmpty())
+                .put("servers", survey.seats().values().stream().map(this::json))
+                .put("unseen", survey.unseen())
+                .put("outlook", Sentences.outlook(survey))
                 .toString();
+    }
+
+    private JsonObject json(Seat seat) {
+        return new JsonObject()
+                .put("id", seat.sid())
+                .put("address", seat.address())
+                .put("role", role(seat).replace(' ', '-'))
+                .put("state", seat.standing().name().toLowerCase(Locale.ROOT))
+                .put("behind", seat.behind())
+                .put("version", seat.version())
+                .put("problem", seat.silence());
     }
 }

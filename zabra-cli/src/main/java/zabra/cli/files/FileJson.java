@@ -5,7 +5,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
-import zabra.bench.load.JsonWriter;
+import zabra.json.JsonObject;
 import zabra.protocol.Acl;
 
 /** The parts of JSON that transactions and znodes have in common. */
@@ -15,27 +15,24 @@ final class FileJson {
     /**
      * As text in {@code data} where it is some, else in {@code base64}; nothing where it is null.
      */
-    static void data(JsonWriter json, byte[] data) {
+    static void data(JsonObject json, byte[] data) {
         if (data == null) {
             return;
         }
-        String text;
         try {
-            text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(data)).toString();
+            json.put("data", StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(data)));
         } catch (CharacterCodingException e) {
-            json.key("base64").value(Base64.getEncoder().encodeToString(data));
-            return;
+            json.put("base64", Base64.getEncoder().encodeToString(data));
         }
-        json.key("data").value(text);
     }
 
     /** As {@code scheme:id:cdrwa}. */
-    static void acl(JsonWriter json, List<Acl> acl) {
-        json.key("acl").open('[');
-        for (Acl each : acl) {
-            json.value(each.id().scheme() + ":" + each.id().id() + ":" + letters(each.perms()));
-        }
-        json.close(']');
+    static void acl(JsonObject json, List<Acl> acl) {
+        json.put("acl", acl.stream().map(FileJson::entry));
+    }
+
+    private static String entry(Acl acl) {
+        return acl.id().scheme() + ":" + acl.id().id() + ":" + letters(acl.perms());
     }
 
     private static String letters(int perms) {

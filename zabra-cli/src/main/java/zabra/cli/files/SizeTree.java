@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import zabra.bench.load.JsonWriter;
+import java.util.stream.Stream;
+import zabra.json.JsonFormat;
+import zabra.json.JsonObject;
 import zabra.protocol.snapshot.ZnodeRecord;
 
 /**
@@ -110,23 +112,17 @@ final class SizeTree extends IgnoredState {
 
     /** The format that {@code ncdu -f} reads: a directory is a list that begins with itself. */
     void writeNcdu(PrintWriter out) {
-        JsonWriter json = new JsonWriter().open('[').value(1).value(0).open('{');
-        json.key("progname").value("zabra").close('}');
-        write(byPath.get(""), "/", json);
-        out.println(json.close(']'));
+        Object root = ncdu(byPath.get(""), "/");
+        out.println(JsonFormat.COMPACT.write(List.of(1, 0, Map.of("progname", "zabra"), root)));
     }
 
-    private static void write(Node node, String name, JsonWriter json) {
-        if (!node.children.isEmpty()) {
-            json.open('[');
-        }
-        json.open('{').key("name").value(name).key("asize").value(node.bytes);
-        json.key("dsize").value(node.bytes).close('}');
-        if (!node.children.isEmpty()) {
-            for (Node child : node.children) {
-                write(child, child.name, json);
-            }
-            json.close(']');
-        }
+    private static Object ncdu(Node node, String name) {
+        JsonObject own =
+                new JsonObject()
+                        .put("name", name)
+                        .put("asize", node.bytes)
+                        .put("dsize", node.bytes);
+        Stream<Object> children = node.children.stream().map(child -> ncdu(child, child.name));
+        return node.children.isEmpty() ? own : Stream.concat(Stream.of(own), children);
     }
 }

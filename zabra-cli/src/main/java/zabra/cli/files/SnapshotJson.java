@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import zabra.bench.load.JsonWriter;
+import zabra.json.JsonObject;
 import zabra.protocol.Acl;
 import zabra.protocol.EphemeralOwner;
 import zabra.protocol.snapshot.ZnodeRecord;
@@ -23,14 +23,7 @@ final class SnapshotJson extends IgnoredState {
 
     @Override
     public void session(long sessionId, int timeoutMillis) {
-        out.println(
-                new JsonWriter()
-                        .open('{')
-                        .key("session")
-                        .value(hex(sessionId))
-                        .key("timeout")
-                        .value(timeoutMillis)
-                        .close('}'));
+        out.println(new JsonObject().put("session", hex(sessionId)).put("timeout", timeoutMillis));
     }
 
     @Override
@@ -40,33 +33,33 @@ final class SnapshotJson extends IgnoredState {
 
     @Override
     public void znode(ZnodeRecord record) {
-        JsonWriter json = new JsonWriter().open('{');
-        json.key("path").value(record.pathLength == 0 ? "/" : record.path());
+        JsonObject json = new JsonObject();
+        json.put("path", record.pathLength == 0 ? "/" : record.path());
         if (record.dataLength >= 0) {
             int begin = record.dataOffset;
             FileJson.data(
                     json, Arrays.copyOfRange(record.dataBytes, begin, begin + record.dataLength));
         }
         FileJson.acl(json, acls.getOrDefault(record.aclKey, List.of()));
-        json.key("czxid").value(hex(record.czxid));
-        json.key("mzxid").value(hex(record.mzxid));
-        json.key("pzxid").value(hex(record.pzxid));
-        json.key("ctime").value(Instant.ofEpochMilli(record.ctime).toString());
-        json.key("mtime").value(Instant.ofEpochMilli(record.mtime).toString());
-        json.key("version").value(record.version);
-        json.key("aclVersion").value(record.aversion);
+        json.put("czxid", hex(record.czxid));
+        json.put("mzxid", hex(record.mzxid));
+        json.put("pzxid", hex(record.pzxid));
+        json.put("ctime", Instant.ofEpochMilli(record.ctime).toString());
+        json.put("mtime", Instant.ofEpochMilli(record.mtime).toString());
+        json.put("version", record.version);
+        json.put("aclVersion", record.aversion);
         kind(json, record.ephemeralOwner);
-        out.println(json.close('}'));
+        out.println(json);
     }
 
     /** What the owner tells; a file does not say whether TTLs were on, so they count as on. */
-    private static void kind(JsonWriter json, long owner) {
+    private static void kind(JsonObject json, long owner) {
         if (owner == EphemeralOwner.CONTAINER) {
-            json.key("container").value(true);
+            json.put("container", true);
         } else if (EphemeralOwner.isTtl(owner, true)) {
-            json.key("ttl").value(EphemeralOwner.ttlMillis(owner));
+            json.put("ttl", EphemeralOwner.ttlMillis(owner));
         } else if (owner != 0) {
-            json.key("ephemeral").value(hex(owner));
+            json.put("ephemeral", hex(owner));
         }
     }
 

@@ -7,8 +7,8 @@ import java.time.format.FormatStyle;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import zabra.bench.load.JsonWriter;
 import zabra.cli.terminal.Dates;
+import zabra.json.JsonObject;
 import zabra.protocol.Acl;
 import zabra.protocol.OpCode;
 import zabra.protocol.Slice;
@@ -114,70 +114,60 @@ final class TxnText {
 
     /** One object on one line. */
     static String json(LoggedTxn logged, boolean intact) {
-        JsonWriter json = new JsonWriter().open('{');
-        json.key("zxid").value(hex(logged.zxid()));
-        json.key("time").value(Instant.ofEpochMilli(logged.timeMillis()).toString());
-        json.key("session").value(hex(logged.sessionId()));
-        json.key("cxid").value(logged.cxid());
+        JsonObject json = new JsonObject();
+        json.put("zxid", hex(logged.zxid()));
+        json.put("time", Instant.ofEpochMilli(logged.timeMillis()).toString());
+        json.put("session", hex(logged.sessionId()));
+        json.put("cxid", logged.cxid());
         if (!intact) {
-            json.key("damaged").value(true);
+            json.put("damaged", true);
         }
-        fields(json, logged.txn());
-        return json.close('}').toString();
+        return fields(json, logged.txn()).toString();
     }
 
-    private static void fields(JsonWriter json, Txn txn) {
-        json.key("type").value(name(txn.op()));
+    private static JsonObject fields(JsonObject json, Txn txn) {
+        json.put("type", name(txn.op()));
         switch (txn) {
             case Txn.Create t -> {
                 created(json, t.path(), t.data(), t.acl());
-                json.key("ephemeral").value(t.ephemeral());
+                json.put("ephemeral", t.ephemeral());
             }
             case Txn.CreateContainer t -> created(json, t.path(), t.data(), t.acl());
             case Txn.CreateTtl t -> {
                 created(json, t.path(), t.data(), t.acl());
-                json.key("ttl").value(t.ttlMillis());
+                json.put("ttl", t.ttlMillis());
             }
-            case Txn.Delete t -> json.key("path").value(t.path());
+            case Txn.Delete t -> json.put("path", t.path());
             case Txn.SetData t -> {
-                json.key("path").value(t.path());
+                json.put("path", t.path());
                 data(json, t.data());
-                json.key("version").value(t.version());
+                json.put("version", t.version());
             }
             case Txn.SetAcl t -> {
-                json.key("path").value(t.path());
+                json.put("path", t.path());
                 FileJson.acl(json, t.acl());
-                json.key("version").value(t.version());
+                json.put("version", t.version());
             }
-            case Txn.Check t -> json.key("path").value(t.path()).key("version").value(t.version());
-            case Txn.CreateSession t -> json.key("timeout").value(t.timeoutMillis());
-            case Txn.CloseSession t -> {
-                json.key("ephemerals").open('[');
-                if (t.paths() != null) {
-                    t.paths().forEach(json::value);
-                }
-                json.close(']');
-            }
-            case Txn.Failed t -> json.key("error").value(t.error());
-            case Txn.Multi t -> {
-                json.key("parts").open('[');
-                for (Txn part : t.parts()) {
-                    json.open('{');
-                    fields(json, part);
-                    json.close('}');
-                }
-                json.close(']');
-            }
+            case Txn.Check t -> json.put("path", t.path()).put("version", t.version());
+            case Txn.CreateSession t -> json.put("timeout", t.timeoutMillis());
+            case Txn.CloseSession t ->
+                    json.put("ephemerals", t.paths() == null ? List.of() : t.paths());
+            case Txn.Failed t -> json.put("error", t.error());
+            case Txn.Multi t ->
+                    json.put(
+                            "parts",
+                            t.parts().stream().map(part -> fields(new JsonObject(), part)));
         }
+        return json;
     }
 
-    private static void created(JsonWriter json, String path, Slice data, List<Acl> acl) {
-        json.key("path").value(path);
+    private static void created(JsonObject json, String path, Slice data, List<Acl> acl) {
+        json.put("path", path);
         data(json, data);
         FileJson.acl(json, acl);
     }
 
-    private static void data(JsonWriter json, Slice data) {
+    private static void data(JsonObject json, Slice data) {
         FileJson.data(json, data == null ? null : data.toByteArray());
     }
 

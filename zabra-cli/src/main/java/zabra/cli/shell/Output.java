@@ -2,11 +2,10 @@ package zabra.cli.shell;
 
 import java.io.PrintWriter;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import zabra.bench.load.JsonWriter;
 import zabra.cli.terminal.TerminalWriter;
+import zabra.json.JsonFormat;
 import zabra.protocol.Printable;
 
 /**
@@ -86,7 +85,7 @@ final class Output {
     /** The command is done: its line of JSON is whole. */
     synchronized void end() {
         if (json) {
-            out.println(write(new JsonWriter(), facts));
+            out.println(JsonFormat.COMPACT.write(facts));
         }
         facts.clear();
     }
@@ -114,7 +113,7 @@ final class Output {
     synchronized void event(String text, String reason, Map<String, Object> parts) {
         String whole;
         if (json) {
-            whole = write(new JsonWriter(), parts).toString();
+            whole = JsonFormat.COMPACT.write(parts);
         } else if (attended) {
             whole = reason.isEmpty() ? text : text + "\n" + reason;
         } else {
@@ -125,24 +124,5 @@ final class Output {
         } else {
             above.accept(paint(json ? Colour.NONE : Colour.FAINT, Printable.lines(whole)));
         }
-    }
-
-    private static JsonWriter write(JsonWriter to, Object value) {
-        return switch (value) {
-            case Map<?, ?> map -> {
-                to.open('{');
-                map.forEach((key, each) -> write(to.key(key.toString()), each));
-                yield to.close('}');
-            }
-            case List<?> list -> {
-                to.open('[');
-                list.forEach(each -> write(to, each));
-                yield to.close(']');
-            }
-            case Boolean truth -> to.value(truth);
-            case Number number -> to.value(number.longValue());
-            case null -> to.value((String) null);
-            default -> to.value(value.toString());
-        };
     }
 }

@@ -8,16 +8,19 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLContext;
 import zabra.network.tls.TlsContext;
 
-/** Asks other servers for their pages. Waits for seconds; thread-safe. */
+/** Sends GET requests to other servers and to Kubernetes. Blocks for seconds; thread-safe. */
 public final class HttpClient {
-    private static final int CONNECT_MILLIS = 1_000;
-    private static final int READ_MILLIS = 2_000;
-    private static final int ANSWER_BYTES_MAX = 4_096;
+    private static final Limits PEERS = new Limits(1_000, 2_000, 4_096);
+
+    /** The timeouts of a request, and how much of the answer is read. */
+    record Limits(int connectMillis, int readMillis, int answerBytes) {}
 
     private final Supplier<TlsContext> tls;
     private final List<String> schemes;
@@ -44,34 +47,35 @@ public final class HttpClient {
 
     /** The page; empty where nobody answers. */
     public Optional<HttpAnswer> get(String host, int port, String path) {
-        return schemes.stream()
-                .flatMap(scheme -> get(scheme, host, port, path).stream())
-                .findFirst();
+        SSLContext context = tls == null ? null : tls.get().context();
+        for (String scheme : schemes) {
+            try {
+                URI page = new URI(scheme, null, host, port, path, null, null);
+                return Optional.of(get(page, context, Map.of(), PEERS));
+            } catch (IOException | URISyntaxException e) {
+                // Try the next scheme.
+            }
+        }
+        return Optional.empty();
     }
 
-    private Optional<HttpAnswer> get(String scheme, String host, int port, String path) {
-        try {
-            URI page = new URI(scheme, null, host, port, path, null, null);
-            HttpURLConnection connection =
-                    (HttpURLConnection) page.toURL().openConnection(Proxy.NO_PROXY);
-            if (connection instanceof HttpsURLConnection secure) {
-                secure.setSSLSocketFactory(tls.get().socketFactory());
-            }
-            connection.setConnectTimeout(CONNECT_MILLIS);
-            connection.setReadTimeout(READ_MILLIS);
-            int status = connection.getResponseCode();
-            boolean good = status < HttpURLConnection.HTTP_BAD_REQUEST;
-            try (InputStream body =
-                    good ? connection.getInputStream() : connection.getErrorStream()) {
-                byte[] text = body == null ? new byte[0] : body.readNBytes(ANSWER_BYTES_MAX);
-                return Optional.of(
-                        new HttpAnswer(
-                                status,
-                                String.valueOf(connection.getContentType()),
-                                new String(text, StandardCharsets.UTF_8)));
-            }
-        } catch (IOException | URISyntaxException e) {
-            return Optional.empty();
+    /** Sends one request, never through a proxy. {@code tls} may be null for plain HTTP. */
+    static HttpAnswer get(URI page, SSLContext tls, Map<String, String> headers, Limits limits)
+            throws IOException {
+        HttpURLConnection connection =
+                (HttpURLConnection) page.toURL().openConnection(Proxy.NO_PROXY);
+        if (connection instanceof HttpsURLConnection secure) {
+            secure.setSSLSocketFactory(tls.getSocketFactory());
+        }
+        connection.setConnectTimeout(limits.connectMillis());
+        connection.setReadTimeout(limits.readMillis());
+        headers.forEach(connection::setRequestProperty);
+        int status = connection.getResponseCode();
+        boolean good = status < HttpURLConnection.HTTP_BAD_REQUEST;
+        try (InputStream body = good ? connection.getInputStream() : connection.getErrorStream()) {
+            byte[] text = body == null ? new byte[0] : body.readNBytes(limits.answerBytes());
+            String type = String.valueOf(connection.getContentType());
+            return new HttpAnswer(status, type, new String(text, StandardCharsets.UTF_8));
         }
     }
 }

@@ -1,24 +1,15 @@
 package zabra.network.http;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.HttpURLConnection;
-import java.net.Proxy;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import javax.net.ssl.HttpsURLConnection;
+import java.util.Optional;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
+import zabra.json.JsonReader;
+import zabra.network.tls.StoreOptions;
+import zabra.network.tls.TlsContext;
 
 /**
  * Asks Kubernetes how many replicas a StatefulSet is to have. Kubernetes gives each pod the address
@@ -27,13 +18,8 @@ import javax.net.ssl.TrustManagerFactory;
  */
 public final class KubernetesApi {
     private static final Path ACCOUNT = Path.of("/var/run/secrets/kubernetes.io/serviceaccount");
-    private static final int PATIENCE_MILLIS = 5_000;
-    private static final int ANSWER_BYTES_MAX = 65_536;
-
-    /** Kubernetes leaves the number out if it is 0. */
-    private static final Pattern SPEC = Pattern.compile("\"spec\"\\s*:\\s*\\{([^}]*)}");
-
-    private static final Pattern REPLICAS = Pattern.compile("\"replicas\"\\s*:\\s*(\\d{1,9})");
+    private static final HttpClient.Limits LIMITS = new HttpClient.Limits(5_000, 5_000, 65_536);
+    private static final int FORBIDDEN = 403;
 
     private final String server;
     private final Path account;
@@ -75,69 +61,39 @@ public final class KubernetesApi {
      */
     public int replicas(String statefulSet) throws IOException {
         String namespace = Files.readString(account.resolve("namespace")).strip();
-        URI page =
-                URI.create(
-                        server
-                                + "/apis/apps/v1/namespaces/"
-                                + namespace
-                                + "/statefulsets/"
-                                + statefulSet
-                                + "/scale");
-        Matcher spec = SPEC.matcher(get(page));
-        if (!spec.find()) {
+        String path =
+                "/apis/apps/v1/namespaces/%s/statefulsets/%s/scale"
+                        .formatted(namespace, statefulSet);
+        URI page = URI.create(server + path);
+        if (!(JsonReader.read(get(page)) instanceof Map<?, ?> scale
+                && scale.get("spec") instanceof Map<?, ?> spec)) {
             throw new IOException(page + " has no spec");
         }
-        Matcher replicas = REPLICAS.matcher(spec.group(1));
-        return replicas.find() ? Integer.parseInt(replicas.group(1)) : 0;
+        if (spec.isEmpty()) {
+            return 0; // Kubernetes omits a 0, and replicas is the only field of this spec.
+        }
+        if (spec.get("replicas") instanceof Integer replicas && replicas >= 0) {
+            return replicas;
+        }
+        throw new IOException(page + " has no valid number in spec.replicas");
     }
 
     private String get(URI page) throws IOException {
-        HttpURLConnection connection =
-                (HttpURLConnection) page.toURL().openConnection(Proxy.NO_PROXY);
-        if (connection instanceof HttpsURLConnection secure) {
-            secure.setSSLSocketFactory(trust().getSocketFactory());
-        }
-        connection.setConnectTimeout(PATIENCE_MILLIS);
-        connection.setReadTimeout(PATIENCE_MILLIS);
+        // Trust only the authority of the cluster.
+        StoreOptions authority = StoreOptions.of("ca.crt", account.resolve("ca.crt"));
+        SSLContext tls =
+                server.startsWith("https:") ? TlsContext.anonymous(Optional.of(authority)) : null;
         // Kubernetes replaces the token from time to time.
         String token = Files.readString(account.resolve("token")).strip();
-        connection.setRequestProperty("Authorization", "Bearer " + token);
-        connection.setRequestProperty("Accept", "application/json");
-        int status = connection.getResponseCode();
-        if (status != HttpURLConnection.HTTP_OK) {
-            throw new IOException(
-                    page
-                            + " answers "
-                            + status
-                            + (status == HttpURLConnection.HTTP_FORBIDDEN
-                                    ? ": the service account of this pod needs a role that may get"
-                                            + " statefulsets/scale"
-                                    : ""));
+        Map<String, String> headers =
+                Map.of("Authorization", "Bearer " + token, "Accept", "application/json");
+        HttpAnswer answer = HttpClient.get(page, tls, headers, LIMITS);
+        if (answer.isOk()) {
+            return answer.text();
         }
-        try (InputStream body = connection.getInputStream()) {
-            return new String(body.readNBytes(ANSWER_BYTES_MAX), StandardCharsets.UTF_8);
-        }
-    }
-
-    /** Trusts the authority of the cluster, and no other. */
-    private SSLContext trust() throws IOException {
-        try {
-            KeyStore authorities = KeyStore.getInstance(KeyStore.getDefaultType());
-            authorities.load(null, null);
-            byte[] file = Files.readAllBytes(account.resolve("ca.crt"));
-            for (Certificate authority :
-                    CertificateFactory.getInstance("X.509")
-                            .generateCertificates(new ByteArrayInputStream(file))) {
-                authorities.setCertificateEntry("authority-" + authorities.size(), authority);
-            }
-            TrustManagerFactory trust =
-                    TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            trust.init(authorities);
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, trust.getTrustManagers(), null);
-            return context;
-        } catch (GeneralSecurityException e) {
-            throw new IOException(account.resolve("ca.crt") + ": " + e.getMessage(), e);
-        }
+        String hint =
+                ": the service account of this pod needs a role that may get statefulsets/scale";
+        throw new IOException(
+                page + " answers " + answer.status() + (answer.status() == FORBIDDEN ? hint : ""));
     }
 }

@@ -21,6 +21,12 @@ public record StoreOptions(
         Optional<Path> passwordFile) {
     private static final String LOCATION = ".location";
 
+    /** A file without a password, whose type is found from its name or content. */
+    public static StoreOptions of(String key, Path file) {
+        return new StoreOptions(
+                key, file, Optional.empty(), Optional.empty(), "", Optional.empty());
+    }
+
     /** What to do about a password that does not fit. */
     String passwordAdvice() {
         return key.endsWith(LOCATION)

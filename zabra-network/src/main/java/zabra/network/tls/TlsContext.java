@@ -27,7 +27,6 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
-import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
@@ -262,11 +261,6 @@ public final class TlsContext {
                             + e.getMessage());
         }
         return faults;
-    }
-
-    /** For connections to other servers' pages, made by the JDK's client. */
-    public SSLSocketFactory socketFactory() {
-        return context.getSocketFactory();
     }
 
     /** What may be spoken; {@code all} with less. */

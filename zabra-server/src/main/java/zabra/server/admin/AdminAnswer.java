@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import zabra.json.JsonFormat;
 import zabra.network.http.HttpAnswer;
 
 /**
@@ -54,6 +55,7 @@ record AdminAnswer(
         Map<String, Object> all = new LinkedHashMap<>(fields);
         all.put("command", command);
         all.put("error", error);
-        return new HttpAnswer(status, JSON, Json.text(all), headers, Optional.empty());
+        return new HttpAnswer(
+                status, JSON, JsonFormat.INDENTED.write(all), headers, Optional.empty());
     }
 }

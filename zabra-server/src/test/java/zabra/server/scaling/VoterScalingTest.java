@@ -86,6 +86,16 @@ class VoterScalingTest {
     }
 
     @Test
+    void aMalformedAnswerNeverMeansZeroReplicas() {
+        for (String value : List.of("\"3\"", "null", "-1", "1.5", "99999999999", "")) {
+            spec = "\"replicas\":" + value;
+            assertThatThrownBy(() -> api.replicas("zk")).as(spec).isInstanceOf(IOException.class);
+        }
+        spec = "\"size\":3";
+        assertThatThrownBy(() -> api.replicas("zk")).hasMessageContaining("spec.replicas");
+    }
+
+    @Test
     void aProcessOutsideOfAPodSaysSo() {
         assertThatThrownBy(() -> KubernetesApi.ofThisPod(Map.of()))
                 .isInstanceOf(IOException.class)

@@ -1,0 +1,2 @@
+/** Reads and writes JSON. No other package uses the JSON library. */
+package zabra.json;
