@@ -2,12 +2,8 @@ package zabra.cli;
 
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.UncheckedIOException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -17,10 +13,11 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
-import zabra.cli.dev.Ensemble;
-import zabra.cli.dev.FreePorts;
-import zabra.cli.dev.Layout;
 import zabra.network.client.ClientPortOptions;
+import zabra.tools.dev.EnsembleLayout;
+import zabra.tools.dev.FreePorts;
+import zabra.tools.dev.LocalEnsemble;
+import zabra.tools.dev.ServerFiles;
 
 /** An ensemble to develop against: nothing to configure, nothing left behind. */
 @Command(
@@ -106,27 +103,26 @@ final class DevCommand implements Callable<Integer> {
         if (ports.isEmpty()) {
             return ExitCode.FAILED;
         }
-        boolean temporary = data == null;
         Path directory =
-                temporary ? Files.createTempDirectory("zabra-dev-") : data.toAbsolutePath();
-        Runnable cleanUp = temporary ? () -> delete(directory) : () -> {};
-        Layout layout = Layout.of(directory, host, ports);
+                data == null ? Files.createTempDirectory("zabra-dev-") : data.toAbsolutePath();
+
+        EnsembleLayout layout = EnsembleLayout.of(directory, host, ports);
         layout.write();
         out.println(
                 "Starting " + (count == 1 ? "a server" : count + " servers") + " in " + directory);
         out.flush();
-        Ensemble ensemble =
-                new Ensemble(
+        LocalEnsemble ensemble =
+                new LocalEnsemble(
                         layout,
-                        new Ensemble.Options(Main.class.getName(), heap, !noRestart, verbose),
+                        new LocalEnsemble.Options(Main.class.getName(), heap, !noRestart, verbose),
                         out);
-        return run(ensemble, layout, out, cleanUp);
+        return run(ensemble, layout, out);
     }
 
-    private int run(Ensemble ensemble, Layout layout, PrintWriter out, Runnable cleanUp)
+    private int run(LocalEnsemble ensemble, EnsembleLayout layout, PrintWriter out)
             throws IOException, InterruptedException {
         AtomicInteger code = new AtomicInteger(ExitCode.OK);
-        Thread hook = new Thread(() -> stop(ensemble, cleanUp, code), "shutdown");
+        Thread hook = new Thread(() -> stop(ensemble, layout, code), "shutdown");
         Runtime.getRuntime().addShutdownHook(hook);
         if (!ensemble.start()) {
             if (ensemble.isStopping()) {
@@ -148,12 +144,14 @@ final class DevCommand implements Callable<Integer> {
      * The last thing done, however the process ends. A JVM that a signal stops would exit with the
      * signal's number; the code that is true is 0 for a stop that was asked for.
      */
-    private static void stop(Ensemble ensemble, Runnable cleanUp, AtomicInteger code) {
+    private void stop(LocalEnsemble ensemble, EnsembleLayout layout, AtomicInteger code) {
         int ended = code.get();
         try {
             ensemble.stop();
-            cleanUp.run();
-        } catch (InterruptedException | RuntimeException e) {
+            if (data == null) {
+                ServerFiles.delete(layout.directory());
+            }
+        } catch (IOException | InterruptedException | RuntimeException e) {
             System.err.println("zabra: stopping failed: " + e);
             ended = ExitCode.FAILED;
         }
@@ -162,7 +160,7 @@ final class DevCommand implements Callable<Integer> {
     }
 
     private int count() {
-        int there = data == null ? 0 : Layout.serversIn(data);
+        int there = data == null ? 0 : EnsembleLayout.serversIn(data);
         int count = servers != null ? servers : there > 0 ? there : USUAL_SERVERS;
         if (count != 1 && count != 3 && count != 5) {
             throw new ParameterException(
@@ -217,8 +215,8 @@ final class DevCommand implements Callable<Integer> {
         return ports;
     }
 
-    private void banner(PrintWriter out, Ensemble ensemble, Layout layout) {
-        Layout.Server first = layout.servers().getFirst();
+    private void banner(PrintWriter out, LocalEnsemble ensemble, EnsembleLayout layout) {
+        EnsembleLayout.Server first = layout.servers().getFirst();
         String address = layout.address(first);
         out.printf(
                 """
@@ -249,31 +247,7 @@ final class DevCommand implements Callable<Integer> {
         out.flush();
     }
 
-    private static String them(Layout layout) {
+    private static String them(EnsembleLayout layout) {
         return layout.servers().size() == 1 ? "it" : "them";
-    }
-
-    private static void delete(Path directory) {
-        try {
-            Files.walkFileTree(
-                    directory,
-                    new SimpleFileVisitor<>() {
-                        @Override
-                        public FileVisitResult visitFile(Path file, BasicFileAttributes attributes)
-                                throws IOException {
-                            Files.delete(file);
-                            return FileVisitResult.CONTINUE;
-                        }
-
-                        @Override
-                        public FileVisitResult postVisitDirectory(Path dir, IOException failure)
-                                throws IOException {
-                            Files.delete(dir);
-                            return FileVisitResult.CONTINUE;
-                        }
-                    });
-        } catch (IOException e) {
-            throw new UncheckedIOException("removing " + directory, e);
-        }
     }
 }

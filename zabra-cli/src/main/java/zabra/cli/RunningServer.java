@@ -3,9 +3,9 @@ package zabra.cli;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.LoggerFactory;
-import zabra.cli.aot.TrainedMembers;
 import zabra.server.ZabraServer;
 import zabra.server.config.ServerConfig;
+import zabra.tools.aot.TrainedMembers;
 
 /**
  * A server that lives as long as the process: until it ends itself, or the process is told to stop.

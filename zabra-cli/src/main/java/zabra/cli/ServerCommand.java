@@ -18,7 +18,6 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-import zabra.cli.check.ConfigSummary;
 import zabra.network.tls.Certificates;
 import zabra.network.tls.TlsException;
 import zabra.server.PeerLimits;
@@ -27,6 +26,7 @@ import zabra.server.config.LoadedConfig;
 import zabra.server.config.ServerConfig;
 import zabra.server.run.ServerExit;
 import zabra.server.run.StartException;
+import zabra.tools.check.ConfigSummary;
 
 /** A server in the foreground, as a supervisor wants it. */
 @Command(

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import zabra.cli.dev.FreePorts;
+import zabra.tools.dev.FreePorts;
 
 /** What an operator reads of a server whose ensemble is not there. */
 final class NoQuorumTest {

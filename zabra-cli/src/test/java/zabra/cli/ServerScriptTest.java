@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import zabra.cli.dev.FreePorts;
+import zabra.tools.dev.FreePorts;
 
 /** {@code bin/zkServer.sh}, with a {@code zabra} that only waits where it is told to serve. */
 final class ServerScriptTest {

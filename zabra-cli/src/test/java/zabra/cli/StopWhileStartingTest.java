@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import zabra.cli.dev.FreePorts;
+import zabra.tools.dev.FreePorts;
 
 /** A server that is told to stop (SIGTERM) before or when its start is over. */
 final class StopWhileStartingTest {

@@ -13,7 +13,7 @@ public final class ClientBuilder {
 
     private final ConnectString servers;
     private Duration timeout = TIMEOUT;
-    private Duration patience;
+    private Duration connectionWait;
     private boolean readOnly;
     private Sockets sockets = Socket::new;
     private Optional<Login> login = Optional.empty();
@@ -38,7 +38,7 @@ public final class ClientBuilder {
      * are tried at least once.
      */
     public ClientBuilder patience(Duration value) {
-        patience = value;
+        connectionWait = value;
         return this;
     }
 
@@ -90,7 +90,7 @@ public final class ClientBuilder {
                         readOnly,
                         sockets,
                         login,
-                        patience == null ? timeout : patience,
+                        connectionWait == null ? timeout : connectionWait,
                         REPLY_MAX,
                         listener,
                         events));

@@ -13,14 +13,14 @@ public final class FourLetterWord {
      * What a server answers, as soon as it has said all; empty where it does not know the word.
      *
      * @param server may be unresolved
-     * @param patienceMillis for the connection, and for each part of the answer
+     * @param timeoutMillis for the connection, and for each part of the answer
      */
     public static String ask(
-            InetSocketAddress server, String word, int patienceMillis, Sockets sockets)
+            InetSocketAddress server, String word, int timeoutMillis, Sockets sockets)
             throws IOException {
         InetSocketAddress resolved =
                 new InetSocketAddress(server.getHostString(), server.getPort());
-        try (Socket socket = Wire.connect(resolved, patienceMillis, sockets)) {
+        try (Socket socket = FrameSocket.connect(resolved, timeoutMillis, sockets)) {
             socket.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         }

@@ -27,7 +27,7 @@ final class Outbox {
     private final Queue<Call<?>> auths = new ArrayDeque<>();
 
     private JuteWriter bytes = new JuteWriter();
-    private Wire wire;
+    private FrameSocket wire;
     private int xid;
 
     /** Why no request is taken any more; null as long as they are. */
@@ -69,7 +69,7 @@ final class Outbox {
     }
 
     /** From now on requests go there, those that waited first. */
-    synchronized void open(Wire next) {
+    synchronized void open(FrameSocket next) {
         wire = next;
         waiting.forEach(each -> send(each.call()));
         waiting.clear();
@@ -88,7 +88,7 @@ final class Outbox {
      * @return requests; none after {@code idleMillis} without any; null where {@code from} is not
      *     in use any more
      */
-    synchronized JuteWriter take(Wire from, JuteWriter spare, long idleMillis)
+    synchronized JuteWriter take(FrameSocket from, JuteWriter spare, long idleMillis)
             throws InterruptedException {
         long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(idleMillis);
         while (wire == from && bytes.position() == 0) {

@@ -43,7 +43,7 @@ final class Session {
     private final SessionOptions options;
     private final List<InetSocketAddress> servers;
     private final Outbox outbox;
-    private final WatchTable watches;
+    private final WatchRegistry watches;
     private final UnaryOperator<String> absolute;
     private final UnaryOperator<String> relative;
     private final List<Auth> auths = new CopyOnWriteArrayList<>();
@@ -68,7 +68,7 @@ final class Session {
     private volatile int timeoutMillis;
     private volatile SessionState state = SessionState.CONNECTING;
     private volatile InetSocketAddress server;
-    private volatile Wire wire;
+    private volatile FrameSocket wire;
 
     /**
      * @param absolute makes the path of a client that of the server; {@code relative} undoes it
@@ -76,7 +76,7 @@ final class Session {
     Session(
             SessionOptions options,
             Outbox outbox,
-            WatchTable watches,
+            WatchRegistry watches,
             UnaryOperator<String> absolute,
             UnaryOperator<String> relative) {
         this.options = options;
@@ -102,7 +102,7 @@ final class Session {
                 long begun = System.nanoTime();
                 String problem = tryAll();
                 if (!problem.isEmpty()) {
-                    outbox.giveUp(options.patience().toMillis(), problem);
+                    outbox.giveUp(options.connectionWait().toMillis(), problem);
                 } else if (System.nanoTime() - begun > BRIEF_NANOS) {
                     pause = PAUSE_MIN_MILLIS;
                     continue;
@@ -147,7 +147,7 @@ final class Session {
         if (state.isFinal()) {
             return "";
         }
-        try (Wire connection = connect(address)) {
+        try (FrameSocket connection = connect(address)) {
             // First this, then the question: whoever ends the session closes what it finds here.
             wire = connection;
             if (!state.isFinal() && attach(connection, address)) {
@@ -166,14 +166,14 @@ final class Session {
         }
     }
 
-    private Wire connect(InetSocketAddress address) throws IOException {
+    private FrameSocket connect(InetSocketAddress address) throws IOException {
         int share = timeoutMillis / Math.max(1, servers.size());
-        int patience = Math.max(CONNECT_MIN_MILLIS, share);
-        return Wire.to(address, patience, options.sockets(), options.replyMax());
+        int connectMillis = Math.max(CONNECT_MIN_MILLIS, share);
+        return FrameSocket.to(address, connectMillis, options.sockets(), options.replyMax());
     }
 
     /** Whether the server has the session. */
-    private boolean attach(Wire connection, InetSocketAddress address) throws IOException {
+    private boolean attach(FrameSocket connection, InetSocketAddress address) throws IOException {
         int wanted = (int) Math.min(options.timeout().toMillis(), Integer.MAX_VALUE);
         connection.send(out ->
                 new ConnectRequest(0, lastZxid, wanted, id, password, true, options.readOnly())
@@ -190,19 +190,19 @@ final class Session {
         password = response.password();
         timeoutMillis = response.timeoutMillis();
         server = address;
-        connection.patience(Math.max(1, timeoutMillis / 3 * 2));
-        Greeting greeting = new Greeting(connection, this::onEvent);
+        connection.readTimeout(Math.max(1, timeoutMillis / 3 * 2));
+        Handshake handshake = new Handshake(connection, this::onEvent);
         if (options.login().isPresent()) {
-            greeting.logIn(options.login().get(), address);
+            handshake.logIn(options.login().get(), address);
         }
-        greeting.authenticate(auths);
-        greeting.watch(watches.requests(lastZxid, absolute));
+        handshake.authenticate(auths);
+        handshake.watch(watches.requests(lastZxid, absolute));
         become(response.readOnly() ? SessionState.READ_ONLY : SessionState.CONNECTED, "");
         return true;
     }
 
     /** Carries the session until the connection breaks. */
-    private void serve(Wire connection, InetSocketAddress address) {
+    private void serve(FrameSocket connection, InetSocketAddress address) {
         outbox.open(connection);
         Thread.ofPlatform().daemon().name("zabra-client-writer").start(() -> write(connection));
         if (state == SessionState.READ_ONLY) {
@@ -225,7 +225,7 @@ final class Session {
         outbox.close(whole);
     }
 
-    private void write(Wire connection) {
+    private void write(FrameSocket connection) {
         JuteWriter ping = new JuteWriter();
         int mark = ping.beginFrame();
         new RequestHeader(RequestHeader.PING_XID, OpCode.PING.code()).write(ping);
@@ -247,7 +247,7 @@ final class Session {
     }
 
     /** The reading thread notices, and does the rest. */
-    private static void close(Wire connection) {
+    private static void close(FrameSocket connection) {
         try {
             connection.close();
         } catch (IOException e) {
@@ -304,7 +304,7 @@ final class Session {
         become(last, why);
         outbox.end(code, why);
         eventThread.shutdown();
-        Wire open = wire;
+        FrameSocket open = wire;
         if (open != null) {
             close(open);
         }

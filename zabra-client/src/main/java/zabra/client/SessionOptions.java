@@ -11,7 +11,7 @@ import java.util.concurrent.Executor;
  * @param readOnly whether a server without quorum will do
  * @param sockets where connections come from
  * @param login how the client logs in; empty: it does not
- * @param patience so long a request may wait for a connection
+ * @param connectionWait so long a request may wait for a connection
  * @param replyMax the longest reply that is read, in bytes
  * @param listener is told of the session's state
  * @param events calls the listener and watchers; empty: a thread of the session
@@ -22,7 +22,7 @@ record SessionOptions(
         boolean readOnly,
         Sockets sockets,
         Optional<Login> login,
-        Duration patience,
+        Duration connectionWait,
         int replyMax,
         SessionListener listener,
         Optional<Executor> events) {}

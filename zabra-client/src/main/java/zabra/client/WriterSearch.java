@@ -9,7 +9,7 @@ import java.util.function.BooleanSupplier;
  * with that connection.
  */
 final class WriterSearch {
-    private static final int PATIENCE_MILLIS = 1_000;
+    private static final int TIMEOUT_MILLIS = 1_000;
     private static final long PAUSE_MIN_MILLIS = 1_000;
     private static final long PAUSE_MAX_MILLIS = 60_000;
 
@@ -51,7 +51,7 @@ final class WriterSearch {
 
     private boolean takesWrites(InetSocketAddress server) {
         try {
-            return FourLetterWord.ask(server, "isro", PATIENCE_MILLIS, options.sockets())
+            return FourLetterWord.ask(server, "isro", TIMEOUT_MILLIS, options.sockets())
                     .strip()
                     .equals("rw");
         } catch (IOException e) {

@@ -37,7 +37,7 @@ public final class ZabraClient implements AutoCloseable {
 
     private final ConnectString servers;
     private final Outbox outbox = new Outbox();
-    private final WatchTable watches = new WatchTable();
+    private final WatchRegistry watches = new WatchRegistry();
     private final Session session;
 
     ZabraClient(SessionOptions options) {
@@ -99,9 +99,9 @@ public final class ZabraClient implements AutoCloseable {
                 exists(path, true)
                         .then(error -> {
                             if (error == 0) {
-                                watches.add(WatchTable.Table.DATA, path, watcher);
+                                watches.add(WatchRegistry.Table.DATA, path, watcher);
                             } else if (error == ErrorCode.NONODE.code()) {
-                                watches.add(WatchTable.Table.EXIST, path, watcher);
+                                watches.add(WatchRegistry.Table.EXIST, path, watcher);
                             }
                         }));
     }
@@ -118,7 +118,7 @@ public final class ZabraClient implements AutoCloseable {
 
     /** The same; {@code watcher} is told once, when the znode is changed or deleted. */
     public Reply<Znode> get(String path, Watcher watcher) {
-        return send(get(path, true).then(whenRead(WatchTable.Table.DATA, path, watcher)));
+        return send(get(path, true).then(whenRead(WatchRegistry.Table.DATA, path, watcher)));
     }
 
     private Call<Znode> get(String path, boolean watch) {
@@ -148,7 +148,7 @@ public final class ZabraClient implements AutoCloseable {
 
     /** The same; {@code watcher} is told once, when a child comes or goes, or the znode does. */
     public Reply<Children> children(String path, Watcher watcher) {
-        return send(children(path, true).then(whenRead(WatchTable.Table.CHILD, path, watcher)));
+        return send(children(path, true).then(whenRead(WatchRegistry.Table.CHILD, path, watcher)));
     }
 
     private Call<Children> children(String path, boolean watch) {
@@ -240,10 +240,10 @@ public final class ZabraClient implements AutoCloseable {
      * connection is not told: read anew when the {@link SessionListener} says that there is one.
      */
     public Reply<Void> addWatch(String path, WatchMode mode, Watcher watcher) {
-        WatchTable.Table table =
+        WatchRegistry.Table table =
                 mode == WatchMode.PERSISTENT
-                        ? WatchTable.Table.PERSISTENT
-                        : WatchTable.Table.RECURSIVE;
+                        ? WatchRegistry.Table.PERSISTENT
+                        : WatchRegistry.Table.RECURSIVE;
         return send(
                 new Call<Void>(
                                 OpCode.ADD_WATCH,
@@ -287,7 +287,7 @@ public final class ZabraClient implements AutoCloseable {
                 in -> in.readVector(each -> new Identity(each.readString(), each.readString())));
     }
 
-    private IntConsumer whenRead(WatchTable.Table table, String path, Watcher watcher) {
+    private IntConsumer whenRead(WatchRegistry.Table table, String path, Watcher watcher) {
         return error -> {
             if (error == 0) {
                 watches.add(table, path, watcher);

@@ -23,7 +23,7 @@ import zabra.protocol.WatcherEvent;
 
 /** A server that says what a test wants, on a port of the loopback interface. */
 final class FakeServer implements AutoCloseable {
-    private static final int PATIENCE_SECONDS = 20;
+    private static final int TIMEOUT_SECONDS = 20;
 
     /** The word that asks whether a server takes writes, as the length of a frame. */
     private static final int ISRO = 0x6973726f;
@@ -106,7 +106,7 @@ final class FakeServer implements AutoCloseable {
 
     /** The next client's first words. */
     ConnectRequest greeting() throws InterruptedException {
-        ConnectRequest greeting = greetings.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        ConnectRequest greeting = greetings.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         if (greeting == null) {
             throw new AssertionError("no client came");
         }

@@ -83,8 +83,23 @@ final class ModulesTest {
                                     "zabra.storage",
                                     "zabra.peer")),
                     Map.entry(
+                            "tools",
+                            List.of(
+                                    "zabra.protocol",
+                                    "zabra.consensus",
+                                    "zabra.tree",
+                                    "zabra.storage",
+                                    "zabra.peer",
+                                    "zabra.json",
+                                    "zabra.network",
+                                    "zabra.server",
+                                    "zabra.client",
+                                    "zabra.bench",
+                                    "javax.net.ssl")),
+                    Map.entry(
                             "cli",
                             List.of(
+                                    "zabra.tools",
                                     "zabra.protocol",
                                     "zabra.consensus",
                                     "zabra.tree",

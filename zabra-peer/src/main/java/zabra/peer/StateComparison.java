@@ -2,12 +2,10 @@ package zabra.peer;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import zabra.protocol.Acl;
 import zabra.protocol.Zxid;
-import zabra.protocol.snapshot.StateVisitor;
+import zabra.protocol.snapshot.EmptyVisitor;
 import zabra.protocol.snapshot.ZnodeRecord;
 import zabra.tree.DataTree;
 import zabra.tree.ZnodeView;
@@ -149,15 +147,7 @@ final class StateComparison {
     /** Leaves out the znodes below /zookeeper, which servers change without transactions. */
     private static void forEachZnode(DataTree tree, Consumer<ZnodeRecord> action) {
         tree.accept(
-                new StateVisitor() {
-                    @Override
-                    public void begin(int sessionCount, int aclCount) {}
-
-                    @Override
-                    public void session(long sessionId, int timeoutMillis) {}
-
-                    @Override
-                    public void acl(long key, List<Acl> acl) {}
+                new EmptyVisitor() {
 
                     @Override
                     public void znode(ZnodeRecord znode) {
@@ -165,9 +155,6 @@ final class StateComparison {
                             action.accept(znode);
                         }
                     }
-
-                    @Override
-                    public void end() {}
                 });
     }
 

@@ -17,6 +17,7 @@ import java.util.zip.ZipException;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 import zabra.protocol.Zxid;
+import zabra.protocol.snapshot.EmptyVisitor;
 import zabra.protocol.snapshot.StateVisitor;
 import zabra.protocol.txn.LoggedTxn;
 
@@ -119,7 +120,7 @@ public final class Backup {
         StorageNames.Named snapshot =
                 search.newest(named ->
                         listener.snapshot(
-                                SnapshotReader.read(snapshots, named.name(), Nobody.INSTANCE)));
+                                SnapshotReader.read(snapshots, named.name(), new EmptyVisitor())));
         if (snapshot == null) {
             throw new StorageException(
                     StorageException.Kind.MISSING,
@@ -294,7 +295,7 @@ public final class Backup {
     private static final class Check implements Recovery.Target {
         @Override
         public StateVisitor snapshot(long zxid) {
-            return Nobody.INSTANCE;
+            return new EmptyVisitor();
         }
 
         @Override

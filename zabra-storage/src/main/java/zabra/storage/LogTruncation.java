@@ -3,6 +3,7 @@ package zabra.storage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import zabra.protocol.snapshot.EmptyVisitor;
 
 /**
  * Removes everything after a zxid from logs and snapshots, because the leader's history does not
@@ -66,7 +67,7 @@ public final class LogTruncation {
             }
             try {
                 SnapshotReader.Summary summary =
-                        SnapshotReader.read(snapshots, snapshot.name(), Nobody.INSTANCE);
+                        SnapshotReader.read(snapshots, snapshot.name(), new EmptyVisitor());
                 // Without the last block nobody knows how far a fuzzy snapshot went.
                 boolean known = summary.hasLastZxid() && summary.digestZxid() <= zxid;
                 if (known && summary.lastZxid() <= zxid) {

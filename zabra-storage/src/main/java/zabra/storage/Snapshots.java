@@ -12,6 +12,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.zip.GZIPOutputStream;
 import org.xerial.snappy.SnappyOutputStream;
+import zabra.protocol.snapshot.EmptyVisitor;
 import zabra.protocol.snapshot.StateImage;
 
 /**
@@ -328,7 +329,7 @@ public final class Snapshots {
         try {
             Verified now = new Verified(snapshots.size(name), snapshots.modifiedMillis(name));
             if (!now.equals(verified.get(name))) {
-                SnapshotReader.read(snapshots, name, Nobody.INSTANCE);
+                SnapshotReader.read(snapshots, name, new EmptyVisitor());
                 verified.put(name, now);
             }
             return true;

@@ -15,6 +15,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import zabra.protocol.Acl;
 import zabra.protocol.MarshallingException;
+import zabra.protocol.snapshot.EmptyVisitor;
 import zabra.protocol.snapshot.StateImage;
 import zabra.protocol.snapshot.StateVisitor;
 import zabra.protocol.snapshot.ZnodeRecord;
@@ -244,13 +245,13 @@ class SnapshotStreamTest {
         for (int at : List.of(0, acls, acls + 12, acls + 20, root, root + 4)) {
             byte[] wrong = CAPTURED.clone();
             LogFormat.putInt(wrong, at, -2);
-            assertThatThrownBy(() -> read(wrong, Nobody.INSTANCE))
+            assertThatThrownBy(() -> read(wrong, new EmptyVisitor()))
                     .as("at %s", at)
                     .isInstanceOf(MarshallingException.class);
         }
         byte[] pathless = CAPTURED.clone();
         LogFormat.putInt(pathless, root, -1);
-        assertThatThrownBy(() -> read(pathless, Nobody.INSTANCE))
+        assertThatThrownBy(() -> read(pathless, new EmptyVisitor()))
                 .isInstanceOf(MarshallingException.class)
                 .hasMessageContaining("without a path");
     }
@@ -260,7 +261,7 @@ class SnapshotStreamTest {
         byte[] stream = write(Histories.state(9, 3, 5000));
         assertThatThrownBy(() ->
                         SnapshotStream.read(
-                                new ByteArrayInputStream(stream), Nobody.INSTANCE, 4000))
+                                new ByteArrayInputStream(stream), new EmptyVisitor(), 4000))
                 .isInstanceOf(MarshallingException.class)
                 .hasMessageContaining("more than 4000");
     }
@@ -269,7 +270,7 @@ class SnapshotStreamTest {
     void aClaimedCountNeedsNoMemory() {
         byte[] claims = CAPTURED.clone();
         LogFormat.putInt(claims, 0, Integer.MAX_VALUE);
-        assertThatThrownBy(() -> read(claims, Nobody.INSTANCE)).isInstanceOf(EOFException.class);
+        assertThatThrownBy(() -> read(claims, new EmptyVisitor())).isInstanceOf(EOFException.class);
     }
 
     @Test

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import zabra.protocol.snapshot.EmptyVisitor;
 import zabra.protocol.snapshot.StateImage;
 import zabra.protocol.snapshot.StateVisitor;
 import zabra.protocol.snapshot.ZnodeRecord;
@@ -63,7 +64,7 @@ class SnapshotTest {
     void writesTheReferencesFilesByteForByte(String name) throws IOException {
         Histories.copyResource(name, disk);
         SimulatedDisk target = new SimulatedDisk();
-        SnapshotReader.Summary summary = SnapshotReader.read(disk, name, Nobody.INSTANCE);
+        SnapshotReader.Summary summary = SnapshotReader.read(disk, name, new EmptyVisitor());
         StateImage copy =
                 new StateImage() {
                     @Override
@@ -171,7 +172,7 @@ class SnapshotTest {
 
     private static SnapshotReader.Summary summaryOf(byte[] bytes) throws IOException {
         return SnapshotReader.read(
-                Histories.diskWith("snapshot.1", bytes), "snapshot.1", Nobody.INSTANCE);
+                Histories.diskWith("snapshot.1", bytes), "snapshot.1", new EmptyVisitor());
     }
 
     @ParameterizedTest
@@ -202,7 +203,7 @@ class SnapshotTest {
                                                     - SnapshotFormat.LAST_ZXID_LENGTH
                                                     - SnapshotFormat.DIGEST_LENGTH);
             if (!blocksMissing) {
-                assertThatThrownBy(() -> SnapshotReader.read(cutDisk, name, Nobody.INSTANCE))
+                assertThatThrownBy(() -> SnapshotReader.read(cutDisk, name, new EmptyVisitor()))
                         .as("cut at %s", cut)
                         .isInstanceOf(StorageException.class)
                         .hasMessageContaining(name);
@@ -243,7 +244,7 @@ class SnapshotTest {
             file.write(0, out.toByteArray(), 0, out.size());
         }
         assertThat(whole).isNotEmpty();
-        assertThatThrownBy(() -> SnapshotReader.read(packed, "snapshot.0.gz", Nobody.INSTANCE))
+        assertThatThrownBy(() -> SnapshotReader.read(packed, "snapshot.0.gz", new EmptyVisitor()))
                 .isInstanceOf(StorageException.class)
                 .hasMessageContaining("ends early");
     }
@@ -252,7 +253,8 @@ class SnapshotTest {
     void withoutDigestsTheBlockSaysNone() throws IOException {
         new Snapshots(disk, disk, Snapshots.Compression.NONE, false)
                 .write(Histories.state(7, 2, 3));
-        SnapshotReader.Summary summary = SnapshotReader.read(disk, "snapshot.7", Nobody.INSTANCE);
+        SnapshotReader.Summary summary =
+                SnapshotReader.read(disk, "snapshot.7", new EmptyVisitor());
         assertThat(summary.hasDigest()).isTrue();
         assertThat(summary.digestZxid()).isZero();
         assertThat(summary.digest()).isZero();

@@ -34,7 +34,7 @@ final class Crowd implements AutoCloseable {
     private final int timeoutMillis;
     private final List<CrowdSession> sessions = new ArrayList<>();
     private final ByteBuffer in = ByteBuffer.allocateDirect(BUFFER_LENGTH);
-    private final byte[] ping = Asking.bare(OpCode.PING);
+    private final byte[] ping = CrowdRequests.bare(OpCode.PING);
     private Listener listener = new Listener() {};
     private long lookedAfterNanos;
     private int connections;
@@ -129,12 +129,12 @@ final class Crowd implements AutoCloseable {
     }
 
     /** Adds so many and waits until they are there. */
-    void join(int count, Duration patience) {
+    void join(int count, Duration timeout) {
         int wanted = attached + count;
         for (int i = 0; i < count; i++) {
             join();
         }
-        await("sessions", () -> attached >= wanted, patience);
+        await("sessions", () -> attached >= wanted, timeout);
     }
 
     /** Breaks the connection without a word, as a killed process does. */
@@ -187,7 +187,8 @@ final class Crowd implements AutoCloseable {
         key.interestOps(SelectionKey.OP_READ);
         String host = servers.get(session.server()).getHostString();
         session.onConnected(channels.on(key, host, session.index()));
-        session.write(Asking.session(timeoutMillis, session.id(), session.password()), now());
+        session.write(
+                CrowdRequests.session(timeoutMillis, session.id(), session.password()), now());
     }
 
     private void tryAgain(CrowdSession session, String why) {
@@ -211,10 +212,10 @@ final class Crowd implements AutoCloseable {
      *
      * @throws CrowdException where one is refused
      */
-    void demand(CrowdSession session, List<byte[]> requests, Duration patience) {
+    void demand(CrowdSession session, List<byte[]> requests, Duration timeout) {
         int before = errors;
         requests.forEach(request -> send(session, request));
-        await("answers", () -> session.unanswered() == 0 || errors > before, patience);
+        await("answers", () -> session.unanswered() == 0 || errors > before, timeout);
         if (errors > before) {
             throw new CrowdException("a request was refused with error " + lastError);
         }
@@ -233,18 +234,18 @@ final class Crowd implements AutoCloseable {
     /**
      * Drives all sessions until {@code done}.
      *
-     * @throws CrowdException where it takes longer than {@code patience}
+     * @throws CrowdException where it takes longer than {@code timeout}
      */
-    void await(String what, BooleanSupplier done, Duration patience) {
+    void await(String what, BooleanSupplier done, Duration timeout) {
         long begun = now();
         while (!done.getAsBoolean()) {
             pump(1);
-            if (now() - begun > patience.toNanos()) {
+            if (now() - begun > timeout.toNanos()) {
                 throw new CrowdException(
                         "no %s within %d s: %d of %d sessions attached, %d refused, %d retries: %s"
                                 .formatted(
                                         what,
-                                        patience.toSeconds(),
+                                        timeout.toSeconds(),
                                         attached,
                                         sessions.size(),
                                         refused,

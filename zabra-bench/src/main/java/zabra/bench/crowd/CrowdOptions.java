@@ -15,7 +15,7 @@ import javax.net.ssl.SSLContext;
  * @param rounds how often it is repeated, where it is
  * @param rate writes a second of those who look on, where there are some
  * @param sessionTimeout what sessions ask for
- * @param patience after which a step that does not end ends the occasion
+ * @param timeout after which a step that does not end ends the occasion
  * @param tls whose keys and authorities count; empty: plain text
  */
 public record CrowdOptions(
@@ -25,7 +25,7 @@ public record CrowdOptions(
         int rounds,
         double rate,
         Duration sessionTimeout,
-        Duration patience,
+        Duration timeout,
         Optional<SSLContext> tls) {
     public CrowdOptions {
         servers = List.copyOf(servers);
@@ -35,7 +35,7 @@ public record CrowdOptions(
         check(rounds >= 1, "--rounds must be positive");
         check(rate > 0 && rate <= 10_000, "--rate must be above 0, to 10000");
         check(sessionTimeout.isPositive(), "--session-timeout must be positive");
-        check(patience.isPositive(), "--patience must be positive");
+        check(timeout.isPositive(), "--patience must be positive");
     }
 
     private static void check(boolean holds, String message) {

@@ -115,7 +115,7 @@ final class CrowdSession {
         unanswered--;
     }
 
-    /** Sends a request of {@link Asking}; it is copied. */
+    /** Sends a request of {@link CrowdRequests}; it is copied. */
     void send(byte[] request, long now) throws IOException {
         ByteBuffer frame = ByteBuffer.wrap(request.clone());
         xid = xid == Integer.MAX_VALUE ? 1 : xid + 1;

@@ -65,38 +65,38 @@ final class Expiry implements Crowd.Listener {
         }
     }
 
-    Findings run(Cue cue) {
-        Duration patience = options.patience();
+    Measurements run(Cue cue) {
+        Duration timeout = options.timeout();
         watchman = crowd.join();
-        crowd.join(ONLOOKERS, patience);
+        crowd.join(ONLOOKERS, timeout);
         for (int i = 0; i <= ONLOOKERS; i++) {
             dues.add(new ArrayDues());
         }
         List<byte[]> places = new ArrayList<>();
-        places.add(Asking.create(root, new byte[0], false));
-        places.add(Asking.create(root + "/all", new byte[0], false));
+        places.add(CrowdRequests.create(root, new byte[0], false));
+        places.add(CrowdRequests.create(root + "/all", new byte[0], false));
         for (int i = 1; i <= ONLOOKERS; i++) {
-            places.add(Asking.create(root + "/" + i, new byte[100], false));
+            places.add(CrowdRequests.create(root + "/" + i, new byte[100], false));
         }
-        crowd.demand(watchman, places, patience);
-        crowd.join(options.sessions(), patience);
+        crowd.demand(watchman, places, timeout);
+        crowd.join(options.sessions(), timeout);
         List<CrowdSession> doomed =
                 List.copyOf(crowd.sessions().subList(ONLOOKERS + 1, crowd.sessions().size()));
         for (CrowdSession session : doomed) {
             for (int i = 0; i < options.each(); i++) {
                 String path = root + "/all/" + session.index() + "-" + i;
-                crowd.send(session, Asking.create(path, new byte[10], true));
+                crowd.send(session, CrowdRequests.create(path, new byte[10], true));
             }
             crowd.pump(0);
         }
         crowd.await(
-                "ephemerals", () -> doomed.stream().allMatch(s -> s.unanswered() == 0), patience);
+                "ephemerals", () -> doomed.stream().allMatch(s -> s.unanswered() == 0), timeout);
         crowd.await(cue, "calm");
         all = options.sessions() * options.each();
-        return observe(doomed, patience);
+        return observe(doomed, timeout);
     }
 
-    private Findings observe(List<CrowdSession> doomed, Duration patience) {
+    private Measurements observe(List<CrowdSession> doomed, Duration timeout) {
         // Half of the calm is warm-up.
         long begun = crowd.now();
         Timetable timetable = new Timetable(begun);
@@ -104,17 +104,17 @@ final class Expiry implements Crowd.Listener {
         long calmEnd = crowd.now();
         List<Double> calm = latencies(begun + CALM.toNanos() / 2, calmEnd);
         doomed.forEach(CrowdSession::fallSilent);
-        timetable.runUntil(() -> endedNanos != 0, patience);
+        timetable.runUntil(() -> endedNanos != 0, timeout);
         long after = endedNanos + MARGIN_NANOS;
-        timetable.runUntil(() -> crowd.now() > after, patience);
+        timetable.runUntil(() -> crowd.now() > after, timeout);
         List<Double> during = latencies(beganNanos - MARGIN_NANOS, after);
-        Findings findings = new Findings();
-        findings.put("expiryMillis", (endedNanos - beganNanos) / 1e6);
-        findings.put("calmP99Micros", percentile(calm));
-        findings.put("duringP99Micros", percentile(during));
-        findings.put("duringWrites", during.size());
-        findings.put("errors", crowd.errors());
-        return findings;
+        Measurements measurements = new Measurements();
+        measurements.put("expiryMillis", (endedNanos - beganNanos) / 1e6);
+        measurements.put("calmP99Micros", percentile(calm));
+        measurements.put("duringP99Micros", percentile(during));
+        measurements.put("duringWrites", during.size());
+        measurements.put("errors", crowd.errors());
+        return measurements;
     }
 
     /** In microseconds, of writes that were due in that time. */
@@ -144,7 +144,7 @@ final class Expiry implements Crowd.Listener {
             this.begun = begun;
         }
 
-        void runUntil(BooleanSupplier done, Duration patience) {
+        void runUntil(BooleanSupplier done, Duration timeout) {
             long start = crowd.now();
             while (!done.getAsBoolean()) {
                 long now = crowd.now();
@@ -153,14 +153,14 @@ final class Expiry implements Crowd.Listener {
                     dues.get(index).add(due);
                     crowd.send(
                             crowd.sessions().get(index),
-                            Asking.setData(root + "/" + index, new byte[100]));
+                            CrowdRequests.setData(root + "/" + index, new byte[100]));
                 }
                 if (now - lookedNanos > LOOK_NANOS && watchman.unanswered() == 0) {
                     lookedNanos = now;
-                    crowd.send(watchman, Asking.exists(root + "/all"));
+                    crowd.send(watchman, CrowdRequests.exists(root + "/all"));
                 }
                 crowd.pump(0);
-                if (now - start > patience.toNanos()) {
+                if (now - start > timeout.toNanos()) {
                     throw new CrowdException(
                             "timed out: %d of %d ephemerals are left".formatted(children, all));
                 }

@@ -18,15 +18,15 @@ final class FanOut {
         crowd.listen(events);
     }
 
-    Findings run(Cue cue) {
-        Duration patience = options.patience();
+    Measurements run(Cue cue) {
+        Duration timeout = options.timeout();
         CrowdSession writer = crowd.join();
-        crowd.await("session", writer::isAttached, patience);
-        crowd.demand(writer, List.of(Asking.create(path, new byte[100], false)), patience);
-        crowd.join(options.sessions(), patience);
+        crowd.await("session", writer::isAttached, timeout);
+        crowd.demand(writer, List.of(CrowdRequests.create(path, new byte[100], false)), timeout);
+        crowd.join(options.sessions(), timeout);
         crowd.await(cue, "ready");
-        byte[] watch = Asking.getData(path, true);
-        byte[] change = Asking.setData(path, new byte[100]);
+        byte[] watch = CrowdRequests.getData(path, true);
+        byte[] change = CrowdRequests.setData(path, new byte[100]);
         double[] millis = new double[options.rounds()];
         for (int round = 0; round < options.rounds(); round++) {
             List<CrowdSession> watchers = crowd.sessions().subList(1, crowd.sessions().size());
@@ -35,22 +35,20 @@ final class FanOut {
                 crowd.pump(0);
             }
             crowd.await(
-                    "watches",
-                    () -> watchers.stream().allMatch(s -> s.unanswered() == 0),
-                    patience);
+                    "watches", () -> watchers.stream().allMatch(s -> s.unanswered() == 0), timeout);
             long before = events.count();
             long begun = crowd.now();
             crowd.send(writer, change);
-            crowd.await("events", () -> events.count() - before >= options.sessions(), patience);
+            crowd.await("events", () -> events.count() - before >= options.sessions(), timeout);
             millis[round] = (events.lastNanos() - begun) / 1e6;
         }
         crowd.await(cue, "fired");
-        crowd.demand(writer, List.of(Asking.delete(path)), patience);
-        Findings findings = new Findings();
+        crowd.demand(writer, List.of(CrowdRequests.delete(path)), timeout);
+        Measurements measurements = new Measurements();
         // The first rounds are warm-up.
         double[] warm = Arrays.copyOfRange(millis, millis.length / 3, millis.length);
-        findings.put("lastEventMillis", Findings.median(warm));
-        findings.put("errors", crowd.errors());
-        return findings;
+        measurements.put("lastEventMillis", Measurements.median(warm));
+        measurements.put("errors", crowd.errors());
+        return measurements;
     }
 }

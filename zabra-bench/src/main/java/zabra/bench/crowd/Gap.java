@@ -44,50 +44,50 @@ final class Gap implements Crowd.Listener {
         nextNanos[session.index()] = now;
     }
 
-    Findings run(Cue cue) {
-        Duration patience = options.patience();
+    Measurements run(Cue cue) {
+        Duration timeout = options.timeout();
         int writers = options.servers().size();
-        crowd.join(writers, patience);
+        crowd.join(writers, timeout);
         CrowdSession first = crowd.sessions().getFirst();
-        crowd.demand(first, List.of(Asking.create(root, new byte[0], false)), patience);
+        crowd.demand(first, List.of(CrowdRequests.create(root, new byte[0], false)), timeout);
         for (int i = 0; i < writers; i++) {
             acknowledged.add(new ArrayList<>());
             String path = root + "/" + i;
-            crowd.demand(first, List.of(Asking.create(path, new byte[100], false)), patience);
+            crowd.demand(first, List.of(CrowdRequests.create(path, new byte[100], false)), timeout);
         }
         writing = true;
-        writeUntilAllHave(crowd.now(), patience);
+        writeUntilAllHave(crowd.now(), timeout);
         cue.reached("strike");
         long struck = crowd.now();
         while (!cue.given()) {
             write();
         }
-        writeUntilAllHave(crowd.now(), patience);
-        Findings findings = new Findings();
+        writeUntilAllHave(crowd.now(), timeout);
+        Measurements measurements = new Measurements();
         long[] merged =
                 acknowledged.stream()
                         .flatMap(List::stream)
                         .mapToLong(Long::longValue)
                         .sorted()
                         .toArray();
-        findings.put("gapMillis", gap(merged, struck));
-        findings.put(
+        measurements.put("gapMillis", gap(merged, struck));
+        measurements.put(
                 "slowestMillis",
                 acknowledged.stream()
                         .map(times -> times.stream().mapToLong(Long::longValue).toArray())
                         .mapToDouble(times -> gap(times, struck))
                         .max()
                         .orElse(Double.NaN));
-        findings.put("expired", crowd.refused());
-        return findings;
+        measurements.put("expired", crowd.refused());
+        return measurements;
     }
 
-    private void writeUntilAllHave(long since, Duration patience) {
+    private void writeUntilAllHave(long since, Duration timeout) {
         while (acknowledged.stream()
                 .anyMatch(times ->
                         times.size() < ENOUGH || times.get(times.size() - ENOUGH) < since)) {
             write();
-            if (crowd.now() - since > patience.toNanos()) {
+            if (crowd.now() - since > timeout.toNanos()) {
                 throw new CrowdException(
                         "not all write again: "
                                 + Arrays.toString(nextNanos)
@@ -106,7 +106,7 @@ final class Gap implements Crowd.Listener {
             }
             if (session.isAttached() && session.unanswered() == 0) {
                 nextNanos[index] = now + PAUSE_NANOS;
-                crowd.send(session, Asking.setData(root + "/" + index, new byte[100]));
+                crowd.send(session, CrowdRequests.setData(root + "/" + index, new byte[100]));
             } else if (!session.hasChannel()) {
                 nextNanos[index] = now + PAUSE_NANOS;
                 crowd.connect(session);

@@ -16,13 +16,13 @@ final class Storm {
         this.options = options;
     }
 
-    Findings run(Cue cue) {
-        Duration patience = options.patience();
-        Findings findings = new Findings();
+    Measurements run(Cue cue) {
+        Duration timeout = options.timeout();
+        Measurements measurements = new Measurements();
         crowd.await(cue, "empty");
         long begun = crowd.now();
-        crowd.join(options.sessions(), patience);
-        findings.put("connectMillis", (crowd.now() - begun) / 1e6);
+        crowd.join(options.sessions(), timeout);
+        measurements.put("connectMillis", (crowd.now() - begun) / 1e6);
         crowd.await(cue, "connected");
         double[] millis = new double[options.rounds()];
         for (int round = 0; round < options.rounds(); round++) {
@@ -38,12 +38,12 @@ final class Storm {
             crowd.await(
                     "sessions back",
                     () -> crowd.attached() + crowd.refused() >= options.sessions(),
-                    patience);
+                    timeout);
             millis[round] = (crowd.now() - begun) / 1e6;
         }
-        findings.put("reattachMillis", Findings.median(millis));
-        findings.put("expired", crowd.refused());
+        measurements.put("reattachMillis", Measurements.median(millis));
+        measurements.put("expired", crowd.refused());
         crowd.await(cue, "back");
-        return findings;
+        return measurements;
     }
 }

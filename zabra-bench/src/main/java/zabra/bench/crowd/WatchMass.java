@@ -23,22 +23,22 @@ final class WatchMass {
         crowd.listen(events);
     }
 
-    Findings run(Cue cue) {
-        Duration patience = options.patience();
+    Measurements run(Cue cue) {
+        Duration timeout = options.timeout();
         CrowdSession writer = crowd.join();
-        crowd.await("session", writer::isAttached, patience);
+        crowd.await("session", writer::isAttached, timeout);
         List<byte[]> creates = new ArrayList<>();
         List<byte[]> changes = new ArrayList<>();
         List<byte[]> watches = new ArrayList<>();
-        creates.add(Asking.create(root, new byte[0], false));
+        creates.add(CrowdRequests.create(root, new byte[0], false));
         for (int i = 0; i < options.each(); i++) {
             String path = root + "/" + i;
-            creates.add(Asking.create(path, new byte[100], false));
-            changes.add(Asking.setData(path, new byte[100]));
-            watches.add(Asking.getData(path, true));
+            creates.add(CrowdRequests.create(path, new byte[100], false));
+            changes.add(CrowdRequests.setData(path, new byte[100]));
+            watches.add(CrowdRequests.getData(path, true));
         }
-        crowd.demand(writer, creates, patience);
-        crowd.join(options.sessions(), patience);
+        crowd.demand(writer, creates, timeout);
+        crowd.join(options.sessions(), timeout);
         // Buffers grow by the first requests; what watches occupy is what comes on top.
         readAll(creates.size(), false);
         crowd.await(cue, "before");
@@ -49,20 +49,20 @@ final class WatchMass {
         long all = (long) options.sessions() * options.each();
         begun = crowd.now();
         changes.forEach(change -> crowd.send(writer, change));
-        crowd.await("events", () -> events.count() >= all, patience);
-        Findings findings = new Findings();
-        findings.put("watches", (double) all);
-        findings.put("setMillis", setMillis);
-        findings.put("lastEventMillis", (events.lastNanos() - begun) / 1e6);
-        findings.put("errors", crowd.errors());
+        crowd.await("events", () -> events.count() >= all, timeout);
+        Measurements measurements = new Measurements();
+        measurements.put("watches", (double) all);
+        measurements.put("setMillis", setMillis);
+        measurements.put("lastEventMillis", (events.lastNanos() - begun) / 1e6);
+        measurements.put("errors", crowd.errors());
         crowd.await(cue, "fired");
-        return findings;
+        return measurements;
     }
 
     private void readAll(int count, boolean watch) {
         List<byte[]> reads = new ArrayList<>();
         for (int i = 0; i < count - 1; i++) {
-            reads.add(Asking.getData(root + "/" + i, watch));
+            reads.add(CrowdRequests.getData(root + "/" + i, watch));
         }
         setAll(reads);
     }
@@ -80,7 +80,7 @@ final class WatchMass {
             crowd.await(
                     "answers",
                     () -> crowd.sessions().stream().allMatch(s -> s.unanswered() == 0),
-                    options.patience());
+                    options.timeout());
         }
     }
 }

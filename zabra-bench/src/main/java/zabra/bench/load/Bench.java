@@ -85,7 +85,7 @@ public final class Bench {
     }
 
     private BenchResult runConnected(ExecutorService executor) {
-        Layout layout = new Layout(root, options);
+        ZnodeLayout layout = new ZnodeLayout(root, options);
         layout.prepare((script, limit) -> chore(executor, "prepare", script, limit));
         BenchResult result = measure(executor, layout);
         if (!options.keep()) {
@@ -97,14 +97,14 @@ public final class Bench {
 
     /** Runs a phase on all threads, to its limit. */
     private void chore(
-            ExecutorService executor, String name, IntFunction<Script> scripts, long limit) {
+            ExecutorService executor, String name, IntFunction<RequestSource> scripts, long limit) {
         int forgiven =
                 name.equals("prepare") ? ErrorCode.NODEEXISTS.code() : ErrorCode.NONODE.code();
         long start = System.nanoTime();
         List<Future<?>> work = new ArrayList<>();
         for (int i = 0; i < threads.size(); i++) {
             LoadThread thread = threads.get(i);
-            Phase phase = Phase.chore(scripts.apply(i), limit, forgiven);
+            LoadPhase phase = LoadPhase.chore(scripts.apply(i), limit, forgiven);
             work.add(executor.submit(() -> thread.run(phase)));
         }
         for (Future<?> each : work) {
@@ -115,7 +115,7 @@ public final class Bench {
         }
     }
 
-    private BenchResult measure(ExecutorService executor, Layout layout) {
+    private BenchResult measure(ExecutorService executor, ZnodeLayout layout) {
         List<Future<?>> work = new ArrayList<>();
         long start = System.nanoTime();
         running = true;
@@ -124,8 +124,8 @@ public final class Bench {
         }
         for (int i = 0; i < threads.size(); i++) {
             LoadThread thread = threads.get(i);
-            Phase phase =
-                    new Phase(
+            LoadPhase phase =
+                    new LoadPhase(
                             layout.script(i),
                             options.operations() == 0 ? Long.MAX_VALUE : options.operations(),
                             paceOf(i, start),
@@ -152,12 +152,13 @@ public final class Bench {
     }
 
     /** The thread's share of the rate, shifted so that threads alternate. */
-    private Pace paceOf(int thread, long start) {
+    private SendSchedule paceOf(int thread, long start) {
         if (options.rate() == 0) {
             return null;
         }
         double share = options.rate() / threads.size();
-        return new Pace(start + (long) (1e9 / options.rate() * thread), share, options.burst());
+        return new SendSchedule(
+                start + (long) (1e9 / options.rate() * thread), share, options.burst());
     }
 
     /** Samples about every second; answers whether the work ended by itself. */
@@ -231,7 +232,7 @@ public final class Bench {
         }
 
         private static Histogram[] newHistograms() {
-            Histogram[] histograms = new Histogram[Script.KINDS];
+            Histogram[] histograms = new Histogram[RequestSource.KINDS];
             for (int kind = 0; kind < histograms.length; kind++) {
                 histograms[kind] = Latencies.newHistogram();
             }
@@ -280,8 +281,8 @@ public final class Bench {
             long end = Math.max(sampledNanos, startNanos + 1);
             double seconds = seconds(startNanos, end);
             Histogram both = Latencies.newHistogram();
-            both.add(total[Script.READ]);
-            both.add(total[Script.WRITE]);
+            both.add(total[RequestSource.READ]);
+            both.add(total[RequestSource.WRITE]);
             List<BenchResult.ProcessCost> costs = new ArrayList<>();
             for (int i = 0; i < options.pids().size(); i++) {
                 long pid = options.pids().get(i);
@@ -299,8 +300,8 @@ public final class Bench {
                     options,
                     seconds,
                     LatencySummary.of(both),
-                    LatencySummary.of(total[Script.READ]),
-                    LatencySummary.of(total[Script.WRITE]),
+                    LatencySummary.of(total[RequestSource.READ]),
+                    LatencySummary.of(total[RequestSource.WRITE]),
                     errors(),
                     (bytes() - bytesAtStart) / seconds,
                     selfSpent / 1e9 / seconds,

@@ -48,7 +48,7 @@ public final class BenchReport {
         for (Map.Entry<Integer, Long> error : result.errors().entrySet()) {
             out.format(
                     "  error       %,d x %s\n",
-                    error.getValue(), Complaint.errorName(error.getKey()));
+                    error.getValue(), LoadErrors.errorName(error.getKey()));
         }
         return out.toString();
     }

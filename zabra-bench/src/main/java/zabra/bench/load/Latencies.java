@@ -15,8 +15,8 @@ final class Latencies {
     static final int DIGITS = 3;
     private static final int ERROR_CODES = 256;
 
-    private final SingleWriterRecorder[] recorders = new SingleWriterRecorder[Script.KINDS];
-    private final Histogram[] spares = new Histogram[Script.KINDS];
+    private final SingleWriterRecorder[] recorders = new SingleWriterRecorder[RequestSource.KINDS];
+    private final Histogram[] spares = new Histogram[RequestSource.KINDS];
     private final AtomicLongArray errors = new AtomicLongArray(ERROR_CODES);
 
     private int runKind;
@@ -67,14 +67,6 @@ final class Latencies {
     /** How often {@code code} (-255 … -1; 0 for all others) was answered since the start. */
     long errors(int code) {
         return errors.get(-code);
-    }
-
-    long allErrors() {
-        long sum = 0;
-        for (int i = 0; i < ERROR_CODES; i++) {
-            sum += errors.get(i);
-        }
-        return sum;
     }
 
     /** Adds what was recorded since the last call, kind by kind. */

@@ -26,8 +26,8 @@ import zabra.protocol.RequestHeader;
 final class LoadThread implements AutoCloseable {
     private static final int FRAME_MAX = 256 << 20;
     private static final int BUFFER_LENGTH = 256 << 10;
-    private static final Duration HANDSHAKE_PATIENCE = Duration.ofSeconds(15);
-    private static final Duration CLOSE_PATIENCE = Duration.ofSeconds(2);
+    private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
     private static final long NAP_NANOS = 50_000;
     private static final long LOOK_AFTER_NANOS = 500_000_000;
 
@@ -48,7 +48,7 @@ final class LoadThread implements AutoCloseable {
     private final AtomicLong bytesRead = new AtomicLong();
 
     // The current phase.
-    private Phase phase;
+    private LoadPhase phase;
     private boolean measuring;
     private long paced;
     private int nextPaced;
@@ -100,7 +100,7 @@ final class LoadThread implements AutoCloseable {
 
     /** Connects; the session comes with {@link #awaitSessions}. */
     void connect(int index, int connectionCount, InetSocketAddress server) {
-        SocketChannel socket = Opening.connect(server, (int) HANDSHAKE_PATIENCE.toMillis());
+        SocketChannel socket = Opening.connect(server, (int) HANDSHAKE_TIMEOUT.toMillis());
         try {
             SelectionKey key = socket.register(selector, SelectionKey.OP_READ);
             StreamChannel channel = channels.on(key, server.getHostString(), index);
@@ -116,14 +116,14 @@ final class LoadThread implements AutoCloseable {
 
     /** Waits until each connection has its session. */
     void awaitSessions() {
-        long deadline = clock.getAsLong() + HANDSHAKE_PATIENCE.toNanos();
+        long deadline = clock.getAsLong() + HANDSHAKE_TIMEOUT.toNanos();
         while (true) {
             LoadConnection waiting = firstWithoutSession();
             if (waiting == null) {
                 return;
             }
             if (clock.getAsLong() - deadline > 0) {
-                throw Complaint.noSession(waiting, HANDSHAKE_PATIENCE);
+                throw LoadErrors.noSession(waiting, HANDSHAKE_TIMEOUT);
             }
             select(100);
         }
@@ -139,16 +139,16 @@ final class LoadThread implements AutoCloseable {
     }
 
     /** Runs a phase to its limit or until {@link #stop}; all is answered when it returns. */
-    void run(Phase phase) {
+    void run(LoadPhase phase) {
         run(phase, false);
     }
 
     /** As {@link #run(Phase)}, and each request is recorded in {@link #latencies}. */
-    void measure(Phase phase) {
+    void measure(LoadPhase phase) {
         run(phase, true);
     }
 
-    private void run(Phase phase, boolean measuring) {
+    private void run(LoadPhase phase, boolean measuring) {
         this.phase = phase;
         this.measuring = measuring;
         paced = 0;
@@ -217,7 +217,7 @@ final class LoadThread implements AutoCloseable {
                 sendClosedLoop(connection);
             }
         } catch (IOException e) {
-            throw Complaint.lost(connection, e);
+            throw LoadErrors.lost(connection, e);
         }
     }
 
@@ -233,7 +233,7 @@ final class LoadThread implements AutoCloseable {
 
     /** Sends up to {@code count} requests, due now in the closed loop and by pace in the open. */
     private void send(LoadConnection connection, int count, long now) {
-        Script script = phase.script();
+        RequestSource script = phase.script();
         int longest = script.longestRequest();
         out.clear();
         int sent = 0;
@@ -261,7 +261,7 @@ final class LoadThread implements AutoCloseable {
             connection.channel().write(out);
             out.clear();
         } catch (IOException e) {
-            throw Complaint.lost(connection, e);
+            throw LoadErrors.lost(connection, e);
         }
     }
 
@@ -332,7 +332,7 @@ final class LoadThread implements AutoCloseable {
         connection.restore(in);
         int count = connection.channel().read(in);
         if (count < 0) {
-            throw Complaint.closed(connection);
+            throw LoadErrors.closed(connection);
         }
         bytesRead.lazySet(bytesRead.get() + count);
         in.flip();
@@ -341,7 +341,7 @@ final class LoadThread implements AutoCloseable {
         while (in.remaining() >= 4) {
             int length = in.getInt(in.position());
             if (length < 0 || length > FRAME_MAX) {
-                throw Complaint.frameLength(connection, length);
+                throw LoadErrors.frameLength(connection, length);
             }
             if (in.remaining() - 4 < length) {
                 break;
@@ -360,7 +360,7 @@ final class LoadThread implements AutoCloseable {
             return;
         }
         if (length < ReplyHeader.LENGTH) {
-            throw Complaint.replyTooShort(connection, length);
+            throw LoadErrors.replyTooShort(connection, length);
         }
         int xid = in.getInt(start);
         int error = in.getInt(start + 12);
@@ -371,7 +371,7 @@ final class LoadThread implements AutoCloseable {
             return; // Of watches nobody asked for, none is expected; they are harmless.
         }
         if (connection.inFlight() == 0 || xid != connection.awaitedXid()) {
-            throw Complaint.outOfOrder(connection, xid);
+            throw LoadErrors.outOfOrder(connection, xid);
         }
         onReply(connection, error, length, now);
         connection.onAnswered(xid);
@@ -382,14 +382,14 @@ final class LoadThread implements AutoCloseable {
         int kind = connection.oldestKind();
         if (error != 0 && error != phase.forgiven()) {
             if (phase.strict()) {
-                throw Complaint.refused(connection, error);
+                throw LoadErrors.refused(connection, error);
             }
             latencies.recordError(error);
             return;
         }
         int expected = phase.script().replyLength(kind);
         if (error == 0 && expected >= 0 && length != expected) {
-            throw Complaint.replyLength(connection, length, expected);
+            throw LoadErrors.replyLength(connection, length, expected);
         }
         if (measuring) {
             latencies.record(kind, now - connection.oldestDueNanos());
@@ -407,7 +407,7 @@ final class LoadThread implements AutoCloseable {
     @Override
     public void close() {
         try {
-            long deadline = clock.getAsLong() + CLOSE_PATIENCE.toNanos();
+            long deadline = clock.getAsLong() + CLOSE_TIMEOUT.toNanos();
             for (LoadConnection connection : connections) {
                 if (connection.isReady()) {
                     out.clear();

@@ -19,12 +19,12 @@ final class Opening {
      *
      * @throws BenchException where the server cannot be reached
      */
-    static SocketChannel connect(InetSocketAddress server, int patienceMillis) {
+    static SocketChannel connect(InetSocketAddress server, int timeoutMillis) {
         try {
             SocketChannel channel = SocketChannel.open();
             try {
                 channel.socket().setTcpNoDelay(true);
-                channel.socket().connect(resolved(server), patienceMillis);
+                channel.socket().connect(resolved(server), timeoutMillis);
                 channel.configureBlocking(false);
                 return channel;
             } catch (IOException | BenchException e) {
@@ -57,10 +57,10 @@ final class Opening {
         try {
             response = ConnectResponse.read(new JuteReader(frame));
         } catch (MarshallingException e) {
-            throw Complaint.notTheProtocol(connection, e);
+            throw LoadErrors.notTheProtocol(connection, e);
         }
         if (response.isRefused()) {
-            throw Complaint.sessionRefused(connection);
+            throw LoadErrors.sessionRefused(connection);
         }
     }
 

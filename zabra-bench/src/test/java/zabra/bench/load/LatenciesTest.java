@@ -12,45 +12,45 @@ class LatenciesTest {
     @Test
     void runsOfEqualLatenciesAreCountedInFull() {
         for (int i = 0; i < 5; i++) {
-            latencies.record(Script.READ, 1_000);
+            latencies.record(RequestSource.READ, 1_000);
         }
-        latencies.record(Script.READ, 2_000);
+        latencies.record(RequestSource.READ, 2_000);
         latencies.flush();
         latencies.drainTo(drained);
-        assertThat(drained[Script.READ].getTotalCount()).isEqualTo(6);
-        assertThat(drained[Script.READ].getCountAtValue(1_000)).isEqualTo(5);
-        assertThat(drained[Script.WRITE].getTotalCount()).isZero();
+        assertThat(drained[RequestSource.READ].getTotalCount()).isEqualTo(6);
+        assertThat(drained[RequestSource.READ].getCountAtValue(1_000)).isEqualTo(5);
+        assertThat(drained[RequestSource.WRITE].getTotalCount()).isZero();
     }
 
     @Test
     void kindsAreKeptApartEvenWithinOneRun() {
-        latencies.record(Script.READ, 1_000);
-        latencies.record(Script.WRITE, 1_000);
+        latencies.record(RequestSource.READ, 1_000);
+        latencies.record(RequestSource.WRITE, 1_000);
         latencies.flush();
         latencies.drainTo(drained);
-        assertThat(drained[Script.READ].getTotalCount()).isEqualTo(1);
-        assertThat(drained[Script.WRITE].getTotalCount()).isEqualTo(1);
+        assertThat(drained[RequestSource.READ].getTotalCount()).isEqualTo(1);
+        assertThat(drained[RequestSource.WRITE].getTotalCount()).isEqualTo(1);
     }
 
     @Test
     void eachDrainHasOnlyWhatIsNew() {
-        latencies.record(Script.READ, 1_000);
+        latencies.record(RequestSource.READ, 1_000);
         latencies.flush();
         latencies.drainTo(null);
-        latencies.record(Script.READ, 3_000);
+        latencies.record(RequestSource.READ, 3_000);
         latencies.flush();
         latencies.drainTo(drained);
-        assertThat(drained[Script.READ].getTotalCount()).isEqualTo(1);
-        assertThat(drained[Script.READ].getCountAtValue(3_000)).isEqualTo(1);
+        assertThat(drained[RequestSource.READ].getTotalCount()).isEqualTo(1);
+        assertThat(drained[RequestSource.READ].getCountAtValue(3_000)).isEqualTo(1);
     }
 
     @Test
     void extremesAreClampedNotLost() {
-        latencies.record(Script.WRITE, 0);
-        latencies.record(Script.WRITE, Long.MAX_VALUE);
+        latencies.record(RequestSource.WRITE, 0);
+        latencies.record(RequestSource.WRITE, Long.MAX_VALUE);
         latencies.flush();
         latencies.drainTo(drained);
-        assertThat(drained[Script.WRITE].getTotalCount()).isEqualTo(2);
+        assertThat(drained[RequestSource.WRITE].getTotalCount()).isEqualTo(2);
     }
 
     @Test
@@ -70,11 +70,11 @@ class LatenciesTest {
     @Test
     void percentilesAreMicroseconds() {
         for (int i = 1; i <= 1000; i++) {
-            latencies.record(Script.READ, i * 1_000L);
+            latencies.record(RequestSource.READ, i * 1_000L);
         }
         latencies.flush();
         latencies.drainTo(drained);
-        LatencySummary summary = LatencySummary.of(drained[Script.READ]);
+        LatencySummary summary = LatencySummary.of(drained[RequestSource.READ]);
         assertThat(summary.p50Micros()).isBetween(499.0, 501.0);
         assertThat(summary.p99Micros()).isBetween(989.0, 991.0);
         assertThat(summary.maxMicros()).isBetween(999.0, 1001.0);

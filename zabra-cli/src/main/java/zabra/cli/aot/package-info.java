@@ -1,2 +1,2 @@
-/** {@code zabra aot}: a training run, from which the JVM learns to start a server sooner. */
+/** The command {@code zabra aot}. Its logic is in {@link zabra.tools.aot}. */
 package zabra.cli.aot;

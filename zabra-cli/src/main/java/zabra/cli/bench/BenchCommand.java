@@ -24,6 +24,7 @@ import zabra.bench.load.BenchResult;
 import zabra.bench.load.LatencyChart;
 import zabra.bench.load.Workload;
 import zabra.cli.terminal.ProgressLine;
+import zabra.cli.terminal.ShutdownHook;
 
 /**
  * {@code zabra bench}: loads a server and reports. Exits with 0 after a clean run, 1 if the run
@@ -69,7 +70,7 @@ public final class BenchCommand implements Callable<Integer> {
             arity = "0..1")
     private String workload;
 
-    @Mixin private Servers servers;
+    @Mixin private TargetOptions servers;
 
     @Option(names = "--connections", description = "sessions (${DEFAULT-VALUE})")
     private int connections = 64;
@@ -145,9 +146,7 @@ public final class BenchCommand implements Callable<Integer> {
         ProgressLine line = ProgressLine.on(err, !quiet);
         Bench bench = new Bench(options, interval -> line.show(BenchReport.progress(interval)));
         CountDownLatch ended = new CountDownLatch(1);
-        Thread hook = Thread.ofPlatform().unstarted(() -> stopAndWait(bench, ended));
-        Runtime.getRuntime().addShutdownHook(hook);
-        try {
+        try (var _ = new ShutdownHook(() -> stopAndWait(bench, ended))) {
             BenchResult result = bench.run();
             line.clear();
             out.print(json ? BenchReport.json(result) + "\n" : BenchReport.text(result));
@@ -165,7 +164,6 @@ public final class BenchCommand implements Callable<Integer> {
             return 1;
         } finally {
             ended.countDown();
-            forget(hook);
         }
     }
 
@@ -178,15 +176,6 @@ public final class BenchCommand implements Callable<Integer> {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        }
-    }
-
-    private static void forget(Thread hook) {
-        try {
-            Runtime.getRuntime().removeShutdownHook(hook);
-        } catch (IllegalStateException e) {
-            // The process is ending: the hook is what waits for us.
-            return;
         }
     }
 
@@ -211,8 +200,8 @@ public final class BenchCommand implements Callable<Integer> {
                     .pathLength(pathLength)
                     .znodes(znodes)
                     .readPercent(reads)
-                    .duration(Servers.seconds(duration))
-                    .warmup(Servers.seconds(warmup))
+                    .duration(TargetOptions.seconds(duration))
+                    .warmup(TargetOptions.seconds(warmup))
                     .rate(rate)
                     .burst(burst)
                     .operations(operations)

@@ -13,8 +13,8 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import zabra.bench.crowd.CrowdException;
 import zabra.bench.crowd.CrowdOptions;
+import zabra.bench.crowd.CrowdScenario;
 import zabra.bench.crowd.Cue;
-import zabra.bench.crowd.Occasion;
 
 /** {@code zabra bench crowd}: what only shows with thousands of sessions. */
 @Command(
@@ -42,9 +42,9 @@ import zabra.bench.crowd.Occasion;
         })
 final class CrowdCommand implements Callable<Integer> {
     @Parameters(paramLabel = "OCCASION", description = "fanout, watches, storm, expiry, idle, gap")
-    private String occasion;
+    private String scenario;
 
-    @Mixin private Servers servers;
+    @Mixin private TargetOptions servers;
 
     @Option(names = "--sessions", description = "how many (${DEFAULT-VALUE})")
     private int sessions = 1000;
@@ -61,7 +61,7 @@ final class CrowdCommand implements Callable<Integer> {
     private double rate = 2000;
 
     @Option(names = "--patience", description = "seconds for each step (${DEFAULT-VALUE})")
-    private double patience = 120;
+    private double timeout = 120;
 
     @Option(names = "--cues", description = "wait for a line of input at each cue")
     private boolean cues;
@@ -71,11 +71,11 @@ final class CrowdCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         CommandLine line = spec.commandLine();
-        Occasion chosen =
-                Occasion.of(occasion)
+        CrowdScenario chosen =
+                CrowdScenario.of(scenario)
                         .orElseThrow(() ->
                                 new ParameterException(
-                                        line, "There is no scenario '" + occasion + "'."));
+                                        line, "There is no scenario '" + scenario + "'."));
         PrintWriter out = line.getOut();
         try {
             Cue cue = cues ? new TypedCue(out) : Cue.NOBODY;
@@ -97,7 +97,7 @@ final class CrowdCommand implements Callable<Integer> {
                     rounds,
                     rate,
                     servers.sessionTimeout(),
-                    Servers.seconds(patience),
+                    TargetOptions.seconds(timeout),
                     servers.tls());
         } catch (IllegalArgumentException e) {
             throw new ParameterException(line, e.getMessage(), e);

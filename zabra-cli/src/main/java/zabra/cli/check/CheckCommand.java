@@ -7,11 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -20,15 +17,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-import zabra.cli.client.Certified;
-import zabra.consensus.quorum.Membership;
+import zabra.cli.client.TlsOption;
 import zabra.protocol.MarshallingException;
 import zabra.protocol.quorum.PeerAddress;
-import zabra.server.Occupant;
-import zabra.server.config.DataDirs;
-import zabra.server.config.EnsembleConfig;
-import zabra.server.config.LoadedConfig;
-import zabra.server.config.ServerConfig;
+import zabra.tools.check.CheckReport;
+import zabra.tools.check.Preflight;
+import zabra.tools.connect.ServerAddress;
 
 /** Says what stands in the way of a move from ZooKeeper to Zabra, or back. */
 @Command(
@@ -52,7 +46,6 @@ import zabra.server.config.ServerConfig;
         })
 public final class CheckCommand implements Callable<Integer> {
     private static final Pattern ADDRESSES = Pattern.compile("[^/]+:\\d+(,[^/]+:\\d+)*");
-    private static final long PAUSE_NANOS = 500_000_000;
 
     /** What an argument may be. */
     enum Kind {
@@ -98,7 +91,7 @@ public final class CheckCommand implements Callable<Integer> {
                     "Wait until all servers serve and nothing is in the way, for at most so long.")
     private int waitSeconds;
 
-    @Mixin private Certified certified;
+    @Mixin private TlsOption tls;
 
     @Option(names = "--json", description = "Print one JSON object.")
     private boolean json;
@@ -107,19 +100,29 @@ public final class CheckCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        Findings findings = new Findings();
-        switch (kind == null ? guess() : kind) {
-            case CONFIG -> config(findings);
-            case DATA -> data(findings);
-            case SERVERS -> servers(findings);
-        }
+        Preflight preflight =
+                new Preflight(tls.settings(null).withClientFlags(System.getenv()), waitSeconds);
+        CheckReport report =
+                switch (kind == null ? guess() : kind) {
+                    case CONFIG -> {
+                        refuse(log != null, "--log", "the configuration says where the log is");
+                        yield preflight.checkConfig(Path.of(subject), overrides, offline);
+                    }
+                    case DATA -> {
+                        refuse(!overrides.isEmpty(), "--set", "it belongs to a configuration");
+                        refuse(waitSeconds > 0, "--wait", "a directory does not change by itself");
+                        yield preflight.checkData(
+                                Path.of(subject), log == null ? Path.of(subject) : log);
+                    }
+                    case SERVERS -> preflight.checkServers(servers());
+                };
         PrintWriter out = spec.commandLine().getOut();
         if (json) {
-            out.println(findings.json());
+            out.println(report.json());
         } else {
-            findings.print(out);
+            report.print(out);
         }
-        return findings.isFree() ? 0 : 1;
+        return report.passed() ? 0 : 1;
     }
 
     private Kind guess() {
@@ -137,62 +140,15 @@ public final class CheckCommand implements Callable<Integer> {
                 spec.commandLine(), "'" + subject + "' is no file, no directory and no HOST:PORT");
     }
 
-    private void config(Findings findings) throws IOException {
-        refuse(log != null, "--log", "the configuration says where the log is");
-        Path file = Path.of(subject);
-        Optional<LoadedConfig> loaded = new ConfigCheck(file, overrides, findings).check();
-        if (loaded.isPresent()) {
-            ServerConfig config = loaded.get().config();
-            DataDirs dirs = config.dirs();
-            new DirectoryCheck(dirs, Optional.of(config), Occupant.of(dirs), findings).check();
-            List<String> versions =
-                    offline || Target.of(config).isEmpty()
-                            ? List.of()
-                            : ask(
-                                    Target.of(config),
-                                    config.ensemble().map(EnsembleConfig::membership),
-                                    findings);
-            HostNameCheck.check(file, loaded.get(), versions, findings);
-        }
-    }
-
-    /**
-     * Adds what is so in the end, after the time that servers are given.
-     *
-     * @return the versions of the ZooKeeper servers among them
-     */
-    private List<String> ask(List<Target> targets, Optional<Membership> members, Findings findings)
-            throws IOException {
-        EnsembleCheck servers = new EnsembleCheck(targets, members, waitSeconds > 0);
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(waitSeconds);
-        while (true) {
-            Findings found = new Findings();
-            servers.check(certified.sockets(), found);
-            if (found.isFree() || System.nanoTime() >= deadline) {
-                findings.addAll(found);
-                return servers.zooKeeperVersions();
-            }
-            LockSupport.parkNanos(PAUSE_NANOS);
-        }
-    }
-
-    private void data(Findings findings) {
-        refuse(!overrides.isEmpty(), "--set", "it belongs to a configuration");
-        refuse(waitSeconds > 0, "--wait", "a directory does not change by itself");
-        Path directory = Path.of(subject);
-        DataDirs dirs = new DataDirs(directory, log == null ? directory : log, false);
-        new DirectoryCheck(dirs, Optional.empty(), Occupant.of(dirs), findings).check();
-    }
-
-    private void servers(Findings findings) throws IOException {
+    private List<ServerAddress> servers() {
         refuse(log != null, "--log", "it belongs to a data directory");
         refuse(!overrides.isEmpty(), "--set", "it belongs to a configuration");
-        List<Target> targets = new ArrayList<>();
+        List<ServerAddress> targets = new ArrayList<>();
         for (String address : subject.split(",", -1)) {
             try {
                 PeerAddress server = PeerAddress.parse(address.strip());
                 targets.add(
-                        new Target(
+                        new ServerAddress(
                                 OptionalLong.empty(),
                                 InetSocketAddress.createUnresolved(server.host(), server.port()),
                                 false));
@@ -201,7 +157,7 @@ public final class CheckCommand implements Callable<Integer> {
                         spec.commandLine(), "'" + address + "' is no HOST:PORT", e);
             }
         }
-        ask(targets, Optional.empty(), findings);
+        return targets;
     }
 
     private void refuse(boolean given, String option, String why) {

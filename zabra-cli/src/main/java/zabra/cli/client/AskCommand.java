@@ -18,7 +18,7 @@ import picocli.CommandLine.Spec;
 public final class AskCommand implements Callable<Integer> {
     private static final int WORD_LENGTH = 4;
 
-    @Mixin private Server server;
+    @Mixin private ServerOption server;
 
     @Parameters(
             paramLabel = "WORD",

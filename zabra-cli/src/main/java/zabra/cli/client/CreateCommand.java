@@ -16,7 +16,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  zabra create /hello world"})
 public final class CreateCommand implements Callable<Integer> {
-    @Mixin private Server server;
+    @Mixin private ServerOption server;
 
     @Parameters(index = "0", paramLabel = "PATH", description = "The znode.")
     private String path;

@@ -13,7 +13,7 @@ import zabra.client.ZabraClient;
         description = "Deletes a znode that has no children.",
         mixinStandardHelpOptions = true)
 public final class DeleteCommand implements Callable<Integer> {
-    @Mixin private Server server;
+    @Mixin private ServerOption server;
 
     @Parameters(paramLabel = "PATH", description = "The znode.")
     private String path;

@@ -17,7 +17,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  zabra get /hello"})
 public final class GetCommand implements Callable<Integer> {
-    @Mixin private Server server;
+    @Mixin private ServerOption server;
 
     @Parameters(paramLabel = "PATH", description = "The znode.")
     private String path;

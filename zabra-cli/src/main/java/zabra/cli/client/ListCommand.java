@@ -14,7 +14,7 @@ import picocli.CommandLine.Spec;
         description = "Lists a znode's children, sorted, one on each line.",
         mixinStandardHelpOptions = true)
 public final class ListCommand implements Callable<Integer> {
-    @Mixin private Server server;
+    @Mixin private ServerOption server;
 
     @Parameters(
             arity = "0..1",

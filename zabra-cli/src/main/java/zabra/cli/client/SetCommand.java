@@ -15,7 +15,7 @@ import zabra.client.ZabraClient;
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  zabra set /hello everybody"})
 public final class SetCommand implements Callable<Integer> {
-    @Mixin private Server server;
+    @Mixin private ServerOption server;
 
     @Parameters(index = "0", paramLabel = "PATH", description = "The znode.")
     private String path;

@@ -13,11 +13,9 @@ import picocli.CommandLine.Spec;
 import zabra.cli.terminal.ProgressLine;
 import zabra.json.JsonObject;
 import zabra.protocol.Zxid;
-import zabra.server.config.DataDirs;
 import zabra.storage.Backup;
-import zabra.storage.DirectoryLock;
-import zabra.storage.FileSystemDisk;
-import zabra.storage.StorageException;
+import zabra.tools.data.BackupTool;
+import zabra.tools.data.TimeoutOutputStream;
 
 /** Writes the state in a data directory to standard output. */
 @Command(
@@ -36,9 +34,9 @@ import zabra.storage.StorageException;
             "  zabra backup --log=/var/log/zookeeper /var/lib/zookeeper > backup.zip"
         })
 public final class BackupCommand implements Callable<Integer> {
-    private static final Duration PATIENCE = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    @Mixin private Directories directories;
+    @Mixin private DataOptions directories;
 
     @Option(
             names = "--json",
@@ -61,54 +59,26 @@ public final class BackupCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         PrintWriter err = spec.commandLine().getErr();
-        DataDirs dirs = directories.dirs();
+
         ProgressLine progress = ProgressLine.on(err, !json);
-        try (AttendedOutput attended = new AttendedOutput(out, PATIENCE, BackupCommand::giveUp)) {
-            if (!Directories.holds(dirs.logFiles(), "log.")) {
-                checkNothingLogged(dirs);
-            }
+        try (TimeoutOutputStream guarded =
+                new TimeoutOutputStream(out, TIMEOUT, BackupCommand::abort)) {
+
             progress.show("Checking the snapshot");
             Backup.Summary summary =
-                    Backup.write(
-                            new FileSystemDisk(dirs.snapshotFiles(), false),
-                            new FileSystemDisk(dirs.logFiles(), false),
-                            mayRun(dirs),
-                            progress.watch(attended, "Wrote"),
+                    BackupTool.write(
+                            directories.location(),
+                            progress.watch(guarded, "Wrote"),
                             warning -> err.println("warning: " + warning));
             progress.clear();
             err.println(json ? json(summary) : "Backed up: " + describe(summary));
             return 0;
-        } catch (StorageException e) {
+        } finally {
             progress.clear();
-            throw new IOException(e.getMessage(), e);
         }
     }
 
-    /** A server that was written to has a log: where there is none, it may be elsewhere. */
-    private void checkNothingLogged(DataDirs dirs) throws IOException {
-        boolean noted = Directories.refuseOtherLog(dirs);
-        if (!noted && !directories.isLogGiven()) {
-            throw new IOException(
-                    dirs.logFiles()
-                            + " holds no transaction log. Give the server's zoo.cfg instead of the"
-                            + " directory, or its dataLogDir with --log. If the server has no"
-                            + " dataLogDir and has not written anything yet, use --log="
-                            + dirs.data());
-        }
-    }
-
-    /** ZooKeeper takes no lock, so only a directory that Zabra has used can be known to be idle. */
-    private static boolean mayRun(DataDirs dirs) {
-        try {
-            return DirectoryLock.logs(dirs.snapshotFiles()).isEmpty()
-                    || DirectoryLock.holder(dirs.snapshotFiles()).isPresent();
-        } catch (IOException e) {
-            // This user may not open the lock file.
-            return true;
-        }
-    }
-
-    private static void giveUp() {
+    private static void abort() {
         System.err.println("zabra: standard output was closed before the backup was complete");
         // Not by exit: the thread that writes holds what that waits for.
         Runtime.getRuntime().halt(1);

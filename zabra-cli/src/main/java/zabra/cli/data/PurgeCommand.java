@@ -2,8 +2,6 @@ package zabra.cli.data;
 
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.time.format.DateTimeFormatter;
-import java.time.format.FormatStyle;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -11,12 +9,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
-import zabra.cli.terminal.Dates;
-import zabra.server.config.DataDirs;
-import zabra.storage.DelegatingDisk;
-import zabra.storage.Disk;
-import zabra.storage.FileSystemDisk;
-import zabra.storage.Snapshots;
+import zabra.tools.data.PurgeTool;
 
 /** Removes old snapshots and logs now, as a server does by the hour where it is told to. */
 @Command(
@@ -33,7 +26,7 @@ import zabra.storage.Snapshots;
 public final class PurgeCommand implements Callable<Integer> {
     private static final int KEEP_MIN = 3;
 
-    @Mixin private Directories directories;
+    @Mixin private DataOptions directories;
 
     @Option(
             names = "--keep",
@@ -50,34 +43,11 @@ public final class PurgeCommand implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(), "--keep " + keep + ": it must be 3 or more");
         }
-        DataDirs dirs = directories.dirs();
+
         PrintWriter out = spec.commandLine().getOut();
         PrintWriter err = spec.commandLine().getErr();
-        new Snapshots(
-                        new Told(new FileSystemDisk(dirs.snapshotFiles(), false), out),
-                        new Told(new FileSystemDisk(dirs.logFiles(), false), out),
-                        Snapshots.Compression.NONE)
-                .purge(keep, damage -> err.println("warning: " + damage));
+        PurgeTool.purge(
+                directories.location(), keep, out, damage -> err.println("warning: " + damage));
         return 0;
-    }
-
-    /** Says what is deleted, in the reference's words. */
-    private static final class Told extends DelegatingDisk {
-        private static final Dates DATES =
-                new Dates(DateTimeFormatter.ofLocalizedDateTime(FormatStyle.MEDIUM));
-
-        private final PrintWriter out;
-
-        Told(Disk disk, PrintWriter out) {
-            super(disk);
-            this.out = out;
-        }
-
-        @Override
-        public void delete(String name) throws IOException {
-            String date = DATES.text(modifiedMillis(name));
-            super.delete(name);
-            out.println("Removing file: " + date + "\t" + describe(name));
-        }
     }
 }

@@ -2,6 +2,8 @@ package zabra.cli.ensemble;
 
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,11 +16,20 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-import zabra.cli.client.Access;
+import zabra.cli.client.TlsOption;
 import zabra.cli.terminal.ProgressLine;
+import zabra.cli.terminal.ShutdownHook;
 import zabra.client.ConnectString;
-import zabra.consensus.quorum.Member;
 import zabra.json.JsonObject;
+import zabra.tools.connect.Connector;
+import zabra.tools.connect.Credential;
+import zabra.tools.ensemble.ChangeRequest;
+import zabra.tools.ensemble.ChangeRunner;
+import zabra.tools.ensemble.EnsembleAdmin;
+import zabra.tools.ensemble.EnsembleReport;
+import zabra.tools.ensemble.EnsembleStatus;
+import zabra.tools.ensemble.MembershipChange;
+import zabra.tools.ensemble.RemoteEnsemble;
 
 /** Shows the members of an ensemble, and changes them. */
 @Command(
@@ -57,7 +68,7 @@ public final class EnsembleCommand implements Callable<Integer> {
             arity = "0..1",
             paramLabel = "ACTION",
             description = "add, remove, replace, promote or demote. Without it: show the members.")
-    private Wish.Action action;
+    private ChangeRequest.Action action;
 
     @Parameters(
             index = "1..*",
@@ -75,7 +86,27 @@ public final class EnsembleCommand implements Callable<Integer> {
             description = "One server of the ensemble, or more with commas (localhost:2181).")
     private String servers;
 
-    @Mixin private Access access;
+    @Mixin private TlsOption tls;
+
+    @Option(
+            names = "--client-configuration",
+            paramLabel = "FILE",
+            description = "A file with properties of ZooKeeper's Java client, for TLS and logins.")
+    private Path properties;
+
+    @Option(
+            names = "--auth",
+            paramLabel = "SCHEME:SECRET",
+            description =
+                    "Who asks, as addauth of the shell: digest:super:PASSWORD. Other users of this"
+                            + " machine can see it in the list of processes.")
+    private final List<String> auth = new ArrayList<>();
+
+    @Option(
+            names = "--auth-file",
+            paramLabel = "FILE",
+            description = "The same from a file, with one SCHEME:SECRET on each line.")
+    private Path authFile;
 
     @Option(
             names = "--dry-run",
@@ -96,33 +127,53 @@ public final class EnsembleCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        ConnectString places;
-        Optional<Wish> wish;
+        ConnectString addresses;
+        Optional<ChangeRequest> request;
         try {
-            places = ConnectString.parse(servers);
-            wish = Optional.ofNullable(action).map(what -> Wish.parse(what, words));
+            addresses = ConnectString.parse(servers);
+            request = Optional.ofNullable(action).map(what -> ChangeRequest.parse(what, words));
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), e.getMessage(), e);
         }
-        if (dryRun && wish.isEmpty()) {
+        if (dryRun && request.isEmpty()) {
             throw new ParameterException(spec.commandLine(), "--dry-run needs an action");
         }
-        try (LiveServers live = new LiveServers(places.servers(), access)) {
-            Survey survey = live.look(wish.flatMap(Wish::newcomer));
-            Optional<Change> change =
-                    wish.isEmpty()
+        Connector connector = tls.settings(properties).connector();
+        try (RemoteEnsemble live =
+                new RemoteEnsemble(addresses.servers(), connector, credentials())) {
+            EnsembleStatus status = live.readStatus(request.flatMap(ChangeRequest::newcomer));
+            Optional<MembershipChange> change =
+                    request.isEmpty()
                             ? Optional.empty()
-                            : Change.of(wish.get(), survey.membership(), live.clientPort());
+                            : MembershipChange.of(
+                                    request.get(), status.membership(), live.clientPort());
             if (change.isPresent()) {
-                return dryRun
-                        ? describe(change.get(), survey, course(live))
-                        : make(change.get(), survey, course(live));
+                ChangeRunner runner = runner(live);
+                if (dryRun) {
+                    return show(runner.dryRun(change.get(), status));
+                }
+                try (var _ = new ShutdownHook(() -> say("\nStopped. " + runner.state()))) {
+                    return show(runner.run(change.get(), status));
+                }
             }
-            if (wish.isPresent()) {
+            if (request.isPresent()) {
                 say("Nothing to do: the members are already as you want them.");
             }
-            return show(survey);
+            return show(status);
         }
+    }
+
+    private List<Credential> credentials() throws IOException {
+        List<Credential> all = new ArrayList<>();
+        for (String text : auth) {
+            all.add(Credential.parse(text));
+        }
+        for (String line : authFile == null ? List.<String>of() : Files.readAllLines(authFile)) {
+            if (!line.isBlank()) {
+                all.add(Credential.parse(line.strip()));
+            }
+        }
+        return all;
     }
 
     private void say(String line) {
@@ -131,86 +182,33 @@ public final class EnsembleCommand implements Callable<Integer> {
         err.flush();
     }
 
-    private Course course(Servers live) {
-        return new Course(
+    private ChangeRunner runner(EnsembleAdmin live) {
+        return new ChangeRunner(
                 live,
                 this::say,
-                ProgressLine.on(spec.commandLine().getErr(), !json),
+                ProgressLine.on(spec.commandLine().getErr(), !json)::show,
                 Duration.ofSeconds(timeoutSeconds),
                 PAUSE);
     }
 
-    private int show(Survey survey) {
+    private int show(EnsembleStatus status) {
         PrintWriter out = spec.commandLine().getOut();
-        SurveyReport report = new SurveyReport(survey);
+        EnsembleReport report = new EnsembleReport(status);
         if (json) {
             out.println(report.json());
         } else {
             report.print(out);
         }
-        return survey.hasQuorum() ? 0 : 1;
+        return status.hasQuorum() ? 0 : 1;
     }
 
-    private int make(Change change, Survey before, Course course)
-            throws IOException, InterruptedException {
-        Thread farewell = new Thread(() -> say("\nStopped. " + course.state()), "farewell");
-        Runtime.getRuntime().addShutdownHook(farewell);
-        try {
-            Survey after = course.run(change, before);
-            if (change.leaving() >= 0) {
-                say(
-                        "Server "
-                                + change.leaving()
-                                + " does not belong to the ensemble any more. If it still runs,"
-                                + " stop it.");
-            }
-            return show(after);
-        } finally {
-            forget(farewell);
-        }
-    }
-
-    private static void forget(Thread farewell) {
-        try {
-            Runtime.getRuntime().removeShutdownHook(farewell);
-        } catch (IllegalStateException e) {
-            // It runs already.
-        }
-    }
-
-    private int describe(Change change, Survey survey, Course course)
-            throws IOException, InterruptedException {
-        List<String> lines = new ArrayList<>();
-        lines.add(change.text() + ".");
-        lines.addAll(Sentences.warnings(change.present(), change.next()));
-        Optional<String> obstacle = course.obstacle(change, survey);
-        Optional<Member> newcomer = change.newcomer();
-        if (obstacle.isPresent()) {
-            lines.add("It is not possible now. " + obstacle.get() + ".");
-        } else if (newcomer.isPresent() && !survey.hasCaughtUp(newcomer.get().sid())) {
-            String state =
-                    survey.seat(newcomer.get().sid()).map(Seat::state).orElse("does not answer");
-            lines.add(
-                    "It is possible as soon as server "
-                            + newcomer.get().sid()
-                            + " follows. At present it "
-                            + state
-                            + ".");
-            lines.addAll(Sentences.start(change, newcomer.get()));
-        } else {
-            lines.add("It is possible now.");
-        }
-        lines.add("Nothing was changed.");
-        print(lines, obstacle.isEmpty());
-        return obstacle.isEmpty() ? 0 : 1;
-    }
-
-    private void print(List<String> lines, boolean possible) {
+    private int show(ChangeRunner.DryRun run) {
         PrintWriter out = spec.commandLine().getOut();
-        if (!json) {
-            lines.forEach(out::println);
-            return;
+        if (json) {
+            out.println(new JsonObject().put("possible", run.possible()).put("text", run.lines()));
+        } else {
+            run.lines().forEach(out::println);
         }
-        out.println(new JsonObject().put("possible", possible).put("text", lines));
+        return run.possible() ? 0 : 1;
     }
 }

@@ -1,7 +1,2 @@
-/**
- * {@code zabra ensemble}: who belongs to an ensemble, and how that changes. {@link
- * zabra.cli.ensemble.Wish} is what somebody typed, {@link zabra.cli.ensemble.Change} what it means
- * for the present members, and {@link zabra.cli.ensemble.Course} does it, step by step. They see
- * the servers only through {@link zabra.cli.ensemble.Servers}.
- */
+/** The command {@code zabra ensemble}. Its logic is in {@link zabra.tools.ensemble}. */
 package zabra.cli.ensemble;

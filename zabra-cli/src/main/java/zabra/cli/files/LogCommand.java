@@ -1,21 +1,11 @@
 package zabra.cli.files;
 
-import java.io.BufferedInputStream;
-import java.io.BufferedOutputStream;
 import java.io.BufferedReader;
-import java.io.FileNotFoundException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.InputStreamReader;
-import java.io.OutputStream;
 import java.io.PrintWriter;
-import java.io.RandomAccessFile;
 import java.nio.charset.Charset;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -24,11 +14,8 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import zabra.cli.terminal.TerminalWriter;
-import zabra.protocol.JuteReader;
 import zabra.protocol.MarshallingException;
-import zabra.protocol.txn.LoggedTxn;
-import zabra.storage.LogRecords;
-import zabra.storage.StorageException;
+import zabra.tools.files.LogTool;
 
 /** Prints a transaction log, or writes a better copy of it, in the reference's words. */
 @Command(
@@ -50,7 +37,6 @@ import zabra.storage.StorageException;
             "  zabra log --chop --zxid 0x2a log.1    writes log.1.chopped42"
         })
 public final class LogCommand implements Callable<Integer> {
-    private static final int BUFFER = 1 << 16;
 
     @Parameters(paramLabel = "FILE", description = "A file named log.ZXID.")
     private Path file;
@@ -91,29 +77,25 @@ public final class LogCommand implements Callable<Integer> {
 
     @Spec private CommandSpec spec;
 
-    private PrintWriter out;
-    private final TxnText text = new TxnText(field -> TerminalWriter.oneLine(out, field));
-
     @Override
     public Integer call() throws IOException {
-        out = spec.commandLine().getOut();
-        if (!Files.isReadable(file) || Files.isDirectory(file)) {
-            throw new FileNotFoundException("File doesn't exist or not readable: " + file);
-        }
-        try (InputStream in = new BufferedInputStream(Files.newInputStream(file), BUFFER);
-                LogRecords records = new LogRecords(in, file.toString(), Files.size(file))) {
+        PrintWriter out = spec.commandLine().getOut();
+        try (LogTool log = new LogTool(file, out, field -> TerminalWriter.oneLine(out, field))) {
             if (!json) {
-                out.println(
-                        "ZooKeeper Transactional Log File with dbid "
-                                + records.writer()
-                                + " txnlog format version "
-                                + records.version());
+                log.printHeader();
             }
             if (chop && zxid != null) {
-                return chop(records, parse(zxid));
+                log.chop(parse(zxid));
+            } else if (recover && !dump) {
+                BufferedReader in =
+                        new BufferedReader(
+                                new InputStreamReader(System.in, Charset.defaultCharset()));
+                return log.recover(verbose, yes ? null : () -> answer(in, out)) ? 0 : 1;
+            } else {
+                log.dump(json);
             }
-            return recover && !dump ? recover(records) : dump(records);
-        } catch (StorageException | MarshallingException e) {
+            return 0;
+        } catch (MarshallingException e) {
             throw new IOException(e.getMessage(), e);
         }
     }
@@ -125,85 +107,6 @@ public final class LogCommand implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(), "--zxid: '" + number + "' is no number", e);
         }
-    }
-
-    private int dump(LogRecords records) throws IOException {
-        long count = 0;
-        while (records.next()) {
-            count++;
-            LoggedTxn txn = read(records);
-            boolean intact = records.isIntact();
-            if (json) {
-                out.println(TxnText.json(txn, intact));
-                continue;
-            }
-            if (!intact) {
-                out.println("CRC ERROR - " + text.line(txn));
-            }
-            out.println(text.line(txn));
-        }
-        if (!json) {
-            end(count);
-        }
-        return 0;
-    }
-
-    private static LoggedTxn read(LogRecords records) {
-        return LoggedTxn.read(new JuteReader(records.payload()));
-    }
-
-    private void end(long count) {
-        out.println("EOF reached after " + count + " txns.");
-    }
-
-    private int recover(LogRecords records) throws IOException {
-        Path fixed = file.resolveSibling(file.getFileName() + ".fixed");
-        if (Files.exists(fixed) || !Files.isWritable(fixed.toAbsolutePath().getParent())) {
-            throw new IOException("Recovery file " + fixed + " already exists or not writable");
-        }
-        BufferedReader in =
-                new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset()));
-        Map<Long, byte[]> checksums = new LinkedHashMap<>();
-        long count = 0;
-        while (records.next()) {
-            count++;
-            boolean intact = records.isIntact();
-            if (intact && !verbose) {
-                continue;
-            }
-            String line = text.line(read(records));
-            if (intact) {
-                out.println(line);
-            } else if (yes) {
-                out.println("CRC FIXED - " + line);
-                checksums.put(records.position(), records.rightChecksum());
-            } else {
-                out.println("CRC ERROR - " + line);
-                switch (answer(in, out)) {
-                    case 'y' -> checksums.put(records.position(), records.rightChecksum());
-                    case 'a' -> {
-                        out.println("Recovery aborted.");
-                        return 1;
-                    }
-                    default -> {}
-                }
-            }
-        }
-        end(count);
-        Files.copy(file, fixed);
-        try (RandomAccessFile copy = new RandomAccessFile(fixed.toFile(), "rw")) {
-            for (Map.Entry<Long, byte[]> each : checksums.entrySet()) {
-                copy.seek(each.getKey());
-                copy.write(each.getValue());
-            }
-        }
-        out.println(
-                "Recovery file "
-                        + fixed
-                        + " has been written with "
-                        + checksums.size()
-                        + " fixed CRC error(s)");
-        return 0;
     }
 
     /** The first letter of y(es), n(o) or a(bort); the last one where nobody answers. */
@@ -220,29 +123,5 @@ public final class LogCommand implements Callable<Integer> {
                 return letter;
             }
         }
-    }
-
-    private int chop(LogRecords records, long last) throws IOException {
-        Path chopped = file.resolveSibling(file.getFileName() + ".chopped" + last);
-        long count = 0;
-        boolean found = false;
-        OutputStream created = Files.newOutputStream(chopped, StandardOpenOption.CREATE_NEW);
-        try (OutputStream copy = new BufferedOutputStream(created, BUFFER)) {
-            LogRecords.begin(copy);
-            while (!found && records.next()) {
-                records.copyTo(copy);
-                count++;
-                found = read(records).zxid() == last;
-            }
-        } finally {
-            if (!found) {
-                Files.deleteIfExists(chopped);
-            }
-        }
-        if (!found) {
-            throw new IOException(file + " has no transaction 0x" + Long.toHexString(last));
-        }
-        out.println("Chopping at " + last + " new log has " + count + " records");
-        return 0;
     }
 }

@@ -11,11 +11,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-import zabra.protocol.snapshot.StateVisitor;
 import zabra.server.run.ServerExit;
-import zabra.storage.FileSystemDisk;
-import zabra.storage.SnapshotReader;
-import zabra.storage.StorageException;
+import zabra.tools.files.SizeDifference;
+import zabra.tools.files.SizeTree;
+import zabra.tools.files.SnapshotFile;
 
 /** Prints a snapshot, in the reference's words. */
 @Command(
@@ -92,50 +91,20 @@ public final class SnapshotCommand implements Callable<Integer> {
             }
         }
         PrintWriter out = spec.commandLine().getOut();
-        try {
-            if (right != null) {
-                SizeTree rightSizes = new SizeTree();
-                read(right, rightSizes);
-                SizeTree sizes = new SizeTree();
-                read(file, sizes);
-                new SizeDifference(bytes, nodes, out).print(sizes.levels(), rightSizes.levels());
-            } else if (summary != null || ncdu) {
-                SizeTree sizes = new SizeTree();
-                read(file, sizes);
-                if (ncdu) {
-                    sizes.writeNcdu(out);
-                } else {
-                    sizes.writeSummary(summary, depth == 0 ? Integer.MAX_VALUE : depth, out);
-                }
-            } else if (json) {
-                read(file, new SnapshotJson(out));
-            } else {
-                // The first line has the number of all that follow.
-                long znodes = read(file, new IgnoredState()).znodeCount();
-                SnapshotText text = new SnapshotText(out, data);
-                text.begin(znodes);
-                SnapshotReader.Summary read = read(file, text);
-                text.end(read.hasLastZxid() ? read.lastZxid() : zxidOfName());
-            }
-        } catch (StorageException e) {
-            throw new IOException(e.getMessage(), e);
+        SnapshotFile snapshot = new SnapshotFile(file);
+        if (right != null) {
+            SizeTree rightSizes = new SnapshotFile(right).sizes();
+            new SizeDifference(bytes, nodes, out)
+                    .print(snapshot.sizes().levels(), rightSizes.levels());
+        } else if (ncdu) {
+            snapshot.sizes().writeNcdu(out);
+        } else if (summary != null) {
+            snapshot.sizes().writeSummary(summary, depth == 0 ? Integer.MAX_VALUE : depth, out);
+        } else if (json) {
+            snapshot.printJson(out);
+        } else {
+            snapshot.print(out, data);
         }
         return 0;
-    }
-
-    private static SnapshotReader.Summary read(Path file, StateVisitor visitor) throws IOException {
-        Path directory = file.toAbsolutePath().getParent();
-        return SnapshotReader.read(
-                new FileSystemDisk(directory, false), file.getFileName().toString(), visitor);
-    }
-
-    /** Old snapshots say only in their name how far they go. */
-    private long zxidOfName() {
-        String[] parts = file.getFileName().toString().split("\\.", -1);
-        try {
-            return Long.parseUnsignedLong(parts[parts.length > 1 ? 1 : 0], 16);
-        } catch (NumberFormatException e) {
-            return 0;
-        }
     }
 }

@@ -92,7 +92,7 @@ final class AclCommands {
             try {
                 reply.await();
             } catch (ClientException e) {
-                refusals.add(Refusals.text(e));
+                refusals.add(ErrorMessages.text(e));
             }
         }
         if (!refusals.isEmpty()) {

@@ -6,12 +6,10 @@ import java.util.List;
 import java.util.Map;
 import zabra.protocol.Acl;
 import zabra.protocol.Id;
+import zabra.tools.text.AclLetters;
 
 /** ACLs as people write them: {@code scheme:id:perms,…}. */
 final class AclText {
-    private static final String LETTERS = "cdrwa";
-    private static final List<Integer> BITS =
-            List.of(Acl.CREATE, Acl.DELETE, Acl.READ, Acl.WRITE, Acl.ADMIN);
 
     private AclText() {}
 
@@ -45,29 +43,19 @@ final class AclText {
         int permissions = 0;
         for (int i = 0; i < letters.length(); i++) {
             char letter = letters.charAt(i);
-            int index = LETTERS.indexOf(letter);
-            if (index < 0) {
+            int bit = AclLetters.bit(letter);
+            if (bit == 0) {
                 throw new ShellException("Unknown perm type: " + letter + "; nothing was changed");
             }
-            permissions |= BITS.get(index);
+            permissions |= bit;
         }
         return permissions;
-    }
-
-    private static String letters(int permissions) {
-        StringBuilder letters = new StringBuilder();
-        for (int i = 0; i < LETTERS.length(); i++) {
-            if ((permissions & BITS.get(i)) != 0) {
-                letters.append(LETTERS.charAt(i));
-            }
-        }
-        return letters.toString();
     }
 
     static void print(List<Acl> list, Output output) {
         List<Map<String, Object>> json = new ArrayList<>();
         for (Acl acl : list) {
-            String permissions = letters(acl.perms());
+            String permissions = AclLetters.of(acl.perms());
             output.oneLine("'" + acl.id().scheme() + ",'" + acl.id().id());
             output.line(": " + permissions);
             Map<String, Object> entry = new LinkedHashMap<>();

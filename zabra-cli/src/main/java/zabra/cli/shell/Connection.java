@@ -1,13 +1,11 @@
 package zabra.cli.shell;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -16,18 +14,18 @@ import java.util.concurrent.TimeoutException;
 import zabra.client.ClientBuilder;
 import zabra.client.ClientException;
 import zabra.client.ConnectString;
-import zabra.client.Login;
 import zabra.client.SessionState;
-import zabra.client.Sockets;
 import zabra.client.WatchEvent;
 import zabra.client.WatchKind;
 import zabra.client.Watcher;
 import zabra.client.ZabraClient;
+import zabra.tools.connect.Connector;
+import zabra.tools.connect.Credential;
 
 /** The shell's session, which may be closed and opened again, also with other servers. */
 final class Connection {
     /** A command fails where no server can be reached for so long. */
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
     /**
      * How sessions are opened.
@@ -35,14 +33,7 @@ final class Connection {
      * @param timeout also how long {@link #await} waits
      * @param inputIsFree whether standard input holds no commands
      */
-    record Options(
-            Duration timeout,
-            boolean readOnly,
-            Sockets sockets,
-            Optional<Login> login,
-            boolean inputIsFree) {}
-
-    private record Proof(String scheme, String secret) {}
+    record Options(Duration timeout, boolean readOnly, Connector connector, boolean inputIsFree) {}
 
     private final Options options;
     private final Output output;
@@ -50,7 +41,7 @@ final class Connection {
     private final Watcher watcher = this::onEvent;
 
     /** What a new session is told, too, when the old one has expired. */
-    private final List<Proof> proofs = new ArrayList<>();
+    private final List<Credential> credentials = new ArrayList<>();
 
     private String servers;
     private ZabraClient client;
@@ -72,7 +63,7 @@ final class Connection {
         }
         close();
         servers = to;
-        proofs.clear();
+        credentials.clear();
         begin(parsed);
     }
 
@@ -80,18 +71,17 @@ final class Connection {
         CompletableFuture<Void> first = new CompletableFuture<>();
         connected = first;
         ClientBuilder builder =
-                ZabraClient.to(to)
-                        .timeout(options.timeout())
-                        .patience(PATIENCE)
+                options.connector()
+                        .client(to, options.timeout())
+                        .patience(TIMEOUT)
                         .readOnly(options.readOnly())
-                        .sockets(options.sockets())
                         .listener((state, reason) -> onState(state, reason, first));
         if (!output.isAttended()) {
             // An event is printed before the reply that follows it. At a terminal it may have to
             // wait for somebody's keys, and must not keep replies from being read.
             builder.events(Runnable::run);
         }
-        options.login().ifPresent(builder::login);
+
         client = builder.connect();
     }
 
@@ -108,7 +98,7 @@ final class Connection {
         boolean expected = state == SessionState.CLOSED || !first.isDone();
         if (!expected || !output.isJson()) {
             tell(name, "None", null, -1, state == SessionState.CLOSED ? "" : reason);
-            if (state == SessionState.CONNECTED && options.login().isPresent()) {
+            if (state == SessionState.CONNECTED && options.connector().login().isPresent()) {
                 tell("SaslAuthenticated", "None", null, -1, "");
             }
         }
@@ -197,19 +187,16 @@ final class Connection {
     ZabraClient client() {
         if (client.state() == SessionState.EXPIRED) {
             begin(ConnectString.parse(servers));
-            proofs.forEach(each -> client.addAuth(each.scheme(), bytes(each.secret())));
+            credentials.forEach(each -> each.addTo(client));
         }
         return client;
     }
 
     /** Proves who we are, also after an expiry. */
     void prove(String scheme, String secret) throws InterruptedException {
-        client().addAuth(scheme, bytes(secret)).await();
-        proofs.add(new Proof(scheme, secret));
-    }
-
-    private static byte[] bytes(String text) {
-        return text.getBytes(StandardCharsets.UTF_8);
+        Credential credential = new Credential(scheme, secret);
+        credential.addTo(client()).await();
+        credentials.add(credential);
     }
 
     /**

@@ -60,7 +60,7 @@ final class Shell {
 
     /** Runs one line; an empty one does nothing. */
     void run(String line) throws InterruptedException {
-        List<String> words = Words.of(line);
+        List<String> words = Tokenizer.of(line);
         if (!words.isEmpty()) {
             lines.add(line);
             run(words);
@@ -89,7 +89,7 @@ final class Shell {
             output.refusal(e.getMessage(), e.code(), null);
         } catch (ClientException e) {
             exitCode = FAILED;
-            output.refusal(Refusals.text(e), e.code().name(), e.path());
+            output.refusal(ErrorMessages.text(e), e.code().name(), e.path());
         } catch (IOException e) {
             exitCode = FAILED;
             output.refusal(Failure.text(e), "IO", null);
@@ -130,7 +130,7 @@ final class Shell {
         if (number < 0 || number >= lines.size()) {
             throw new ShellException("Command index out of range");
         }
-        List<String> words = Words.of(lines.get(number));
+        List<String> words = Tokenizer.of(lines.get(number));
         if (words.getFirst().equals("redo")) {
             throw new ShellException("No redoing redos");
         }

@@ -17,9 +17,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-import zabra.cli.client.Certified;
-import zabra.cli.client.ClientProperties;
-import zabra.client.Sockets;
+import zabra.cli.client.TlsOption;
 
 /** The shell, with the options of {@code zkCli.sh}. */
 @Command(
@@ -72,7 +70,7 @@ public final class ShellCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print each result as one line of JSON.")
     private boolean json;
 
-    @Mixin private Certified certified;
+    @Mixin private TlsOption tls;
 
     @Parameters(paramLabel = "COMMAND", description = "The command to run; 'help' lists them.")
     private List<String> command = List.of();
@@ -85,16 +83,14 @@ public final class ShellCommand implements Callable<Integer> {
         Console console = command.isEmpty() ? System.console() : null;
         boolean attended = console != null && console.isTerminal();
         boolean coloured = attended && System.getenv("NO_COLOR") == null;
-        ClientProperties clients = ClientProperties.read(properties);
-        Sockets sockets = certified.isGiven() ? certified.sockets() : clients.sockets();
+
         Output output = new Output(out, spec.commandLine().getErr(), json, attended, coloured);
         Connection connection =
                 new Connection(
                         new Connection.Options(
                                 Duration.ofMillis(timeoutMillis),
                                 readOnly,
-                                sockets,
-                                clients.login(),
+                                tls.settings(properties).connector(),
                                 !command.isEmpty()),
                         output);
         Shell shell = new Shell(connection, output, attended);

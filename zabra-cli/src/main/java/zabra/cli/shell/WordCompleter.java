@@ -13,7 +13,7 @@ import zabra.protocol.Paths;
 
 /** Completes commands, their options, and paths. */
 final class WordCompleter implements Completer {
-    private static final int PATIENCE_SECONDS = 2;
+    private static final int TIMEOUT_SECONDS = 2;
 
     private final Shell shell;
     private final Connection connection;
@@ -51,7 +51,7 @@ final class WordCompleter implements Completer {
         String parent = Paths.parent(begun);
         try {
             Children children =
-                    connection.client().children(parent).get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+                    connection.client().children(parent).get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
             children.names().forEach(name -> candidates.add(part(Paths.child(parent, name))));
         } catch (ExecutionException | TimeoutException e) {
             // Nothing to offer: the command itself will say why.

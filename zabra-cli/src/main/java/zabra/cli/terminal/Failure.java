@@ -8,6 +8,7 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
+import zabra.storage.StorageException;
 
 /** The message for a user when a command fails: one line, without a stack trace. */
 public final class Failure {
@@ -23,6 +24,7 @@ public final class Failure {
         return switch (failure) {
             case UncheckedIOException e -> text(e.getCause());
             case IOException e -> text(e);
+            case StorageException e -> e.getMessage();
             default -> throw failure;
         };
     }

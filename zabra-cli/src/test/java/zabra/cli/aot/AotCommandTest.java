@@ -1,7 +1,6 @@
 package zabra.cli.aot;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.entry;
 
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -10,16 +9,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
-import zabra.server.config.ConfigReader;
-import zabra.server.config.ServerConfig;
 
 /** Of what goes wrong; that it goes well is seen where the jars are, by {@code .ci/smoke}. */
 class AotCommandTest {
@@ -91,39 +85,5 @@ class AotCommandTest {
         launcher("echo \"$SERVER_JVMFLAGS $1 $2 $(cat $2)\"", "exit 7");
         execute();
         assertThat(err.toString()).containsPattern("-Xshare:auto server zoo.cfg dataDir=data\n");
-    }
-
-    @Test
-    void theMembersBesideItAreOfOneEnsemble() throws Exception {
-        List<Integer> ports =
-                IntStream.range(20_001, 20_001 + TrialEnsemble.PORTS).boxed().toList();
-        TrialEnsemble ensemble = TrialEnsemble.write(directory, ports);
-        assertThat(ensemble.files()).hasSize(3);
-        for (int i = 0; i < 3; i++) {
-            Path file = directory.resolve(ensemble.files().get(i));
-            ServerConfig config =
-                    ConfigReader.ofThisProcess()
-                            .read(file, List.of("dataDir=" + directory.resolve("member" + (i + 1))))
-                            .config();
-            assertThat(config.ensemble().orElseThrow().sid()).isEqualTo(i + 1);
-            assertThat(config.ensemble().orElseThrow().membership().voters()).hasSize(3);
-            assertThat(config.clientPort().port()).isEqualTo(ensemble.clients().get(i).getPort());
-        }
-    }
-
-    @Test
-    void theTrainedServerHasNothingOfTheRealOneButItsFlags() {
-        Map<String, String> environment =
-                new TreeMap<>(
-                        Map.of(
-                                "ZABRA_SET_DATADIR", "/real",
-                                "SERVER_JVMFLAGS", "-XX:+UseZGC",
-                                "PATH", "/bin"));
-        TrialServer.prepare(environment, List.of("-XX:A", "-XX:B"));
-        assertThat(environment)
-                .containsOnly(
-                        entry("SERVER_JVMFLAGS", "-XX:+UseZGC -XX:A -XX:B"),
-                        entry("PATH", "/bin"),
-                        entry("ZABRA_NO_BUILD", "yes"));
     }
 }

@@ -111,7 +111,7 @@ class BenchCommandTest {
         "[::1]:2183, ::1, 2183"
     })
     void addressesHaveAnOptionalPort(String text, String host, int port) {
-        Servers servers = new Servers();
+        TargetOptions servers = new TargetOptions();
         CommandSpec command =
                 CommandSpec.create().addMixin("servers", CommandSpec.forAnnotatedObject(servers));
         new CommandLine(command).parseArgs("-c", text);

@@ -17,9 +17,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import zabra.bench.crowd.CrowdOptions;
+import zabra.bench.crowd.CrowdScenario;
 import zabra.bench.crowd.Cue;
-import zabra.bench.crowd.Findings;
-import zabra.bench.crowd.Occasion;
+import zabra.bench.crowd.Measurements;
 import zabra.bench.load.CannedServer;
 import zabra.network.client.ClientPortOptions;
 import zabra.server.ZabraServer;
@@ -42,11 +42,11 @@ class CrowdTest {
         server.close();
     }
 
-    private Findings run(Occasion occasion, int sessions, int each) {
-        return run(server.clientPort(), occasion, sessions, each);
+    private Measurements run(CrowdScenario scenario, int sessions, int each) {
+        return run(server.clientPort(), scenario, sessions, each);
     }
 
-    private Findings run(int port, Occasion occasion, int sessions, int each) {
+    private Measurements run(int port, CrowdScenario scenario, int sessions, int each) {
         InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
         CrowdOptions options =
                 new CrowdOptions(
@@ -70,14 +70,14 @@ class CrowdTest {
                         return true;
                     }
                 };
-        return occasion.run(options, noted);
+        return scenario.run(options, noted);
     }
 
     @Test
     void everyWatcherHearsOfTheChange() {
-        Findings findings = run(Occasion.FANOUT, 20, 1);
-        assertThat(findings.get("lastEventMillis")).isPositive();
-        assertThat(findings.get("errors")).isZero();
+        Measurements measurements = run(CrowdScenario.FANOUT, 20, 1);
+        assertThat(measurements.get("lastEventMillis")).isPositive();
+        assertThat(measurements.get("errors")).isZero();
         assertThat(points).containsExactly("ready", "fired");
     }
 
@@ -88,10 +88,10 @@ class CrowdTest {
         try (ExecutorService executor = Executors.newSingleThreadExecutor()) {
             Future<?> serving = executor.submit(canned);
             try {
-                Findings fanOut = run(canned.port(), Occasion.FANOUT, 20, 1);
+                Measurements fanOut = run(canned.port(), CrowdScenario.FANOUT, 20, 1);
                 assertThat(fanOut.get("lastEventMillis")).isPositive();
                 assertThat(fanOut.get("errors")).isZero();
-                assertThat(run(canned.port(), Occasion.STORM, 20, 1).get("expired")).isZero();
+                assertThat(run(canned.port(), CrowdScenario.STORM, 20, 1).get("expired")).isZero();
             } finally {
                 canned.close();
                 serving.get();
@@ -101,38 +101,38 @@ class CrowdTest {
 
     @Test
     void everyWatchOfEverySessionFires() {
-        Findings findings = run(Occasion.WATCHES, 7, 150);
-        assertThat(findings.get("watches")).isEqualTo(1050);
-        assertThat(findings.get("errors")).isZero();
+        Measurements measurements = run(CrowdScenario.WATCHES, 7, 150);
+        assertThat(measurements.get("watches")).isEqualTo(1050);
+        assertThat(measurements.get("errors")).isZero();
         assertThat(points).containsExactly("before", "watching", "fired");
     }
 
     @Test
     void allComeBackAfterAStormWithTheirSessions() {
-        Findings findings = run(Occasion.STORM, 25, 1);
-        assertThat(findings.get("expired")).isZero();
+        Measurements measurements = run(CrowdScenario.STORM, 25, 1);
+        assertThat(measurements.get("expired")).isZero();
         assertThat(points).containsExactly("empty", "connected", "back");
     }
 
     @Test
     void ephemeralsEndWithTheirSilentSessionsWhileOthersWrite() {
-        Findings findings = run(Occasion.EXPIRY, 5, 4);
-        assertThat(findings.get("errors")).isZero();
-        assertThat(findings.get("duringWrites")).isPositive();
+        Measurements measurements = run(CrowdScenario.EXPIRY, 5, 4);
+        assertThat(measurements.get("errors")).isZero();
+        assertThat(measurements.get("duringWrites")).isPositive();
     }
 
     @Test
     void nothingHappensToIdleSessions() {
-        Findings findings = run(Occasion.IDLE, 10, 1);
-        assertThat(findings.get("attached")).isEqualTo(10);
-        assertThat(findings.get("lost")).isZero();
+        Measurements measurements = run(CrowdScenario.IDLE, 10, 1);
+        assertThat(measurements.get("attached")).isEqualTo(10);
+        assertThat(measurements.get("lost")).isZero();
     }
 
     @Test
     void aGapIsThatOfTheWriters() {
-        Findings findings = run(Occasion.GAP, 1, 1);
-        assertThat(findings.get("gapMillis")).isPositive();
-        assertThat(findings.get("expired")).isZero();
+        Measurements measurements = run(CrowdScenario.GAP, 1, 1);
+        assertThat(measurements.get("gapMillis")).isPositive();
+        assertThat(measurements.get("expired")).isZero();
         assertThat(points).containsExactly("strike");
     }
 }

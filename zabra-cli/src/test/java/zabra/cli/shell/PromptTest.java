@@ -23,10 +23,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import zabra.cli.TestServer;
 import zabra.server.ZabraServer;
+import zabra.tools.connect.Connector;
 
 /** Somebody types at a terminal. */
 final class PromptTest {
-    private static final int PATIENCE_SECONDS = 60;
+    private static final int TIMEOUT_SECONDS = 60;
     private static final String UP = "\u001bOA";
     private static final String CTRL_C = "\u0003";
     private static final String CTRL_D = "\u0004";
@@ -43,7 +44,7 @@ final class PromptTest {
 
         /** Waits until it has the text, and forgets all up to there. */
         synchronized void await(String wanted) throws InterruptedException {
-            long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+            long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
             while (text.indexOf(wanted) < 0) {
                 assertThat(System.nanoTime()).as("no '%s' in '%s'", wanted, text).isLessThan(end);
                 wait(TimeUnit.SECONDS.toMillis(1));
@@ -74,8 +75,7 @@ final class PromptTest {
                         new Connection.Options(
                                 Duration.ofSeconds(30),
                                 false,
-                                Socket::new,
-                                Optional.empty(),
+                                new Connector(Socket::new, Optional.empty()),
                                 false),
                         output);
         Shell shell = new Shell(connection, output, true);
@@ -138,7 +138,7 @@ final class PromptTest {
         type(UP + UP + "\r");
         screen.await("Node already exists: /once");
         type(CTRL_D);
-        ended.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        ended.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         assertThat(Files.readString(history)).contains("create /once x").doesNotContain("secret");
     }
 
@@ -149,7 +149,7 @@ final class PromptTest {
         type("ls /\r");
         screen.await("[zookeeper]");
         type(CTRL_D);
-        ended.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        ended.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
     @Test

@@ -14,11 +14,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import zabra.cli.dev.FreePorts;
 import zabra.client.ZabraClient;
 import zabra.server.ZabraServer;
 import zabra.server.config.ConfigReader;
 import zabra.server.config.ServerConfig;
+import zabra.tools.dev.FreePorts;
 
 /**
  * Follows "The quorum is lost for good" in operations.md: servers 2 and 3 have lost their disks.

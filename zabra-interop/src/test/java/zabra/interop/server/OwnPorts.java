@@ -6,7 +6,7 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
-import zabra.cli.dev.FreePorts;
+import zabra.tools.dev.FreePorts;
 
 /**
  * TCP ports of the loopback interface for servers that are killed and come back. As long as this

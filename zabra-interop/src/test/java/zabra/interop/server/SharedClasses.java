@@ -12,7 +12,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import zabra.cli.dev.FreePorts;
+import zabra.tools.dev.FreePorts;
 
 /**
  * An archive of the classes that a server loads. These tests start hundreds of processes, and each

@@ -45,7 +45,7 @@ final class HttpExchange extends ChannelInboundHandlerAdapter {
     private static final String READING = "GET, HEAD";
 
     private final Map<String, HttpPage> pages;
-    private final Patience patience;
+    private final IdleTimeout timeout;
     private final boolean secure;
     private final Optional<X509Certificate> certificate;
     private boolean answering;
@@ -65,11 +65,11 @@ final class HttpExchange extends ChannelInboundHandlerAdapter {
      */
     HttpExchange(
             Map<String, HttpPage> pages,
-            Patience patience,
+            IdleTimeout timeout,
             boolean secure,
             Optional<X509Certificate> certificate) {
         this.pages = pages;
-        this.patience = patience;
+        this.timeout = timeout;
         this.secure = secure;
         this.certificate = certificate;
     }
@@ -92,7 +92,7 @@ final class HttpExchange extends ChannelInboundHandlerAdapter {
     }
 
     private void take(ChannelHandlerContext ctx, HttpContent content) {
-        patience.extend();
+        timeout.extend();
         bodyEnded = content instanceof LastHttpContent;
         if (answered) {
             if (bodyEnded) {
@@ -261,7 +261,7 @@ final class HttpExchange extends ChannelInboundHandlerAdapter {
                 if (!ctx.channel().isActive()) {
                     throw new IOException("the connection broke");
                 }
-                patience.extend();
+                timeout.extend();
                 piece = in.readNBytes(PIECE_BYTES);
             }
             return ctx.writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT);

@@ -108,23 +108,23 @@ public final class HttpServer implements AutoCloseable {
             }
             open.add(accepted);
             accepted.closeFuture().addListener(_ -> open.remove(accepted));
-            Patience patience = new Patience(accepted, limits.lifeMillis());
+            IdleTimeout timeout = new IdleTimeout(accepted, limits.lifeMillis());
             if (tls.isPresent()) {
-                tls.get().greet(accepted, new Speech(pages, patience));
+                tls.get().greet(accepted, new HttpPipeline(pages, timeout));
             } else {
-                new Speech(pages, patience).plain(accepted);
+                new HttpPipeline(pages, timeout).plain(accepted);
             }
         }
     }
 
     /** What serves one connection, once it is known whether it speaks TLS. */
-    private final class Speech implements TlsPort.Arrivals {
+    private final class HttpPipeline implements TlsPort.Arrivals {
         private final Map<String, HttpPage> pages;
-        private final Patience patience;
+        private final IdleTimeout timeout;
 
-        Speech(Map<String, HttpPage> pages, Patience patience) {
+        HttpPipeline(Map<String, HttpPage> pages, IdleTimeout timeout) {
             this.pages = pages;
-            this.patience = patience;
+            this.timeout = timeout;
         }
 
         @Override
@@ -145,7 +145,7 @@ public final class HttpServer implements AutoCloseable {
                                     new HttpDecoderConfig()
                                             .setMaxInitialLineLength(limits.lineBytesMax())
                                             .setMaxHeaderSize(limits.headerBytesMax())))
-                    .addLast(new HttpExchange(pages, patience, secure, certificate));
+                    .addLast(new HttpExchange(pages, timeout, secure, certificate));
         }
     }
 }

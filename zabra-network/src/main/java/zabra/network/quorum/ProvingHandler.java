@@ -25,7 +25,7 @@ import zabra.protocol.quorum.AuthPacket.Status;
  */
 final class ProvingHandler extends ChannelDuplexHandler {
     private final AuthSteps steps;
-    private final int patienceMillis;
+    private final int timeoutMillis;
     private final Consumer<String> failed;
     private final ByteBuf input = Unpooled.buffer(0);
 
@@ -49,12 +49,12 @@ final class ProvingHandler extends ChannelDuplexHandler {
 
     /**
      * @param election whether this is the other server's election port
-     * @param patienceMillis for the whole exchange
+     * @param timeoutMillis for the whole exchange
      * @param failed takes the reason, for the operator
      */
-    ProvingHandler(boolean election, int patienceMillis, AuthSteps steps, Consumer<String> failed) {
+    ProvingHandler(boolean election, int timeoutMillis, AuthSteps steps, Consumer<String> failed) {
         this.awaitsIntroduction = election;
-        this.patienceMillis = patienceMillis;
+        this.timeoutMillis = timeoutMillis;
         this.steps = steps;
         this.failed = failed;
     }
@@ -83,8 +83,8 @@ final class ProvingHandler extends ChannelDuplexHandler {
         deadline =
                 ctx.executor()
                         .schedule(
-                                () -> fail(ctx, "no answer in " + patienceMillis + " ms"),
-                                patienceMillis,
+                                () -> fail(ctx, "no answer in " + timeoutMillis + " ms"),
+                                timeoutMillis,
                                 TimeUnit.MILLISECONDS);
         step(ctx, null);
     }

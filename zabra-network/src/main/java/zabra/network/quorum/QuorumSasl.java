@@ -25,18 +25,18 @@ public final class QuorumSasl {
     /** Null where nobody asks. */
     private final QuorumLogins logins;
 
-    private final int patienceMillis;
+    private final int timeoutMillis;
 
-    private QuorumSasl(QuorumLogins logins, int patienceMillis) {
+    private QuorumSasl(QuorumLogins logins, int timeoutMillis) {
         this.logins = logins;
-        this.patienceMillis = patienceMillis;
+        this.timeoutMillis = timeoutMillis;
     }
 
     /**
-     * @param patienceMillis for another server to ask this one
+     * @param timeoutMillis for another server to ask this one
      */
-    public static QuorumSasl of(QuorumLogins logins, int patienceMillis) {
-        return new QuorumSasl(logins, patienceMillis);
+    public static QuorumSasl of(QuorumLogins logins, int timeoutMillis) {
+        return new QuorumSasl(logins, timeoutMillis);
     }
 
     /** A server connected to this one. The channel has no handler above TLS yet. */
@@ -64,7 +64,7 @@ public final class QuorumSasl {
                     .addLast(
                             new ProvingHandler(
                                     port == ServerPort.Kind.ELECTION,
-                                    patienceMillis,
+                                    timeoutMillis,
                                     new AuthSteps(THREADS, () -> logins.connect(host)),
                                     line(channel, "Cannot log in to %s, the %s port: ", port)));
         }

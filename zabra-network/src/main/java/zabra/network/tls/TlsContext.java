@@ -26,7 +26,6 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
-import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
@@ -204,18 +203,6 @@ public final class TlsContext {
     /** Keys and authorities alone, for a client that decides the rest. */
     public SSLContext context() {
         return context;
-    }
-
-    /**
-     * A client's connection, still to be connected by a host's name or its address; the server's
-     * certificate must name it.
-     */
-    public SSLSocket clientSocket() throws IOException {
-        SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket();
-        SSLParameters parameters = parameters(socket.getSSLParameters());
-        parameters.setEndpointIdentificationAlgorithm("HTTPS");
-        socket.setSSLParameters(parameters);
-        return socket;
     }
 
     /**

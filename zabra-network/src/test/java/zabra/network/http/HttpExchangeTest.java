@@ -34,7 +34,7 @@ class HttpExchangeTest {
                 .addLast(
                         new HttpExchange(
                                 Map.of("/a", page),
-                                new Patience(channel, 60_000),
+                                new IdleTimeout(channel, 60_000),
                                 false,
                                 Optional.empty()))
                 .fireChannelRead(request);

@@ -15,7 +15,7 @@ import zabra.network.sasl.QuorumExchange;
 
 /** What ZooKeeper 3.9.5 answers to a server that connects, and what that one makes of it. */
 final class ProvingHandlerTest {
-    private static final int PATIENCE_MILLIS = 1000;
+    private static final int TIMEOUT_MILLIS = 1000;
     private static final String FIRST = "5f2435013501edcc0000000000000000";
     private static final String ACCEPTED = "5f2435013501edcc00000001ffffffff";
     private static final String REFUSED = "5f2435013501edccffffffff00000000";
@@ -30,7 +30,7 @@ final class ProvingHandlerTest {
                 new EmbeddedChannel(
                         new ProvingHandler(
                                 election,
-                                PATIENCE_MILLIS,
+                                TIMEOUT_MILLIS,
                                 new AuthSteps(Runnable::run, () -> new ScriptedExchange(script)),
                                 failures::add));
         channel.runPendingTasks();
@@ -125,7 +125,7 @@ final class ProvingHandlerTest {
         EmbeddedChannel channel = channel(true, "", "");
         channel.freezeTime();
         channel.writeAndFlush(bytes("ffff"));
-        channel.advanceTimeBy(PATIENCE_MILLIS, TimeUnit.MILLISECONDS);
+        channel.advanceTimeBy(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
         channel.runScheduledPendingTasks();
         assertThat(channel.isOpen()).isFalse();
         assertThat(failures).containsExactly("no answer in 1000 ms");
@@ -138,7 +138,7 @@ final class ProvingHandlerTest {
                 new EmbeddedChannel(
                         new ProvingHandler(
                                 false,
-                                PATIENCE_MILLIS,
+                                TIMEOUT_MILLIS,
                                 new AuthSteps(slow::add, ProvingHandlerTest::withPassword),
                                 failures::add));
         slow.removeFirst().run();

@@ -37,7 +37,7 @@ final class RecordingInbox implements EnsembleInbox {
 
     record Located(PeerLink link, long found) implements Event {}
 
-    private static final long PATIENCE_SECONDS = 20;
+    private static final long TIMEOUT_SECONDS = 20;
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition added = lock.newCondition();
@@ -63,7 +63,7 @@ final class RecordingInbox implements EnsembleInbox {
     private Event next(String what, Predicate<Event> wanted) {
         lock.lock();
         try {
-            long nanos = TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+            long nanos = TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
             while (true) {
                 for (Event event : events) {
                     if (wanted.test(event)) {
@@ -166,7 +166,7 @@ final class RecordingInbox implements EnsembleInbox {
     void awaitProgress(PeerLink link) {
         lock.lock();
         try {
-            long nanos = TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+            long nanos = TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
             while (progress.getOrDefault(link, 0) < 3) {
                 if (nanos <= 0) {
                     throw new AssertionError("nothing moves on the " + link);

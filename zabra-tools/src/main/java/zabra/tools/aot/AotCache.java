@@ -1,0 +1,173 @@
+package zabra.tools.aot;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.UncheckedIOException;
+import java.net.InetSocketAddress;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import zabra.tools.dev.EnsembleLayout;
+import zabra.tools.dev.FreePorts;
+import zabra.tools.dev.ServerFiles;
+
+/**
+ * Builds the JVM's AOT cache by running servers under load. The cache holds the loaded classes, and
+ * the profiles that let the optimizing compiler start at once.
+ */
+public final class AotCache {
+    private static final int ROUNDS = 3;
+    private static final String CACHE = "zabra.aot";
+
+    /**
+     * Classes and the profiles of their methods. No machine code: JDK 25 would run it also on a
+     * processor that lacks instructions which this one has, where a virtual machine moves or a
+     * directory is copied, and crash (JDK-8388703).
+     *
+     * <p>Profiles have a price in JDK 25: while the second compiler is busy, methods stay in the
+     * slower code of the first one for longer (JDK-8386852). Where three servers and their clients
+     * share two cores, that is seen from the tenth to the twentieth second of load.
+     */
+    private static final List<String> TRAINING =
+            List.of(
+                    "-XX:AOTCacheOutput=" + CACHE,
+                    "-XX:+IgnoreUnrecognizedVMOptions",
+                    "-XX:+UnlockDiagnosticVMOptions",
+                    "-XX:-AOTAdapterCaching",
+                    "-XX:-AOTStubCaching");
+
+    /**
+     * For the measurement only: with AOTMode the JVM fails if it cannot use the cache. Real servers
+     * ignore such a cache.
+     */
+    private static final List<String> WITH = List.of("-XX:AOTCache=" + CACHE, "-XX:AOTMode=on");
+
+    private static final List<String> WITHOUT = List.of("-Xshare:auto");
+
+    private AotCache() {}
+
+    /** Starts servers with the script {@code launcher}, and writes the cache to {@code target}. */
+    public static void build(Path launcher, Path target, PrintWriter out)
+            throws IOException, InterruptedException {
+        if (!Files.isWritable(target.getParent())) {
+            throw new IOException(target.getParent() + " cannot be written");
+        }
+        Path directory = Files.createTempDirectory("zabra-aot-");
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> cleanUp(directory), "shutdown"));
+        try {
+            out.println("Training: running servers under load for half a minute");
+            Path cache = train(launcher, directory);
+            Gain gain = compare(launcher, directory);
+            install(cache, target);
+            out.printf(
+                    "%s: %d MB%nTime to the first answer: %d ms with the cache, %d ms without it%n",
+                    target,
+                    Files.size(target) / 1_000_000,
+                    gain.withMillis(),
+                    gain.withoutMillis());
+
+        } finally {
+            ServerFiles.delete(directory);
+        }
+    }
+
+    private static Path train(Path launcher, Path directory)
+            throws IOException, InterruptedException {
+        try (TrainingServer server = start(launcher, directory, WITHOUT)) {
+            server.firstAnswerMillis();
+            TrainingLoad.fillData(server.clients());
+            server.stop();
+        }
+        Path cache = directory.resolve(CACHE);
+        List<Integer> ports = FreePorts.find("127.0.0.1", 3, List.of());
+        EnsembleLayout ensemble = EnsembleLayout.of(directory, "127.0.0.1", ports);
+        ensemble.write();
+        List<InetSocketAddress> members =
+                ports.stream().map(port -> new InetSocketAddress("127.0.0.1", port)).toList();
+        List<String> flags = new ArrayList<>(TRAINING);
+        flags.add(TrainedMembers.flag(ensemble));
+        try (TrainingServer server = start(launcher, directory, flags)) {
+            server.firstAnswerMillis();
+            TrainingLoad.runAll(List.of(server.clients()));
+            server.awaitAnswers(members);
+            TrainingLoad.runAll(members);
+            TrainingLoad.askStatus(server.clients(), server.pages());
+            int code = server.stop();
+            if (code != 0 || !Files.isRegularFile(cache)) {
+                throw server.failure("the training run wrote no cache, and ended with " + code);
+            }
+        }
+        return cache;
+    }
+
+    /** From the start of a server to its first answer, medians. */
+    private record Gain(long withMillis, long withoutMillis) {}
+
+    /** Alternates the two kinds of start, so that other load slows both. */
+    private static Gain compare(Path launcher, Path directory)
+            throws IOException, InterruptedException {
+        List<Long> with = new ArrayList<>();
+        List<Long> without = new ArrayList<>();
+        for (int i = 0; i < ROUNDS; i++) {
+            with.add(time(launcher, directory, WITH));
+            without.add(time(launcher, directory, WITHOUT));
+        }
+        return new Gain(median(with), median(without));
+    }
+
+    private static long time(Path launcher, Path directory, List<String> flags)
+            throws IOException, InterruptedException {
+        ServerFiles.delete(directory.resolve("data"));
+        try (TrainingServer server = start(launcher, directory, flags)) {
+            long millis = server.firstAnswerMillis();
+            server.stop();
+            return millis;
+        }
+    }
+
+    private static TrainingServer start(Path launcher, Path directory, List<String> flags)
+            throws IOException {
+        List<Integer> ports = FreePorts.find("127.0.0.1", 2, List.of());
+        return TrainingServer.start(launcher, directory, ports.getFirst(), ports.getLast(), flags);
+    }
+
+    private static long median(List<Long> values) {
+        Collections.sort(values);
+        return values.get(values.size() / 2);
+    }
+
+    /** Replaces the cache atomically, because a server may start meanwhile. */
+    private static void install(Path cache, Path target) throws IOException {
+        Path part = target.resolveSibling("zabra-" + ProcessHandle.current().pid() + ".part");
+        try {
+            Files.copy(cache, part, StandardCopyOption.REPLACE_EXISTING);
+            Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(part);
+        }
+        try (DirectoryStream<Path> all =
+                Files.newDirectoryStream(target.getParent(), "zabra-*.aot")) {
+            for (Path each : all) {
+                if (!each.equals(target)) {
+                    Files.delete(each); // It belongs to older jars.
+                }
+            }
+        }
+    }
+
+    /** Ctrl-C would leave the servers of the training and their data. */
+    private static void cleanUp(Path directory) {
+        List<ProcessHandle> servers = ProcessHandle.current().descendants().toList();
+        servers.forEach(ProcessHandle::destroyForcibly);
+        servers.forEach(server -> server.onExit().join());
+        try {
+            ServerFiles.delete(directory);
+        } catch (IOException | UncheckedIOException e) {
+            System.err.println("zabra: " + directory + " could not be deleted: " + e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,150 @@
+package zabra.tools.aot;
+
+import java.io.File;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import zabra.client.ClientException;
+import zabra.client.ConnectString;
+import zabra.client.ZabraClient;
+import zabra.tools.dev.ServerFiles;
+
+/** A temporary server process, started by the same script as a real server. */
+final class TrainingServer implements AutoCloseable {
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+    private static final int PAUSE_MILLIS = 2;
+    private static final int TAIL_LINES = 8;
+
+    private final Process process;
+    private final long begunNanos;
+    private final File log;
+    private final InetSocketAddress clients;
+    private final InetSocketAddress pages;
+
+    private TrainingServer(Process process, long begunNanos, File log, int clients, int pages) {
+        this.process = process;
+        this.begunNanos = begunNanos;
+        this.log = log;
+        this.clients = new InetSocketAddress(InetAddress.getLoopbackAddress(), clients);
+        this.pages = new InetSocketAddress(InetAddress.getLoopbackAddress(), pages);
+    }
+
+    /**
+     * Starts it in a directory, to which the flags of its JVM may refer.
+     *
+     * @param clients its port for clients
+     * @param pages its port for probes
+     */
+    static TrainingServer start(
+            Path launcher, Path directory, int clients, int pages, List<String> flags)
+            throws IOException {
+        Files.writeString(
+                directory.resolve("zoo.cfg"),
+                """
+                dataDir=data
+                clientPort=%d
+                clientPortAddress=127.0.0.1
+                maxClientCnxns=0
+                admin.enableServer=false
+                health.port=%d
+                4lw.commands.whitelist=*
+                """
+                        .formatted(clients, pages));
+        File log = directory.resolve("log").toFile();
+        ProcessBuilder builder =
+                new ProcessBuilder(launcher.toString(), "server", "zoo.cfg")
+                        .directory(directory.toFile())
+                        .redirectErrorStream(true)
+                        .redirectOutput(log);
+        prepare(builder.environment(), flags);
+        long begun = System.nanoTime();
+        return new TrainingServer(builder.start(), begun, log, clients, pages);
+    }
+
+    /** Removes the real server's settings from the environment, and adds JVM flags. */
+    static void prepare(Map<String, String> environment, List<String> flags) {
+        // They would override our file, for example with the real data directory.
+        environment.keySet().removeIf(name -> name.startsWith("ZABRA_SET_"));
+        // Do not write into the real server's log.
+        environment.remove("ZOO_LOG_DIR");
+        environment.put("ZABRA_NO_BUILD", "yes");
+        environment.merge(
+                "SERVER_JVMFLAGS", String.join(" ", flags), (theirs, ours) -> theirs + " " + ours);
+    }
+
+    InetSocketAddress clients() {
+        return clients;
+    }
+
+    InetSocketAddress pages() {
+        return pages;
+    }
+
+    /**
+     * Waits for the first answer, and returns the milliseconds since the start.
+     *
+     * @throws IOException where the server ends before that, or does not come to it
+     */
+    long firstAnswerMillis() throws IOException, InterruptedException {
+        awaitAnswer(clients);
+        return (System.nanoTime() - begunNanos) / 1_000_000;
+    }
+
+    /**
+     * Waits until a client has read a znode from each of these.
+     *
+     * @param servers that run in this process
+     */
+    void awaitAnswers(List<InetSocketAddress> servers) throws IOException, InterruptedException {
+        for (InetSocketAddress server : servers) {
+            awaitAnswer(server);
+        }
+    }
+
+    private void awaitAnswer(InetSocketAddress server) throws IOException, InterruptedException {
+        while (true) {
+            // Use a new client each time, because a client backs off between attempts.
+            try (ZabraClient client =
+                    ZabraClient.to(ConnectString.of(server)).patience(Duration.ZERO).connect()) {
+                client.get("/").await();
+                return;
+            } catch (ClientException e) {
+                if (!process.isAlive()) {
+                    throw failure("the server ended with " + process.exitValue());
+                }
+                if (System.nanoTime() - begunNanos > TIMEOUT.toNanos()) {
+                    throw failure("the server does not answer: " + e.getMessage());
+                }
+            }
+            Thread.sleep(PAUSE_MILLIS);
+        }
+    }
+
+    /** Stops the server, and returns its exit code. */
+    int stop() throws IOException, InterruptedException {
+        process.destroy();
+        if (!process.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+            throw failure("the server does not end");
+        }
+        return process.exitValue();
+    }
+
+    /** An exception with the last lines of the server's log. */
+    IOException failure(String what) {
+        List<String> tail = ServerFiles.tail(log.toPath(), TAIL_LINES);
+        return new IOException(what + (tail.isEmpty() ? "" : ":\n" + String.join("\n", tail)));
+    }
+
+    /** Ends it at once, if it has not ended. */
+    @Override
+    public void close() {
+        process.descendants().forEach(ProcessHandle::destroyForcibly);
+        process.destroyForcibly();
+    }
+}

@@ -1,0 +1,2 @@
+/** Builds the JVM's AOT cache, which makes servers start faster. */
+package zabra.tools.aot;

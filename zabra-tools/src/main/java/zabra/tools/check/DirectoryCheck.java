@@ -1,0 +1,287 @@
+package zabra.tools.check;
+
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import zabra.peer.durable.RecoveredState;
+import zabra.protocol.Zxid;
+import zabra.protocol.snapshot.StateVisitor;
+import zabra.protocol.txn.LoggedTxn;
+import zabra.server.Occupant;
+import zabra.server.PeerLimits;
+import zabra.server.config.DataDirs;
+import zabra.server.config.ServerConfig;
+import zabra.storage.Disk;
+import zabra.storage.EpochFiles;
+import zabra.storage.FileSystemDisk;
+import zabra.storage.Recovery;
+import zabra.storage.RecoveryOptions;
+import zabra.storage.StorageException;
+import zabra.storage.TrialDisk;
+import zabra.storage.UnfinishedCopy;
+import zabra.tree.DataTree;
+import zabra.tree.TreeOptions;
+
+/**
+ * Checks whether a server can recover from a data directory. It changes nothing, so a server may be
+ * using the directory.
+ */
+final class DirectoryCheck {
+    private static final double NEARLY_FULL = 0.85;
+
+    /** A file that a server is writing may look damaged for a moment. */
+    private static final int ATTEMPTS = 3;
+
+    private static final long CLOCK_MILLIS = 60_000;
+    private static final TreeOptions EVERYTHING = new TreeOptions(true, false, true);
+
+    private final DataDirs dirs;
+    private final Optional<ServerConfig> config;
+    private final Optional<Occupant> occupant;
+    private final CheckReport report;
+
+    /**
+     * @param config empty if the user gave only the directories
+     */
+    DirectoryCheck(
+            DataDirs dirs,
+            Optional<ServerConfig> config,
+            Optional<Occupant> occupant,
+            CheckReport report) {
+        this.dirs = dirs;
+        this.config = config;
+        this.occupant = occupant;
+        this.report = report;
+    }
+
+    /** The recovered data, and the warnings of the recovery. */
+    private static final class Trial implements Recovery.Target {
+        private final DataTree tree;
+        private final List<String> wrongDigests = new ArrayList<>();
+        private final List<String> damaged = new ArrayList<>();
+        private final RecoveredState state;
+        private Recovery.Recovered recovered;
+        private long lastMillis;
+
+        Trial(TreeOptions options) {
+            tree = new DataTree(options);
+            state = new RecoveredState(tree, options.digest(), wrongDigests::add);
+        }
+
+        @Override
+        public StateVisitor snapshot(long zxid) {
+            return state.snapshot(zxid);
+        }
+
+        @Override
+        public void snapshotDigest(long zxid, int version, long digest) {
+            state.snapshotDigest(zxid, version, digest);
+        }
+
+        @Override
+        public void txn(LoggedTxn txn) {
+            lastMillis = txn.timeMillis();
+            state.txn(txn);
+        }
+
+        @Override
+        public void passedOver(String message) {
+            damaged.add(message);
+        }
+    }
+
+    void check() {
+        occupant.ifPresent(server ->
+                report.warning(
+                        "data-in-use",
+                        dirs.data(),
+                        server + " uses this directory now.",
+                        "Stop it before another server starts here."));
+        if (!Files.isDirectory(dirs.snapshotFiles())) {
+            missing();
+            return;
+        }
+        for (int attempt = 1; ; attempt++) {
+            try {
+                evaluate(open());
+                return;
+            } catch (StorageException e) {
+                if (occupant.isEmpty() || attempt == ATTEMPTS) {
+                    report.blocker(id(e.kind()), dirs.data(), e.getMessage() + ".", "");
+                    return;
+                }
+            } catch (NoSuchFileException e) {
+                // A running server purges its files.
+                if (occupant.isEmpty() || attempt == ATTEMPTS) {
+                    report.blocker("data-missing", dirs.data(), e.getMessage() + ".", "");
+                    return;
+                }
+            } catch (IOException e) {
+                report.blocker(
+                        "data-unreadable",
+                        dirs.data(),
+                        e.getMessage() + ".",
+                        "Run this command as the user that is to run the server.");
+                return;
+            }
+        }
+    }
+
+    private static String id(StorageException.Kind kind) {
+        return switch (kind) {
+            case DAMAGED -> "data-damaged";
+            case MISPLACED -> "data-misplaced";
+            case MISSING -> "data-missing";
+        };
+    }
+
+    private void missing() {
+        if (config.isPresent() && dirs.autocreate()) {
+            report.ok(
+                    "data-new",
+                    dirs.data(),
+                    config.get().ensemble().isPresent()
+                            ? "There is no data yet: this server copies it from the leader."
+                            : "There is no data yet: the server begins with an empty database.");
+        } else {
+            report.blocker(
+                    "data-missing",
+                    dirs.data(),
+                    "This is no data directory: there is no " + dirs.snapshotFiles() + ".",
+                    "Give the directory that dataDir names in the server's zoo.cfg.");
+        }
+    }
+
+    private Trial open() throws IOException {
+        boolean one = dirs.logFiles().equals(dirs.snapshotFiles());
+        try (TrialDisk snapshots = new TrialDisk(new FileSystemDisk(dirs.snapshotFiles(), false));
+                TrialDisk others =
+                        one
+                                ? snapshots
+                                : new TrialDisk(new FileSystemDisk(dirs.logFiles(), false))) {
+            Disk logs = others;
+            if (occupant.isPresent()) {
+                others.freezeNewestLog();
+            }
+            UnfinishedCopy.discard(snapshots, logs, () -> {});
+            Trial trial = new Trial(config.map(known -> known.tree().tree()).orElse(EVERYTHING));
+            trial.recovered =
+                    config.map(known -> new Recovery(snapshots, logs, known.storage().recovery()))
+                            .orElseGet(() -> new Recovery(snapshots, logs, RecoveryOptions.DEFAULT))
+                            .recover(trial);
+            new EpochFiles(snapshots).load(trial.recovered.lastZxid());
+            return trial;
+        }
+    }
+
+    private void evaluate(Trial trial) throws IOException {
+        Recovery.Recovered recovered = trial.recovered;
+        report.ok(
+                "data-good",
+                dirs.data(),
+                "Zabra opens it: "
+                        + trial.tree.znodeCount()
+                        + " znodes and "
+                        + trial.tree.sessions().size()
+                        + " sessions, up to transaction "
+                        + Zxid.toString(Math.max(0, recovered.lastZxid()))
+                        + ".");
+        for (String message : trial.damaged) {
+            report.warning(
+                    "data-snapshot-damaged",
+                    dirs.data(),
+                    message + ".",
+                    occupant.isPresent()
+                            ? "The server may be writing this snapshot just now: check again in a"
+                                    + " minute."
+                            : "");
+        }
+        for (String message : trial.wrongDigests) {
+            report.warning("data-digest", dirs.data(), message, "");
+        }
+        if (recovered.txnCount() == 0
+                && recovered.snapshotZxid() > 0
+                && config.isEmpty()
+                && !holdsLogs()) {
+            report.warning(
+                    "data-without-log",
+                    dirs.data(),
+                    "There is no transaction log in " + dirs.logFiles() + ".",
+                    "Where the server has a dataLogDir, name it with --log.");
+        }
+        if (trial.lastMillis > System.currentTimeMillis() + CLOCK_MILLIS) {
+            report.warning(
+                    "data-clock",
+                    dirs.data(),
+                    "The last transaction is from the future ("
+                            + Instant.ofEpochMilli(trial.lastMillis)
+                            + "): the clock of this machine, or of the last leader, is wrong.",
+                    "Synchronize the clocks of all servers.");
+        }
+        space(trial.tree.snapshotBytes());
+        needs(trial.tree);
+        config.ifPresent(known -> memory(trial.tree.heapBytes(), PeerLimits.storedBytesMax(known)));
+    }
+
+    private boolean holdsLogs() throws IOException {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(dirs.logFiles(), "log.*")) {
+            return files.iterator().hasNext();
+        }
+    }
+
+    /** A server that starts writes a snapshot, and allocates a log. */
+    private void space(long snapshotBytes) throws IOException {
+        long logBytes =
+                config.map(known -> known.storage().log().preallocateBytes()).orElse(64L << 20);
+        long needed = 2 * snapshotBytes + logBytes;
+        for (Path directory : new LinkedHashSet<>(List.of(dirs.snapshotFiles(), dirs.logFiles()))) {
+            long free = Files.getFileStore(directory).getUsableSpace();
+            if (free < needed) {
+                report.blocker(
+                        "data-space",
+                        dirs.data(),
+                        "Only "
+                                + (free >> 20)
+                                + " MB are free in "
+                                + directory
+                                + "; a new snapshot and a new log take up to "
+                                + (needed >> 20)
+                                + " MB.",
+                        "Make room: a server whose disk is full ends.");
+            }
+        }
+    }
+
+    /** This command runs with the heap of a server. */
+    private void memory(long bytes, long bytesMax) {
+        String size =
+                "The znodes take "
+                        + (bytes >> 20)
+                        + " MiB, and the memory budget has "
+                        + (bytesMax >> 20)
+                        + " MiB for them.";
+        String advice =
+                "Give the server more heap with ZK_SERVER_HEAP, or raise memory.budgetBytes if it"
+                        + " is set.";
+        if (bytes >= bytesMax) {
+            report.blocker(
+                    "data-memory", dirs.data(), size + " The server would refuse creates.", advice);
+        } else if (bytes > bytesMax * NEARLY_FULL) {
+            report.warning("data-memory", dirs.data(), size, advice);
+        }
+    }
+
+    /** Checks that the configuration supports the features that the data uses. */
+    private void needs(DataTree tree) {
+        DataInventory inventory = new DataInventory();
+        tree.image().accept(inventory);
+        new RequiredSettingsCheck(inventory, dirs.data(), report).check(config);
+    }
+}

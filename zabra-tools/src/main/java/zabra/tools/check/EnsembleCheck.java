@@ -1,0 +1,344 @@
+package zabra.tools.check;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import zabra.consensus.quorum.Membership;
+import zabra.protocol.Zxid;
+import zabra.tools.connect.Connector;
+import zabra.tools.connect.ServerAddress;
+import zabra.tools.connect.ServerProbe;
+
+/** Checks whether running servers can be replaced one at a time. */
+final class EnsembleCheck {
+    private static final long CATCH_UP_NANOS = 3_000_000_000L;
+    private static final long PAUSE_NANOS = 100_000_000L;
+    private static final long CLOCK_MILLIS = 5_000;
+    private static final String HERE = "the ensemble";
+
+    private final List<ServerAddress> targets;
+    private final Optional<Membership> configured;
+    private final boolean allMustServe;
+    private List<Probed> servers = List.of();
+    private CheckReport report = new CheckReport();
+
+    /** A server and its reported status. */
+    private record Probed(ServerAddress target, ServerProbe probe) {
+        OptionalLong sid() {
+            return target.sid().isPresent() ? target.sid() : probe.sid();
+        }
+
+        /** Its name at the start of a sentence. */
+        String name() {
+            return sid().isPresent() ? "Server " + sid().getAsLong() : target.address() + "";
+        }
+    }
+
+    /**
+     * @param configured the members in {@code zoo.cfg}; empty without one, or for a standalone
+     *     server
+     * @param allMustServe whether a server that is down is a blocker
+     */
+    EnsembleCheck(
+            List<ServerAddress> targets, Optional<Membership> configured, boolean allMustServe) {
+        this.targets = List.copyOf(targets);
+        this.configured = configured;
+        this.allMustServe = allMustServe;
+    }
+
+    /** Probes every server, and adds the findings to the report. */
+    void check(Connector connector, CheckReport found) {
+        report = found;
+        servers = new ArrayList<>();
+        for (ServerAddress target : targets) {
+            servers.add(new Probed(target, ServerProbe.of(target.address(), connector)));
+        }
+        servers.forEach(this::describe);
+        List<Probed> serving = servers.stream().filter(one -> one.probe().serves()).toList();
+        if (serving.isEmpty()) {
+            reportNoneServing();
+            return;
+        }
+        Optional<Membership> known =
+                serving.stream().flatMap(one -> one.probe().membership().stream()).findFirst();
+        if (known.isEmpty() && serving.size() == 1 && servers.size() == 1) {
+            reportStandalone(serving.getFirst());
+            return;
+        }
+        configured.or(() -> known).ifPresent(members -> members(members, serving));
+        Optional<Probed> leader = leader(serving);
+        leader.ifPresent(one -> lag(one, serving));
+        versions(serving);
+        if (report.passed() && leader.isPresent()) {
+            plan(leader.get(), serving);
+        }
+    }
+
+    /** The versions of the ZooKeeper servers that answered the last {@link #check}. */
+    List<String> zooKeeperVersions() {
+        return servers.stream()
+                .map(Probed::probe)
+                .filter(one -> !one.product().equals("Zabra") && !one.version().isEmpty())
+                .map(ServerProbe::version)
+                .toList();
+    }
+
+    private void describe(Probed server) {
+        ServerProbe probe = server.probe();
+        Object about = server.target();
+        if (!probe.connectError().isEmpty()) {
+            report.add(
+                    allMustServe ? Finding.Severity.BLOCKER : Finding.Severity.WARNING,
+                    "server-down",
+                    about,
+                    "It does not answer: " + probe.connectError() + ".",
+                    server.target().isOwn()
+                            ? "Start it, if it is to run now."
+                            : "Start it, or look at the network between here and there.");
+            return;
+        }
+        if (!probe.serves()) {
+            report.blocker(
+                    "server-not-serving",
+                    about,
+                    "It answers, but serves nobody: it has found no leader, or still reads its"
+                            + " data.",
+                    "Wait until it serves; its log says what it waits for.");
+            return;
+        }
+        report.ok(
+                "server-good",
+                about,
+                probe.product()
+                        + (probe.mode().isEmpty() ? "" : ", " + probe.mode())
+                        + probe.sid().stream()
+                                .mapToObj(sid -> ", myid " + sid)
+                                .collect(Collectors.joining())
+                        + ".");
+        if (!probe.refused().isEmpty()) {
+            report.warning(
+                    "server-words",
+                    about,
+                    "It may not be asked "
+                            + String.join(", ", probe.refused())
+                            + ": what these words tell was not looked at.",
+                    "To have it checked, too, set 4lw.commands.whitelist=srvr,mntr,conf,cons.");
+        }
+        if (probe.number("digest_mismatches_count").orElse(0) > 0) {
+            report.warning(
+                    "server-digest",
+                    about,
+                    "It has found "
+                            + probe.number("digest_mismatches_count").getAsLong()
+                            + " times that its state is not the leader's (digest mismatches).",
+                    "Compare the servers' data. A wrong one gets the right data when it starts with"
+                            + " an empty version-2.");
+        }
+        long ahead = probe.clockAheadMillis().orElse(0);
+        if (Math.abs(ahead) > CLOCK_MILLIS) {
+            report.warning(
+                    "server-clock",
+                    about,
+                    "Its clock is "
+                            + Math.abs(ahead) / 1000
+                            + (ahead > 0 ? " s ahead of" : " s behind")
+                            + " that of this machine.",
+                    "Synchronize the clocks: times of znodes jump when the leader changes.");
+        }
+    }
+
+    private void reportNoneServing() {
+        if (servers.size() == 1 && servers.getFirst().target().isOwn()) {
+            return;
+        }
+        String text = "None of its servers serves clients.";
+        if (configured.isPresent()) {
+            report.warning(
+                    "ensemble-down",
+                    HERE,
+                    text,
+                    "Where all were stopped, start them all. Where they should run, find out why"
+                            + " they do not.");
+        } else {
+            report.blocker("ensemble-down", HERE, text, "Find out why before you replace any.");
+        }
+    }
+
+    private void reportStandalone(Probed server) {
+        report.warning(
+                "server-alone",
+                server.target(),
+                "It stands alone: while it is replaced its clients wait. Their sessions go on when"
+                        + " it is back within their timeouts.",
+                "");
+    }
+
+    /** Checks that the servers agree on the members, and keep a quorum when one stops. */
+    private void members(Membership members, List<Probed> serving) {
+        for (Probed server : serving) {
+            Optional<Membership> theirs = server.probe().membership();
+            if (theirs.isPresent() && !theirs.get().hasSameMembers(members)) {
+                report.blocker(
+                        "ensemble-members-differ",
+                        server.target(),
+                        "Its server lines are not the others': it has servers "
+                                + theirs.get().members().keySet()
+                                + " with other addresses or roles.",
+                        "Give all servers the same lines first, by a restart of one after the"
+                                + " other.");
+            }
+        }
+        if (members.members().size() > servers.size()) {
+            report.blocker(
+                    "ensemble-unasked",
+                    HERE,
+                    "It has "
+                            + members.members().size()
+                            + " servers, and only "
+                            + servers.size()
+                            + " were looked at.",
+                    "Name all of them: HOST:PORT,HOST:PORT,…");
+            return;
+        }
+        List<String> needed = new ArrayList<>();
+        for (Probed server : serving) {
+            if (server.probe().isVoter() && !isQuorum(members, serving, server)) {
+                needed.add(server.name());
+            }
+        }
+        if (needed.isEmpty()) {
+            return;
+        }
+        boolean complete = serving.size() == servers.size();
+        report.add(
+                complete ? Finding.Severity.WARNING : Finding.Severity.BLOCKER,
+                "ensemble-fragile",
+                HERE,
+                "No quorum is left while one of these is replaced: "
+                        + String.join(", ", needed)
+                        + ". Nobody is served until it is back.",
+                complete
+                        ? "With so few voters that cannot be helped. Three survive the loss of one."
+                        : "Bring the other servers back first.");
+    }
+
+    private static boolean isQuorum(Membership members, List<Probed> serving, Probed stopped) {
+        List<Probed> left =
+                serving.stream()
+                        .filter(one -> !one.equals(stopped) && one.probe().isVoter())
+                        .toList();
+        if (left.stream().allMatch(one -> one.sid().isPresent())) {
+            Set<Long> sids = new TreeSet<>();
+            left.forEach(one -> sids.add(one.sid().getAsLong()));
+            return members.quorums().containsQuorum(sids);
+        }
+        return left.size() > members.voters().size() / 2;
+    }
+
+    private Optional<Probed> leader(List<Probed> serving) {
+        List<Probed> leaders =
+                serving.stream().filter(one -> one.probe().mode().equals("leader")).toList();
+        if (leaders.size() > 1) {
+            report.blocker(
+                    "ensemble-leaders",
+                    HERE,
+                    "More than one server says that it leads: "
+                            + leaders.stream().map(Probed::name).collect(Collectors.joining(", "))
+                            + ". They are of different ensembles, or the leader changes just now.",
+                    "Check again in a minute.");
+            return Optional.empty();
+        }
+        return leaders.stream().findFirst();
+    }
+
+    /** A follower may be some transactions behind, but must reach where the leader was. */
+    private void lag(Probed leader, List<Probed> serving) {
+        OptionalLong reached = leader.probe().zxid();
+        if (reached.isEmpty()) {
+            return;
+        }
+        long deadline = System.nanoTime() + CATCH_UP_NANOS;
+        for (Probed server : serving) {
+            OptionalLong zxid = server.probe().zxid();
+            while (zxid.isPresent()
+                    && zxid.getAsLong() < reached.getAsLong()
+                    && System.nanoTime() < deadline) {
+                LockSupport.parkNanos(PAUSE_NANOS);
+                zxid = server.probe().zxid();
+            }
+            if (zxid.isEmpty() || zxid.getAsLong() < reached.getAsLong()) {
+                report.blocker(
+                        "server-lags",
+                        server.target(),
+                        "It lags behind: after 3 s it has not reached transaction "
+                                + Zxid.toString(reached.getAsLong())
+                                + " of the leader"
+                                + (zxid.isPresent()
+                                        ? ", only " + Zxid.toString(zxid.getAsLong())
+                                        : "")
+                                + ".",
+                        "Wait until it has. If it does not, look at its disk and its network.");
+            }
+        }
+        OptionalLong followers = leader.probe().number("followers");
+        if (followers.isEmpty()) {
+            followers = leader.probe().number("learners");
+        }
+        OptionalLong synced = leader.probe().number("synced_followers");
+        if (followers.isPresent()
+                && synced.isPresent()
+                && synced.getAsLong()
+                                + leader.probe().number("synced_non_voting_followers").orElse(0)
+                                + leader.probe().number("synced_observers").orElse(0)
+                        < followers.getAsLong()) {
+            report.blocker(
+                    "ensemble-syncing",
+                    HERE,
+                    "A server is still getting its data from the leader.",
+                    "Wait until zk_synced_followers of the leader's mntr counts it.");
+        }
+    }
+
+    private void versions(List<Probed> serving) {
+        Set<String> products = new TreeSet<>();
+        serving.forEach(one -> products.add(one.probe().product()));
+        for (Probed server : serving) {
+            if (server.probe().version().startsWith("3.4.")) {
+                report.blocker(
+                        "server-version",
+                        server.target(),
+                        "An ensemble of ZooKeeper 3.4 cannot be replaced one server at a time.",
+                        "Stop all servers and start Zabra on their directories, or update to"
+                                + " ZooKeeper 3.5 first.");
+            }
+        }
+        if (products.stream().filter(one -> !one.equals("Zabra")).count() > 1) {
+            report.warning(
+                    "ensemble-versions",
+                    HERE,
+                    "Its servers are of different versions: " + String.join(", ", products) + ".",
+                    "Finish that update first.");
+        }
+    }
+
+    private void plan(Probed leader, List<Probed> serving) {
+        String others =
+                serving.stream()
+                        .filter(one -> !one.equals(leader))
+                        .map(one -> one.name().replaceFirst("^S", "s"))
+                        .collect(Collectors.joining(", "));
+        report.ok(
+                "ensemble-plan",
+                HERE,
+                "Each server can be replaced while clients go on: first "
+                        + others
+                        + ", and last "
+                        + leader.name().replaceFirst("^S", "s")
+                        + ", which leads now.");
+    }
+}

@@ -1,0 +1,2 @@
+/** Finds problems that block a migration from ZooKeeper to Zabra, or back. */
+package zabra.tools.check;

@@ -1,0 +1,172 @@
+package zabra.tools.connect;
+
+import java.io.IOException;
+import java.io.Reader;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
+import javax.net.ssl.SSLContext;
+import zabra.client.Login;
+import zabra.client.Sockets;
+import zabra.network.sasl.SaslLogin;
+import zabra.network.tls.ClientAuth;
+import zabra.network.tls.NameRules;
+import zabra.network.tls.StoreOptions;
+import zabra.network.tls.StoreType;
+import zabra.network.tls.TlsContext;
+import zabra.network.tls.TlsOptions;
+
+/**
+ * The TLS and SASL settings of a command. They come from the option {@code --tls}, and from the
+ * properties of ZooKeeper's Java client. Key stores and JAAS files are read only when they are
+ * needed.
+ */
+public final class ClientSettings {
+    private static final String SSL = "zookeeper.ssl.";
+    private static final Pattern FLAG = Pattern.compile("(?<!\\S)-D([^=\\s]+)=(\\S*)");
+
+    private final Properties values;
+    private final Path tlsDirectory;
+
+    private ClientSettings(Properties values, Path tlsDirectory) {
+        this.tlsDirectory = tlsDirectory;
+        this.values = values;
+    }
+
+    /**
+     * @param tlsDirectory holds tls.crt, tls.key and ca.crt, and overrides the TLS properties; or
+     *     null
+     * @param file properties that override those of the JVM; or null
+     */
+    public static ClientSettings read(Path tlsDirectory, Path file) throws IOException {
+        Properties values = new Properties();
+        values.putAll(System.getProperties());
+        if (file != null) {
+            try (Reader reader = Files.newBufferedReader(file)) {
+                values.load(reader);
+            }
+        }
+        return new ClientSettings(values, tlsDirectory);
+    }
+
+    /** For {@code zabra check}, whose JVM has a server's flags. Replaces them by a client's. */
+    public ClientSettings withClientFlags(Map<String, String> environment) {
+        Properties client = (Properties) values.clone();
+        forEachFlag(environment.get("SERVER_JVMFLAGS"), client::remove);
+        forEachFlag(environment.get("JVMFLAGS"), client::setProperty);
+        forEachFlag(environment.get("CLIENT_JVMFLAGS"), client::setProperty);
+        return new ClientSettings(client, tlsDirectory);
+    }
+
+    private static void forEachFlag(String flags, BiConsumer<String, String> action) {
+        if (flags != null) {
+            FLAG.matcher(flags).results().forEach(f -> action.accept(f.group(1), f.group(2)));
+        }
+    }
+
+    private boolean isSet(String key, boolean otherwise) {
+        String value = values.getProperty(key);
+        return value == null ? otherwise : Boolean.parseBoolean(value.strip());
+    }
+
+    /** Opens sessions with these settings. */
+    public Connector connector() throws IOException {
+        return new Connector(sockets(), login());
+    }
+
+    /** Plain or TLS sockets. Four-letter words need no more than this. */
+    public Sockets sockets() throws IOException {
+        return tls().map(context -> Sockets.tls(context, verifiesHostName())).orElse(Socket::new);
+    }
+
+    /** Whether the server's certificate must name the host. */
+    public boolean verifiesHostName() {
+        return tlsDirectory != null || isSet(SSL + "hostnameVerification", true);
+    }
+
+    /** The keys and trusted certificates; empty for plain text. */
+    public Optional<SSLContext> tls() throws IOException {
+        if (tlsDirectory != null) {
+            return Optional.of(context(secret("tls.crt"), secret("ca.crt")));
+        }
+        return isSet("zookeeper.client.secure", false)
+                ? Optional.of(context(store("keyStore"), store("trustStore")))
+                : Optional.empty();
+    }
+
+    private static SSLContext context(Optional<StoreOptions> keys, Optional<StoreOptions> trusted)
+            throws IOException {
+        if (keys.isEmpty()) {
+            return TlsContext.anonymous(trusted);
+        }
+        return TlsContext.read(
+                        new TlsOptions(
+                                keys.get(),
+                                trusted,
+                                List.of("TLSv1.3", "TLSv1.2"),
+                                List.of(),
+                                ClientAuth.NONE,
+                                NameRules.UNCHECKED,
+                                TlsOptions.Revocation.UNCHECKED))
+                .context();
+    }
+
+    private Optional<StoreOptions> secret(String name) {
+        return Optional.of(StoreOptions.of("--tls", tlsDirectory.resolve(name)));
+    }
+
+    private Optional<StoreOptions> store(String which) throws IOException {
+        String key = SSL + which + ".location";
+        String file = values.getProperty(key);
+        if (file == null) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                new StoreOptions(
+                        key,
+                        Path.of(file),
+                        Optional.empty(),
+                        type(SSL + which + ".type"),
+                        values.getProperty(SSL + which + ".password", ""),
+                        Optional.ofNullable(values.getProperty(SSL + which + ".passwordPath"))
+                                .map(Path::of)));
+    }
+
+    private Optional<StoreType> type(String key) throws IOException {
+        String value = values.getProperty(key, "");
+        if (value.isBlank()) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(StoreType.valueOf(value.strip().toUpperCase(Locale.ROOT)));
+        } catch (IllegalArgumentException e) {
+            throw new IOException(
+                    key + "=" + value + ": expected one of " + List.of(StoreType.values()), e);
+        }
+    }
+
+    /** The SASL login from the JAAS file's {@code Client} section; empty if there is none. */
+    public Optional<Login> login() throws IOException {
+        String file = values.getProperty("java.security.auth.login.config", "");
+        if (file.isEmpty() || !isSet("zookeeper.sasl.client", true)) {
+            return Optional.empty();
+        }
+        String section = values.getProperty("zookeeper.sasl.clientconfig", "Client");
+        String service = values.getProperty("zookeeper.sasl.client.username", "zookeeper");
+        Optional<String> principal =
+                Optional.ofNullable(values.getProperty("zookeeper.server.principal"));
+        // The JDK also accepts a "=" before the file name.
+        return SaslLogin.ofClient(Path.of(file.replaceFirst("^=", "")), section)
+                .map(login ->
+                        server ->
+                                login.begin(
+                                        principal.orElse(service + "/" + server.getHostString())));
+    }
+}

@@ -1,0 +1,78 @@
+package zabra.tools.connect;
+
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import zabra.consensus.quorum.Member;
+import zabra.network.client.ClientPortOptions;
+import zabra.protocol.quorum.PeerAddress;
+import zabra.server.config.EnsembleConfig;
+import zabra.server.config.ServerConfig;
+
+/**
+ * The client address of a server.
+ *
+ * @param sid its id; empty if only the address is known
+ * @param isOwn whether the checked zoo.cfg belongs to this server
+ */
+public record ServerAddress(OptionalLong sid, InetSocketAddress address, boolean isOwn) {
+    /** The servers of a configuration whose client port is known. */
+    public static List<ServerAddress> of(ServerConfig config) {
+        boolean known = port(config) != ClientPortOptions.NONE;
+        if (config.ensemble().isEmpty()) {
+            if (!known) {
+                return List.of();
+            }
+            String host = config.clientPort().host();
+            boolean any = host.isEmpty() || new PeerAddress(host, 0).isWildcard();
+            return List.of(
+                    new ServerAddress(
+                            OptionalLong.empty(),
+                            InetSocketAddress.createUnresolved(
+                                    any ? "localhost" : host, port(config)),
+                            true));
+        }
+        EnsembleConfig ensemble = config.ensemble().get();
+        List<ServerAddress> targets = new ArrayList<>();
+        for (Member member : ensemble.membership().members().values()) {
+            if (known || member.client().isPresent()) {
+                targets.add(
+                        new ServerAddress(
+                                OptionalLong.of(member.sid()),
+                                address(member, port(config)),
+                                member.sid() == ensemble.sid()));
+            }
+        }
+        return targets;
+    }
+
+    private static int port(ServerConfig config) {
+        return config.clientPort().isListening()
+                ? config.clientPort().port()
+                : config.tls().securePort().port();
+    }
+
+    /**
+     * Where clients reach a member.
+     *
+     * @param otherwise the port to use if its server line has none
+     */
+    public static InetSocketAddress address(Member member, int otherwise) {
+        String host = member.endpoints().getFirst().host();
+        int port = otherwise;
+        if (member.client().isPresent()) {
+            port = member.client().get().port();
+            if (!member.client().get().isWildcard()) {
+                host = member.client().get().host();
+            }
+        }
+        return InetSocketAddress.createUnresolved(host, port);
+    }
+
+    @Override
+    public String toString() {
+        String place = address.getHostString() + ":" + address.getPort();
+        return sid.isPresent() ? "server " + sid.getAsLong() + " (" + place + ")" : place;
+    }
+}

@@ -1,0 +1,231 @@
+package zabra.tools.connect;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import zabra.client.ClientBuilder;
+import zabra.client.ClientException;
+import zabra.client.ConnectString;
+import zabra.client.FourLetterWord;
+import zabra.client.Sockets;
+import zabra.client.ZabraClient;
+import zabra.consensus.quorum.InvalidMembershipException;
+import zabra.consensus.quorum.Membership;
+
+/**
+ * The status that a running Zabra or ZooKeeper server reports, by four-letter words and in a
+ * session. Values that it does not report are empty. Not thread-safe.
+ */
+public final class ServerProbe {
+    private static final int TIMEOUT_MILLIS = 5_000;
+
+    /** The highest byte of a session id is the id of the server that created it. */
+    private static final int SID_SHIFT = 56;
+
+    private static final String CONFIG = "/zookeeper/config";
+    private static final String REFUSED = "is not executed because it is not in the whitelist";
+    private static final String NOT_SERVING = "not currently serving requests";
+    private static final Pattern LINE = Pattern.compile("(?m)^([\\w /.-]+?)(?::\\s|=|\\t)(.*)$");
+
+    private final InetSocketAddress address;
+    private final Sockets sockets;
+    private final Set<String> refused = new LinkedHashSet<>();
+    private String connectError = "";
+    private boolean serves = true;
+    private Map<String, String> summary = Map.of();
+    private Map<String, String> monitor = Map.of();
+    private Map<String, String> configured = Map.of();
+    private Optional<Membership> membership = Optional.empty();
+    private OptionalLong clockAheadMillis = OptionalLong.empty();
+    private OptionalLong creator = OptionalLong.empty();
+
+    private ServerProbe(InetSocketAddress address, Sockets sockets) {
+        this.address = address;
+        this.sockets = sockets;
+    }
+
+    /** Asks by four-letter words and in a session. Takes seconds if the server does not answer. */
+    public static ServerProbe of(InetSocketAddress address, Connector connector) {
+        ServerProbe probe = withoutSession(address, connector.sockets());
+        if (probe.serves()) {
+            probe.session(connector);
+        }
+        return probe;
+    }
+
+    /** Asks a server by four-letter words only, which leaves no trace in its log. */
+    public static ServerProbe withoutSession(InetSocketAddress address, Sockets sockets) {
+        ServerProbe probe = new ServerProbe(address, sockets);
+        try {
+            probe.summary = lines(probe.word("srvr"));
+            probe.monitor = lines(probe.word("mntr"));
+            String conf = probe.word("conf");
+            probe.configured = lines(conf);
+            int members = conf.indexOf("\nmembership:");
+            if (members >= 0) {
+                probe.member(conf.substring(conf.indexOf('\n', members + 1) + 1));
+            }
+        } catch (IOException e) {
+            probe.connectError = e.getMessage() == null ? e.toString() : e.getMessage();
+        }
+        return probe;
+    }
+
+    private String word(String word) throws IOException {
+        String answer = FourLetterWord.ask(address, word, TIMEOUT_MILLIS, sockets);
+        if (answer.contains(REFUSED)) {
+            refused.add(word);
+            return "";
+        }
+        if (answer.contains(NOT_SERVING)) {
+            serves = false;
+            return "";
+        }
+        return answer;
+    }
+
+    private static Map<String, String> lines(String text) {
+        Map<String, String> lines = new LinkedHashMap<>();
+        Matcher line = LINE.matcher(text);
+        while (line.find()) {
+            lines.putIfAbsent(line.group(1), line.group(2).strip());
+        }
+        return lines;
+    }
+
+    private void member(String text) {
+        try {
+            Membership found = Membership.parse(text);
+            membership = found.members().isEmpty() ? Optional.empty() : Optional.of(found);
+        } catch (InvalidMembershipException e) {
+            // Another version may use a syntax that we do not know.
+        }
+    }
+
+    /** Creating a session is a transaction, so afterwards the current epoch has a zxid. */
+    private void session(Connector connector) {
+        ClientBuilder builder =
+                connector.client(ConnectString.of(address), Duration.ofMillis(TIMEOUT_MILLIS));
+        long before = System.currentTimeMillis();
+        try (ZabraClient client = builder.connect()) {
+            client.exists("/").await();
+            long middle = (before + System.currentTimeMillis()) / 2;
+            creator = OptionalLong.of(client.sessionId() >>> SID_SHIFT);
+            if (membership.isEmpty()) {
+                byte[] text = client.get(CONFIG).await().data();
+                member(text == null ? "" : new String(text, StandardCharsets.UTF_8));
+            }
+            Matcher own =
+                    Pattern.compile(
+                                    "sid=0x"
+                                            + Long.toHexString(client.sessionId())
+                                            + ",.*?est=(\\d+)")
+                            .matcher(word("cons"));
+            if (own.find()) {
+                clockAheadMillis = OptionalLong.of(Long.parseLong(own.group(1)) - middle);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (IOException | ClientException e) {
+            // The server may require a login, or lack the znode. The values stay empty.
+        }
+    }
+
+    /** Asks again for the last transaction that it has applied; empty if it does not say. */
+    public OptionalLong zxid() {
+        try {
+            return zxid(lines(word("srvr")));
+        } catch (IOException e) {
+            return OptionalLong.empty();
+        }
+    }
+
+    /** The last transaction that it had applied when it was asked; empty if it did not say. */
+    public OptionalLong firstZxid() {
+        return zxid(summary);
+    }
+
+    private static OptionalLong zxid(Map<String, String> summary) {
+        String text = summary.getOrDefault("Zxid", "");
+        return text.matches("0x[0-9a-f]{1,16}")
+                ? OptionalLong.of(Long.parseUnsignedLong(text.substring(2), 16))
+                : OptionalLong.empty();
+    }
+
+    /** Why the connection failed; empty if the server answered. */
+    public String connectError() {
+        return connectError;
+    }
+
+    /** Whether it answers and serves clients. */
+    public boolean serves() {
+        return connectError.isEmpty() && serves;
+    }
+
+    /** {@code leader}, {@code follower}, {@code observer}, {@code standalone}; empty: unknown. */
+    public String mode() {
+        return summary.getOrDefault("Mode", "");
+    }
+
+    public boolean isVoter() {
+        return mode().equals("leader") || mode().equals("follower");
+    }
+
+    /** {@code 3.9.5}; empty where it does not say. */
+    public String version() {
+        return summary.getOrDefault("Zookeeper version", "").replaceFirst("[-, ].*", "");
+    }
+
+    /** Which product it is, and its version. */
+    public String product() {
+        return summary.getOrDefault("Zookeeper version", "").contains("-zabra-")
+                ? "Zabra"
+                : "ZooKeeper " + version();
+    }
+
+    /** The whole name of its build: {@code 3.9.5-zabra-1a2b3c4}; empty where it is silent. */
+    public String build() {
+        return summary.getOrDefault("Zookeeper version", "").replaceFirst(", built on.*", "");
+    }
+
+    /** Its {@code myid}; empty if it is standalone or does not report it. */
+    public OptionalLong sid() {
+        String text = configured.getOrDefault("serverId", "");
+        if (text.matches("\\d{1,18}")) {
+            return OptionalLong.of(Long.parseLong(text));
+        }
+        return mode().equals("standalone") ? OptionalLong.empty() : creator;
+    }
+
+    /** The members that it knows; empty if it is standalone or does not report them. */
+    public Optional<Membership> membership() {
+        return membership;
+    }
+
+    /** How far its clock is ahead of ours; empty if {@code cons} is not allowed. */
+    public OptionalLong clockAheadMillis() {
+        return clockAheadMillis;
+    }
+
+    /** A number of {@code mntr}, by its key without {@code zk_}; empty where it does not say. */
+    public OptionalLong number(String key) {
+        String text = monitor.getOrDefault("zk_" + key, "").replaceFirst("\\.\\d+$", "");
+        return text.matches("-?\\d{1,18}")
+                ? OptionalLong.of(Long.parseLong(text))
+                : OptionalLong.empty();
+    }
+
+    /** The four-letter words that its configuration does not allow. */
+    public Set<String> refused() {
+        return refused;
+    }
+}

@@ -1,0 +1,2 @@
+/** Connects commands to servers, with TLS and SASL, and asks servers for their status. */
+package zabra.tools.connect;

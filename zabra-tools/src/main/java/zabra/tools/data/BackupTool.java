@@ -1,0 +1,51 @@
+package zabra.tools.data;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.function.Consumer;
+import zabra.server.config.DataDirs;
+import zabra.storage.Backup;
+import zabra.storage.DirectoryLock;
+import zabra.storage.Disk;
+import zabra.storage.FileSystemDisk;
+
+/** Writes a backup of a server's data directories. The server may be running. */
+public final class BackupTool {
+    private BackupTool() {}
+
+    public static Backup.Summary write(
+            DataLocation location, OutputStream out, Consumer<String> warnings) throws IOException {
+        DataDirs dirs = location.dirs();
+        if (!DataLocation.holds(dirs.logFiles(), "log.")) {
+            checkNothingLogged(location, dirs);
+        }
+        Disk snapshots = new FileSystemDisk(dirs.snapshotFiles(), false);
+        Disk logs = new FileSystemDisk(dirs.logFiles(), false);
+        return Backup.write(snapshots, logs, mayRun(dirs), out, warnings);
+    }
+
+    /** Refuses a directory without a log, because the log may be somewhere else. */
+    private static void checkNothingLogged(DataLocation location, DataDirs dirs)
+            throws IOException {
+        boolean noted = DataLocation.refuseOtherLog(dirs);
+        if (!noted && !location.isLogGiven()) {
+            throw new IOException(
+                    dirs.logFiles()
+                            + " holds no transaction log. Give the server's zoo.cfg instead of the"
+                            + " directory, or its dataLogDir with --log. If the server has no"
+                            + " dataLogDir and has not written anything yet, use --log="
+                            + dirs.data());
+        }
+    }
+
+    /** ZooKeeper takes no lock, so only a directory that Zabra has used can be known to be idle. */
+    private static boolean mayRun(DataDirs dirs) {
+        try {
+            return DirectoryLock.logs(dirs.snapshotFiles()).isEmpty()
+                    || DirectoryLock.holder(dirs.snapshotFiles()).isPresent();
+        } catch (IOException e) {
+            // This user may not open the lock file.
+            return true;
+        }
+    }
+}

@@ -1,0 +1,34 @@
+package zabra.tools.dev;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Reads the logs of temporary servers, and deletes their directories. */
+public final class ServerFiles {
+    private ServerFiles() {}
+
+    /** The last lines of a log; none if it cannot be read. */
+    public static List<String> tail(Path log, int count) {
+        try {
+            List<String> lines = Files.readAllLines(log, StandardCharsets.ISO_8859_1);
+            return lines.subList(Math.max(0, lines.size() - count), lines.size());
+        } catch (IOException e) {
+            return List.of();
+        }
+    }
+
+    /** Deletes a directory with everything in it, if it exists. */
+    public static void delete(Path directory) throws IOException {
+        if (Files.exists(directory)) {
+            try (Stream<Path> files = Files.walk(directory)) {
+                for (Path file : files.toList().reversed()) {
+                    Files.deleteIfExists(file);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,288 @@
+package zabra.tools.ensemble;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import zabra.consensus.quorum.Member;
+import zabra.consensus.quorum.Membership;
+import zabra.protocol.ErrorCode;
+
+/**
+ * Makes one change: waits until a new server has caught up, sends the change, and waits until the
+ * ensemble serves with its new members. One thread; {@link #state} may be asked by any.
+ */
+public final class ChangeRunner {
+    /** After the change is made, servers get at least so long to take their new roles. */
+    private static final Duration SETTLE_TIMEOUT = Duration.ofSeconds(60);
+
+    /** The leader may count a server a little later than that server serves. */
+    private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(10);
+
+    private final EnsembleAdmin servers;
+    private final Consumer<String> steps;
+    private final Consumer<String> progress;
+    private final Duration pause;
+    private final long deadline;
+    private volatile String state = "Nothing was changed.";
+
+    /**
+     * @param steps gets a line for each step
+     * @param progress gets the text of the progress line; an empty text removes the line
+     * @param timeout for a new server to catch up
+     * @param pause the time between two polls
+     */
+    public ChangeRunner(
+            EnsembleAdmin servers,
+            Consumer<String> steps,
+            Consumer<String> progress,
+            Duration timeout,
+            Duration pause) {
+        this.servers = servers;
+        this.steps = steps;
+        this.progress = progress;
+        this.pause = pause;
+        deadline = System.nanoTime() + timeout.toNanos();
+    }
+
+    /** How far the change has got, for a user who interrupts it. */
+    public String state() {
+        return state;
+    }
+
+    /**
+     * Checks the permission and the quorum.
+     *
+     * @return why the change is not possible; empty if it is
+     */
+    Optional<String> obstacle(MembershipChange change, EnsembleStatus status)
+            throws IOException, InterruptedException {
+        try {
+            if (change.present().version() == 0) {
+                // Servers that allow changes agree on a first version before they serve.
+                throw new RefusedException(ErrorCode.RECONFIGDISABLED, "no version");
+            }
+            servers.checkAllowed();
+        } catch (RefusedException e) {
+            return Optional.of(EnsembleMessages.refusal(e, change));
+        }
+        return status.canDecide(change.next(), change.newcomer())
+                ? Optional.empty()
+                : Optional.of(EnsembleMessages.noQuorum(status, change));
+    }
+
+    /**
+     * Makes the change.
+     *
+     * @return the ensemble afterwards
+     * @throws IOException says what went wrong, and whether anything was changed
+     */
+    public EnsembleStatus run(MembershipChange change, EnsembleStatus before)
+            throws IOException, InterruptedException {
+        Optional<String> obstacle = obstacle(change, before);
+        if (obstacle.isPresent()) {
+            throw new IOException(obstacle.get());
+        }
+        steps.accept(change.text() + ".");
+        EnsembleMessages.warnings(change.present(), change.next()).forEach(steps);
+        if (change.newcomer().isPresent()) {
+            awaitNewcomer(change, change.newcomer().get());
+        }
+        state =
+                "The change was sent. The servers decide on it without this command: see zabra"
+                        + " ensemble.";
+        commit(change);
+        state = "The change is made. Servers may still be taking their new roles.";
+        steps.accept("The change is made. Waiting until all have their new roles.");
+        EnsembleStatus after = settle(change);
+        if (change.leaving() >= 0) {
+            steps.accept(
+                    "Server "
+                            + change.leaving()
+                            + " does not belong to the ensemble any more. If it still runs, stop"
+                            + " it.");
+        }
+        return after;
+    }
+
+    /** Whether a change is possible, and the explanation for the user. */
+    public record DryRun(boolean possible, List<String> lines) {}
+
+    /** Explains what {@link #run} would do, and changes nothing. */
+    public DryRun dryRun(MembershipChange change, EnsembleStatus status)
+            throws IOException, InterruptedException {
+        List<String> lines = new ArrayList<>();
+        lines.add(change.text() + ".");
+        lines.addAll(EnsembleMessages.warnings(change.present(), change.next()));
+        Optional<String> obstacle = obstacle(change, status);
+        Optional<Member> newcomer = change.newcomer();
+        if (obstacle.isPresent()) {
+            lines.add("It is not possible now. " + obstacle.get() + ".");
+        } else if (newcomer.isPresent() && !status.hasCaughtUp(newcomer.get().sid())) {
+            String state =
+                    status.server(newcomer.get().sid())
+                            .map(MemberStatus::state)
+                            .orElse("does not answer");
+            lines.add(
+                    "It is possible as soon as server "
+                            + newcomer.get().sid()
+                            + " follows. At present it "
+                            + state
+                            + ".");
+            lines.addAll(EnsembleMessages.start(change, newcomer.get()));
+        } else {
+            lines.add("It is possible now.");
+        }
+        lines.add("Nothing was changed.");
+        return new DryRun(obstacle.isEmpty(), lines);
+    }
+
+    private void awaitNewcomer(MembershipChange change, Member newcomer)
+            throws IOException, InterruptedException {
+        String name = "Server " + newcomer.sid();
+        boolean told = false;
+        while (true) {
+            Optional<EnsembleStatus> status = readStatus(Optional.of(newcomer));
+            Optional<MemberStatus> server = status.flatMap(seen -> seen.server(newcomer.sid()));
+            if (status.isPresent() && status.get().hasCaughtUp(newcomer.sid())) {
+                progress.accept("");
+                steps.accept(name + " follows the leader and has all data.");
+                return;
+            }
+            String now =
+                    server.map(MemberStatus::state).orElse("waits, as all do: there is no leader");
+            if (!told && server.filter(MemberStatus::serves).isEmpty()) {
+                told = true;
+                steps.accept(name + " " + now + ".");
+                EnsembleMessages.start(change, newcomer).forEach(steps);
+                steps.accept("Waiting for it.");
+            }
+            progress.accept(name + " " + now);
+            if (isOver(deadline)) {
+                progress.accept("");
+                throw new IOException(
+                        name + " has not caught up: it " + now + ". Nothing was changed");
+            }
+            TimeUnit.NANOSECONDS.sleep(pause.toNanos());
+        }
+    }
+
+    /** Empty while the ensemble has no leader. */
+    private Optional<EnsembleStatus> readStatus(Optional<Member> newcomer)
+            throws InterruptedException {
+        try {
+            return Optional.of(servers.readStatus(newcomer));
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static boolean isOver(long time) {
+        return System.nanoTime() - time >= 0;
+    }
+
+    private void commit(MembershipChange change) throws IOException, InterruptedException {
+        long retryDeadline = System.nanoTime() + RETRY_TIMEOUT.toNanos();
+        while (true) {
+            try {
+                servers.change(change);
+                return;
+            } catch (RefusedException e) {
+                boolean again =
+                        switch (e.code()) {
+                            case CONNECTIONLOSS, SESSIONEXPIRED -> true;
+                            case NEWCONFIGNOQUORUM, RECONFIGINPROGRESS -> !isOver(retryDeadline);
+                            default -> false;
+                        };
+                if (!again) {
+                    state = "Nothing was changed.";
+                    throw new IOException(EnsembleMessages.refusal(e, change), e);
+                }
+                if (e.code() != ErrorCode.NEWCONFIGNOQUORUM && isMade(change)) {
+                    return;
+                }
+            }
+            TimeUnit.NANOSECONDS.sleep(pause.toNanos());
+        }
+    }
+
+    /**
+     * Finds out whether the change was committed after a lost connection. A retry is safe, because
+     * the request names a version.
+     */
+    private boolean isMade(MembershipChange change) throws IOException, InterruptedException {
+        EnsembleStatus status =
+                await(
+                        Optional.empty(),
+                        _ -> true,
+                        "The connection was lost, and no server answers. " + state);
+        Membership now = status.membership();
+        return now.version() != change.present().version() && change.isIn(now);
+    }
+
+    private EnsembleStatus settle(MembershipChange change)
+            throws IOException, InterruptedException {
+        EnsembleStatus status =
+                await(
+                        change.newcomer(),
+                        seen -> isSettled(change, seen),
+                        "The change is made, but not all servers have their new roles yet. See"
+                                + " zabra ensemble");
+        progress.accept("");
+        return status;
+    }
+
+    private static boolean isSettled(MembershipChange change, EnsembleStatus status) {
+        boolean led =
+                status.hasQuorum()
+                        && status.leader()
+                                .filter(leader -> status.membership().isVoter(leader.sid()))
+                                .isPresent();
+        boolean known =
+                status.server(change.leaving())
+                        .filter(server -> server.mode() == MemberStatus.Mode.ELSEWHERE)
+                        .isEmpty();
+        return led
+                && known
+                && change.isIn(status.membership())
+                && change.joining().map(member -> hasRole(member, status)).orElse(true);
+    }
+
+    private static boolean hasRole(Member member, EnsembleStatus status) {
+        return status.server(member.sid())
+                .filter(MemberStatus::serves)
+                .filter(server -> server.acknowledges() == member.isParticipant())
+                .isPresent();
+    }
+
+    private EnsembleStatus await(
+            Optional<Member> newcomer, Predicate<EnsembleStatus> wanted, String otherwise)
+            throws IOException, InterruptedException {
+        long end = Math.max(deadline, System.nanoTime() + SETTLE_TIMEOUT.toNanos());
+        while (true) {
+            Optional<EnsembleStatus> status = readStatus(newcomer);
+            if (status.filter(wanted).isPresent()) {
+                return status.get();
+            }
+            progress.accept(
+                    status.map(seen -> "Roles: " + roles(seen)).orElse("There is no leader yet"));
+            if (isOver(end)) {
+                progress.accept("");
+                throw new IOException(otherwise);
+            }
+            TimeUnit.NANOSECONDS.sleep(pause.toNanos());
+        }
+    }
+
+    private static String roles(EnsembleStatus status) {
+        List<String> roles =
+                status.servers().values().stream()
+                        .map(server -> server.sid() + " " + server.mode().text())
+                        .toList();
+        return String.join(", ", roles);
+    }
+}

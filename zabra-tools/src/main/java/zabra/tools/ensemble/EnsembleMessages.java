@@ -1,0 +1,168 @@
+package zabra.tools.ensemble;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import zabra.consensus.quorum.Member;
+import zabra.consensus.quorum.Membership;
+
+/** The explanations and warnings that {@code zabra ensemble} prints. */
+final class EnsembleMessages {
+    private EnsembleMessages() {}
+
+    /** {@code 1, 2 and 3}. */
+    static String list(List<Long> sids) {
+        return list(sids, "and");
+    }
+
+    private static String list(List<Long> sids, String last) {
+        int end = sids.size() - 1;
+        if (end < 1) {
+            return sids.isEmpty() ? "none" : sids.getFirst().toString();
+        }
+        return sids.subList(0, end).stream().map(String::valueOf).collect(Collectors.joining(", "))
+                + " "
+                + last
+                + " "
+                + sids.get(end);
+    }
+
+    private static String servers(List<Long> sids, String last) {
+        return (sids.size() == 1 ? "server " : "servers ") + list(sids, last);
+    }
+
+    /** Says whether the ensemble survives one more failure. */
+    static String outlook(EnsembleStatus status) {
+        if (status.hasUnseenLeader()) {
+            return unseenLeader();
+        }
+        if (!status.hasQuorum()) {
+            return "Nobody can write: there is no leader with a quorum. Start "
+                    + servers(status.missing(), "and")
+                    + ", or look into their logs.";
+        }
+        List<Long> needed = status.needed();
+        if (needed.isEmpty()) {
+            return "Any server may fail: the others go on.";
+        }
+        String risk =
+                needed.size() == 1
+                        ? "If server " + needed.getFirst() + " fails, nobody is served."
+                        : "If one of the servers "
+                                + list(needed, "or")
+                                + " fails, too few are left and nobody is served.";
+        return status.missing().isEmpty()
+                ? risk + " Three voters survive the loss of one."
+                : risk + " Bring back " + servers(status.missing(), "and") + " first.";
+    }
+
+    private static String unseenLeader() {
+        return "A server leads, but it does not answer at the address above. Name all servers where"
+                + " clients reach them: --server zk1:2181,zk2:2182,zk3:2183.";
+    }
+
+    /** Warns if a change lowers fault tolerance, or leaves an even number of voters. */
+    static List<String> warnings(Membership present, Membership next) {
+        List<String> warnings = new ArrayList<>();
+        int before = present.voters().size();
+        int after = next.voters().size();
+        if (before == after) {
+            return warnings;
+        }
+        if (after == 1) {
+            warnings.add("The servers only keep a single voter with standaloneEnabled=false.");
+        }
+        String outcome = count(after) + " survive " + losses(failures(after));
+        if (failures(after) < failures(before)) {
+            warnings.add(outcome + ". At present it is " + losses(failures(before)) + ".");
+        } else if (after % 2 == 0) {
+            String larger = (after + 1) + " survive " + losses(failures(after + 1));
+            warnings.add(outcome + ", not more than " + (after - 1) + ". " + larger + ".");
+        }
+        return warnings;
+    }
+
+    private static int failures(int voters) {
+        return (voters - 1) / 2;
+    }
+
+    private static String count(int voters) {
+        return voters + (voters == 1 ? " voter" : " voters");
+    }
+
+    private static String losses(int count) {
+        return switch (count) {
+            case 0 -> "no failure";
+            case 1 -> "one failure";
+            default -> count + " failures";
+        };
+    }
+
+    /** The instructions for starting a new server. */
+    static List<String> start(MembershipChange change, Member newcomer) {
+        List<String> lines = new ArrayList<>();
+        lines.add(
+                "Start server "
+                        + newcomer.sid()
+                        + " with a copy of another server's zoo.cfg, with these lines in the place"
+                        + " of its server lines:");
+        lines.add("  reconfigEnabled=true");
+        for (Member member : change.present().members().values()) {
+            lines.add("  server." + member.sid() + "=" + member);
+        }
+        lines.add("  server." + newcomer.sid() + "=" + newcomer);
+        lines.add("and with " + newcomer.sid() + " in the file myid of its empty dataDir.");
+        return lines;
+    }
+
+    /** Why no quorum would be left. */
+    static String noQuorum(EnsembleStatus status, MembershipChange change) {
+        if (status.hasUnseenLeader()) {
+            return unseenLeader();
+        }
+        List<Long> away =
+                change.next().voters().stream()
+                        .filter(sid ->
+                                status.isMember(sid)
+                                        && !status.servingVoters().contains(sid)
+                                        && status.membership().isVoter(sid))
+                        .toList();
+        return "This would leave no working quorum: of the "
+                + count(change.next().voters().size())
+                + " afterwards, too few follow the leader."
+                + (away.isEmpty() ? "" : " Bring back " + servers(away, "and") + " first");
+    }
+
+    /** Why the servers refused, and what to do. */
+    static String refusal(RefusedException refusal, MembershipChange change) {
+        return switch (refusal.code()) {
+            case RECONFIGDISABLED ->
+                    "The servers do not let their members be changed. Write reconfigEnabled=true"
+                            + " into zoo.cfg of every server, and restart one after the other, the"
+                            + " leader last";
+            case NOAUTH ->
+                    "You may not change the members. That takes the super user, or write permission"
+                            + " on /zookeeper/config. Say who you are: --auth"
+                            + " digest:super:PASSWORD, or --auth-file FILE with such a line";
+            case RECONFIGINPROGRESS ->
+                    "Another change of the members is under way. Wait until zabra ensemble shows"
+                            + " it, and try again";
+            case BADVERSION ->
+                    "Somebody else has just changed the members. Look at them with zabra ensemble,"
+                            + " and try again";
+            case NEWCONFIGNOQUORUM ->
+                    "The leader says that too few of the voters afterwards follow it and have its"
+                            + " data. Start those that zabra ensemble shows as away, and try again";
+            case BADARGUMENTS ->
+                    change.next().voters().size() < 2
+                            ? "The servers keep at least two voters. Add another one first. Only"
+                                    + " with standaloneEnabled=false may one be left"
+                            : "The servers refuse these members; the leader's log says why. Often"
+                                    + " two servers have the same address and port";
+            case UNIMPLEMENTED ->
+                    "This server stands alone, and has no members to change. With"
+                            + " standaloneEnabled=false and a server line it is an ensemble of one";
+            default -> refusal.getMessage();
+        };
+    }
+}

@@ -1,0 +1,299 @@
+package zabra.tools.ensemble;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import zabra.client.ClientException;
+import zabra.client.ConnectString;
+import zabra.client.SessionState;
+import zabra.client.ZabraClient;
+import zabra.client.Znode;
+import zabra.consensus.quorum.InvalidMembershipException;
+import zabra.consensus.quorum.Member;
+import zabra.consensus.quorum.Membership;
+import zabra.protocol.ErrorCode;
+import zabra.protocol.Zxid;
+import zabra.tools.connect.Connector;
+import zabra.tools.connect.Credential;
+import zabra.tools.connect.ServerAddress;
+import zabra.tools.connect.ServerProbe;
+import zabra.tools.ensemble.MemberStatus.Mode;
+
+/** Reads and changes the members of an ensemble over the network. Not thread-safe. */
+public final class RemoteEnsemble implements EnsembleAdmin, AutoCloseable {
+    private static final String CONFIG = "/zookeeper/config";
+    private static final String ZABRA = "-zabra-";
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    /** A version that the znode never has. */
+    private static final int NO_VERSION = Integer.MAX_VALUE;
+
+    /** A session id contains the id of its server modulo this number. */
+    private static final int SIDS = 256;
+
+    private final Connector connector;
+    private final List<Credential> credentials;
+    private final List<InetSocketAddress> given;
+
+    /** The client addresses that the user gave, and those of the members. */
+    private final Set<InetSocketAddress> addresses;
+
+    /** Which member answers at an address. */
+    private final Map<InetSocketAddress, Long> numbers = new HashMap<>();
+
+    private ZabraClient client;
+
+    /** The answer from an address, and the id of the server that is expected there. */
+    private record Probed(InetSocketAddress address, OptionalLong expected, ServerProbe probe) {}
+
+    /**
+     * @param given one server or more
+     */
+    public RemoteEnsemble(
+            List<InetSocketAddress> given, Connector connector, List<Credential> credentials) {
+        this.given = List.copyOf(given);
+        this.connector = connector;
+        this.credentials = List.copyOf(credentials);
+        addresses = new LinkedHashSet<>(given);
+    }
+
+    /** Where clients connect to servers whose lines do not say it. */
+    public int clientPort() {
+        return given.getFirst().getPort();
+    }
+
+    private ZabraClient client() throws IOException {
+        if (client == null || client.state() != SessionState.CONNECTED) {
+            close();
+            ConnectString everybody = new ConnectString(List.copyOf(addresses), "");
+            client = connector.client(everybody, TIMEOUT).connect();
+            credentials.forEach(credential -> credential.addTo(client));
+        }
+        return client;
+    }
+
+    private Membership membership() throws IOException, InterruptedException {
+        try {
+            client().sync("/").await();
+            Znode config = client().get(CONFIG).await();
+            String text =
+                    config.data() == null ? "" : new String(config.data(), StandardCharsets.UTF_8);
+            if (text.isBlank()) {
+                throw new IOException(
+                        "The server stands alone: it is no member of an ensemble. With"
+                                + " standaloneEnabled=false and a server line it is an ensemble of"
+                                + " one, which can grow");
+            }
+            return Membership.parse(text);
+        } catch (ClientException e) {
+            throw new IOException("No server serves clients: " + e.getMessage(), e);
+        } catch (InvalidMembershipException e) {
+            throw new IOException(CONFIG + " cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public EnsembleStatus readStatus(Optional<Member> newcomer)
+            throws IOException, InterruptedException {
+        Membership membership = membership();
+        Map<InetSocketAddress, OptionalLong> targets = new LinkedHashMap<>();
+        for (Member member : membership.members().values()) {
+            targets.put(ServerAddress.address(member, clientPort()), OptionalLong.of(member.sid()));
+        }
+        addresses.addAll(targets.keySet());
+        newcomer.ifPresent(server ->
+                targets.putIfAbsent(
+                        ServerAddress.address(server, clientPort()),
+                        OptionalLong.of(server.sid())));
+        given.forEach(address -> targets.putIfAbsent(address, OptionalLong.empty()));
+        // A server that was removed has to say again which members it knows.
+        numbers.values().retainAll(membership.members().keySet());
+        List<CompletableFuture<Probed>> asked = new ArrayList<>();
+        targets.forEach((address, expected) -> asked.add(ask(address, expected)));
+        return status(membership, asked.stream().map(CompletableFuture::join).toList());
+    }
+
+    /** Asks on another thread, because a server that is down takes seconds. */
+    private CompletableFuture<Probed> ask(InetSocketAddress address, OptionalLong expected) {
+        boolean known = numbers.containsKey(address);
+        return CompletableFuture.supplyAsync(
+                () ->
+                        new Probed(
+                                address,
+                                expected,
+                                known
+                                        ? ServerProbe.withoutSession(address, connector.sockets())
+                                        : ServerProbe.of(address, connector)),
+                task -> Thread.ofVirtual().name("zabra-ask").start(task));
+    }
+
+    private EnsembleStatus status(Membership membership, List<Probed> all) {
+        Optional<ServerProbe> leader =
+                all.stream()
+                        .map(Probed::probe)
+                        .filter(probe -> probe.mode().equals("leader"))
+                        .findFirst();
+        long reached = leader.map(ServerProbe::firstZxid).orElse(OptionalLong.empty()).orElse(0);
+        SortedMap<Long, MemberStatus> servers = new TreeMap<>();
+        for (Probed one : all) {
+            OptionalLong number = number(one);
+            if (number.isPresent()) {
+                put(servers, server(number.getAsLong(), one, membership, reached));
+                if (one.expected().isPresent() && !one.expected().equals(number)) {
+                    put(servers, absent(one, "server " + number.getAsLong() + " answers there"));
+                }
+            } else if (one.expected().isPresent()) {
+                put(servers, server(one.expected().getAsLong(), one, membership, reached));
+            }
+        }
+        long nonMembers =
+                servers.values().stream()
+                        .filter(server -> !membership.members().containsKey(server.sid()))
+                        .filter(MemberStatus::acknowledges)
+                        .count();
+        long withoutVote =
+                leader.map(probe -> probe.number("synced_non_voting_followers"))
+                        .orElse(OptionalLong.empty())
+                        .orElse(0);
+        return new EnsembleStatus(membership, servers, Math.max(0, withoutVote - nonMembers));
+    }
+
+    private OptionalLong number(Probed one) {
+        Long known = numbers.get(one.address());
+        if (known != null) {
+            return OptionalLong.of(known);
+        }
+        OptionalLong said = one.probe().sid();
+        // It may have told only the last eight bits.
+        boolean same =
+                said.isPresent()
+                        && one.expected().isPresent()
+                        && (said.getAsLong() - one.expected().getAsLong()) % SIDS == 0;
+        return same ? one.expected() : said;
+    }
+
+    /** A server may be reached in two ways, and only one of them may work from here. */
+    private static void put(SortedMap<Long, MemberStatus> servers, MemberStatus server) {
+        MemberStatus other = servers.get(server.sid());
+        if (other == null || other.mode() == Mode.SILENT) {
+            servers.put(server.sid(), server);
+        }
+    }
+
+    private static MemberStatus absent(Probed one, String why) {
+        return new MemberStatus(
+                one.expected().getAsLong(), text(one.address()), Mode.SILENT, 0, "", why);
+    }
+
+    private MemberStatus server(long sid, Probed one, Membership membership, long reached) {
+        ServerProbe probe = one.probe();
+        Mode mode = mode(probe);
+        boolean belongs = membership.members().containsKey(sid);
+        if (belongs && probe.serves()) {
+            numbers.put(one.address(), sid);
+        } else if (probe.serves()
+                && probe.membership().filter(membership::hasSameMembers).isEmpty()) {
+            mode = Mode.ELSEWHERE;
+        }
+        return new MemberStatus(
+                sid,
+                text(one.address()),
+                mode,
+                mode == Mode.ELSEWHERE ? 0 : behind(probe, reached),
+                version(probe),
+                probe.connectError());
+    }
+
+    /**
+     * {@code Zabra 1a2b3c4}, by the revision that it was built from, or {@code ZooKeeper 3.9.5}.
+     */
+    private static String version(ServerProbe probe) {
+        return probe.build().contains(ZABRA)
+                ? "Zabra " + probe.build().replaceFirst(".*" + ZABRA + "(.{0,7}).*", "$1")
+                : probe.build().isEmpty() ? "" : probe.product();
+    }
+
+    private static Mode mode(ServerProbe probe) {
+        if (!probe.connectError().isEmpty()) {
+            return Mode.SILENT;
+        }
+        return switch (probe.mode()) {
+            case "leader" -> Mode.LEADING;
+            case "follower" -> Mode.FOLLOWING;
+            case "observer" -> Mode.OBSERVING;
+            case "standalone" -> Mode.ELSEWHERE;
+            default -> Mode.SEARCHING;
+        };
+    }
+
+    /**
+     * How many transactions a server lacks that the leader had applied. It is asked again first: it
+     * may have answered before the leader did.
+     */
+    private static long behind(ServerProbe probe, long reached) {
+        if (!probe.serves()) {
+            return 0;
+        }
+        long zxid = probe.firstZxid().orElse(reached);
+        if (zxid < reached) {
+            zxid = probe.zxid().orElse(zxid);
+        }
+        if (zxid >= reached) {
+            return 0;
+        }
+        // The end of an older epoch is not known here: it lacks at least those of the new one.
+        return Zxid.epoch(zxid) == Zxid.epoch(reached) ? reached - zxid : Zxid.counter(reached);
+    }
+
+    private static String text(InetSocketAddress address) {
+        return ConnectString.of(address).toString();
+    }
+
+    /**
+     * Sends a request with a version that the znode does not have. It is always refused, and the
+     * reason tells whether this user may write: the servers look at that first.
+     */
+    @Override
+    public void checkAllowed() throws RefusedException, IOException, InterruptedException {
+        try {
+            client().set(CONFIG, new byte[0], NO_VERSION).await();
+        } catch (ClientException e) {
+            if (e.code() != ErrorCode.BADVERSION) {
+                throw new RefusedException(e);
+            }
+        }
+    }
+
+    @Override
+    public void change(MembershipChange change)
+            throws RefusedException, IOException, InterruptedException {
+        long version = change.present().version();
+        try {
+            client().reconfigure(change.joiningText(), change.leavingText(), null, version).await();
+
+        } catch (ClientException e) {
+            throw new RefusedException(e);
+        }
+    }
+
+    @Override
+    public void close() {
+        if (client != null) {
+            client.close();
+            client = null;
+        }
+    }
+}

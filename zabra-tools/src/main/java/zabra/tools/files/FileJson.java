@@ -1,0 +1,36 @@
+package zabra.tools.files;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.List;
+import zabra.json.JsonObject;
+import zabra.protocol.Acl;
+import zabra.tools.text.AclLetters;
+
+/** The parts of JSON that transactions and znodes have in common. */
+final class FileJson {
+    private FileJson() {}
+
+    /** Adds valid UTF-8 as {@code data}, other bytes as {@code base64}, and nothing for null. */
+    static void data(JsonObject json, byte[] data) {
+        if (data == null) {
+            return;
+        }
+        try {
+            json.put("data", StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(data)));
+        } catch (CharacterCodingException e) {
+            json.put("base64", Base64.getEncoder().encodeToString(data));
+        }
+    }
+
+    /** As {@code scheme:id:cdrwa}. */
+    static void acl(JsonObject json, List<Acl> acl) {
+        json.put("acl", acl.stream().map(FileJson::entry));
+    }
+
+    private static String entry(Acl acl) {
+        return acl.id().scheme() + ":" + acl.id().id() + ":" + AclLetters.of(acl.perms());
+    }
+}

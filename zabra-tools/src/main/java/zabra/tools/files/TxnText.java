@@ -1,0 +1,174 @@
+package zabra.tools.files;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.format.DateTimeFormatter;
+import java.time.format.FormatStyle;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import zabra.json.JsonObject;
+import zabra.protocol.Acl;
+import zabra.protocol.OpCode;
+import zabra.protocol.Slice;
+import zabra.protocol.Zxid;
+import zabra.protocol.txn.LoggedTxn;
+import zabra.protocol.txn.Txn;
+import zabra.tools.text.Dates;
+
+/** Formats a transaction as ZooKeeper's tool does, or as JSON. */
+final class TxnText {
+    private final Dates dates =
+            new Dates(DateTimeFormatter.ofLocalizedDateTime(FormatStyle.SHORT, FormatStyle.LONG));
+    private final UnaryOperator<String> shown;
+
+    /**
+     * @param shown is applied to data and ACLs, which may have any characters
+     */
+    TxnText(UnaryOperator<String> shown) {
+        this.shown = shown;
+    }
+
+    /** One line, unless an ACL or data adds more. */
+    String line(LoggedTxn logged) {
+        return "%s session 0x%x cxid 0x%x zxid 0x%x %s %s"
+                .formatted(
+                        dates.text(logged.timeMillis()),
+                        logged.sessionId(),
+                        logged.cxid(),
+                        logged.zxid(),
+                        name(logged.txn().op()),
+                        details(logged.txn()));
+    }
+
+    /** ZooKeeper's name of the operation. */
+    private static String name(OpCode op) {
+        return switch (op) {
+            case CREATE -> "create";
+            case CREATE2 -> "create2";
+            case CREATE_CONTAINER -> "createContainer";
+            case CREATE_TTL -> "createTTL";
+            case DELETE -> "delete";
+            case DELETE_CONTAINER -> "deleteContainer";
+            case SET_DATA -> "setData";
+            case SET_ACL -> "setACL";
+            case RECONFIG -> "reconfig";
+            case CHECK -> "check";
+            case CREATE_SESSION -> "createSession";
+            case CLOSE_SESSION -> "closeSession";
+            case ERROR -> "error";
+            case MULTI -> "multi";
+            default -> op.toString();
+        };
+    }
+
+    private String details(Txn txn) {
+        return switch (txn) {
+            case Txn.Create t ->
+                    created(t.path(), t.data(), t.acl()) + t.ephemeral() + "," + t.parentCversion();
+            case Txn.CreateContainer t -> created(t.path(), t.data(), t.acl()) + t.parentCversion();
+            case Txn.CreateTtl t ->
+                    created(t.path(), t.data(), t.acl()) + t.parentCversion() + "," + t.ttlMillis();
+            case Txn.Delete t -> "'" + t.path();
+            case Txn.SetData t -> t.path() + "," + text(t.data()) + "," + t.version();
+            case Txn.SetAcl t ->
+                    "'"
+                            + t.path()
+                            + t.acl().stream()
+                                    .map(acl -> "s{" + entry(acl) + "}")
+                                    .collect(Collectors.joining(",", ",v{", "},"))
+                            + t.version();
+            case Txn.Check t -> t.path() + "," + t.version();
+            case Txn.CreateSession t -> Integer.toString(t.timeoutMillis());
+            case Txn.CloseSession t ->
+                    t.paths() == null
+                            ? ""
+                            : t.paths().stream()
+                                    .map(path -> "'" + path)
+                                    .collect(Collectors.joining(",", "v{", "}"));
+            case Txn.Failed t -> Integer.toString(t.error());
+            case Txn.Multi t ->
+                    t.parts().stream()
+                            .map(part -> name(part.op()) + ":" + details(part))
+                            .collect(Collectors.joining(";"));
+        };
+    }
+
+    private String created(String path, Slice data, List<Acl> acl) {
+        return path
+                + ","
+                + text(data)
+                + acl.stream()
+                        .map(each -> entry(each) + "\n")
+                        .collect(Collectors.joining(", ", ",[", "],"));
+    }
+
+    private String entry(Acl acl) {
+        return shown.apply(acl.perms() + ",s{'" + acl.id().scheme() + ",'" + acl.id().id() + "}");
+    }
+
+    private String text(Slice data) {
+        return data == null
+                ? ""
+                : shown.apply(new String(data.toByteArray(), StandardCharsets.UTF_8));
+    }
+
+    /** One object on one line. */
+    static String json(LoggedTxn logged, boolean intact) {
+        JsonObject json = new JsonObject();
+        json.put("zxid", Zxid.toString(logged.zxid()));
+        json.put("time", Instant.ofEpochMilli(logged.timeMillis()).toString());
+        json.put("session", Zxid.toString(logged.sessionId()));
+        json.put("cxid", logged.cxid());
+        if (!intact) {
+            json.put("damaged", true);
+        }
+        return fields(json, logged.txn()).toString();
+    }
+
+    private static JsonObject fields(JsonObject json, Txn txn) {
+        json.put("type", name(txn.op()));
+        switch (txn) {
+            case Txn.Create t -> {
+                created(json, t.path(), t.data(), t.acl());
+                json.put("ephemeral", t.ephemeral());
+            }
+            case Txn.CreateContainer t -> created(json, t.path(), t.data(), t.acl());
+            case Txn.CreateTtl t -> {
+                created(json, t.path(), t.data(), t.acl());
+                json.put("ttl", t.ttlMillis());
+            }
+            case Txn.Delete t -> json.put("path", t.path());
+            case Txn.SetData t -> {
+                json.put("path", t.path());
+                data(json, t.data());
+                json.put("version", t.version());
+            }
+            case Txn.SetAcl t -> {
+                json.put("path", t.path());
+                FileJson.acl(json, t.acl());
+                json.put("version", t.version());
+            }
+            case Txn.Check t -> json.put("path", t.path()).put("version", t.version());
+            case Txn.CreateSession t -> json.put("timeout", t.timeoutMillis());
+            case Txn.CloseSession t ->
+                    json.put("ephemerals", t.paths() == null ? List.of() : t.paths());
+            case Txn.Failed t -> json.put("error", t.error());
+            case Txn.Multi t ->
+                    json.put(
+                            "parts",
+                            t.parts().stream().map(part -> fields(new JsonObject(), part)));
+        }
+        return json;
+    }
+
+    private static void created(JsonObject json, String path, Slice data, List<Acl> acl) {
+        json.put("path", path);
+        data(json, data);
+        FileJson.acl(json, acl);
+    }
+
+    private static void data(JsonObject json, Slice data) {
+        FileJson.data(json, data == null ? null : data.toByteArray());
+    }
+}

@@ -1,0 +1,2 @@
+/** Prints transaction logs and snapshots, and repairs logs. */
+package zabra.tools.files;

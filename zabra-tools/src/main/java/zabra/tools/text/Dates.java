@@ -1,0 +1,27 @@
+package zabra.tools.text;
+
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+
+/** Dates as ZooKeeper's tools print them in this machine's locale and time zone. */
+public final class Dates {
+    /** The format of ctime and mtime in a stat. */
+    public static final Dates STAT =
+            new Dates(DateTimeFormatter.ofPattern("EEE MMM dd HH:mm:ss zzz yyyy", Locale.US));
+
+    /** Since Java 20 it stands before AM and PM. */
+    private static final char NARROW_SPACE = '\u202f';
+
+    private final DateTimeFormatter format;
+
+    public Dates(DateTimeFormatter format) {
+        this.format = format.withZone(ZoneId.systemDefault());
+    }
+
+    /** With plain spaces, at which scripts split lines. */
+    public String text(long millis) {
+        return format.format(Instant.ofEpochMilli(millis)).replace(NARROW_SPACE, ' ');
+    }
+}

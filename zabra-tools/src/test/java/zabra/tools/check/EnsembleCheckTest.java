@@ -1,0 +1,194 @@
+package zabra.tools.check;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import zabra.client.ConnectString;
+import zabra.tools.connect.ClientSettings;
+import zabra.tools.connect.ServerAddress;
+
+/** Ensembles as their servers describe them. */
+class EnsembleCheckTest {
+    private static final String OLD = "3.8.4-9316c2a7a97e1666d8f4593f34dd6fc36ecc436c";
+    private static final String NEW = "3.9.5-293c895a8d966a3ecb92872be4a1daf87d725da2";
+
+    private final Map<Integer, WordServer> servers = new TreeMap<>();
+    private final StringWriter out = new StringWriter();
+
+    @BeforeEach
+    void threeServers() throws IOException {
+        for (int sid = 1; sid <= 3; sid++) {
+            servers.put(
+                    sid,
+                    new WordServer().is(sid, NEW, sid == 2 ? "leader" : "follower", 0x100000005L));
+        }
+    }
+
+    @AfterEach
+    void end() throws IOException {
+        for (WordServer server : servers.values()) {
+            server.close();
+        }
+    }
+
+    private int check() throws IOException {
+        String addresses =
+                String.join(",", servers.values().stream().map(WordServer::address).toList());
+        return check(addresses);
+    }
+
+    private int check(String addresses) throws IOException {
+        return print(
+                preflight()
+                        .checkServers(
+                                ConnectString.parse(addresses).servers().stream()
+                                        .map(address ->
+                                                new ServerAddress(
+                                                        OptionalLong.empty(), address, false))
+                                        .toList()));
+    }
+
+    private static Preflight preflight() throws IOException {
+        return new Preflight(ClientSettings.read(null, null), 0);
+    }
+
+    private int print(CheckReport report) {
+        report.print(new PrintWriter(out, true));
+        return report.passed() ? 0 : 1;
+    }
+
+    @Test
+    void aHealthyEnsembleIsReplacedFollowersFirst() throws IOException {
+        assertThat(check()).isZero();
+        assertThat(out.toString())
+                .contains("ZooKeeper 3.9.5, leader, myid 2.")
+                .contains("It may not be asked mntr")
+                .contains("first server 1, server 3, and last server 2, which leads now");
+    }
+
+    @Test
+    void aFollowerThatStaysBehindIsInTheWay() throws IOException {
+        servers.get(3).is(3, NEW, "follower", 0x100000002L);
+        assertThat(check()).isEqualTo(1);
+        assertThat(out.toString())
+                .contains("IN THE WAY  It lags behind")
+                .contains("0x100000005 of the leader, only 0x100000002");
+    }
+
+    @Test
+    void oneThatIsDownLeavesNoneToSpare() throws IOException {
+        servers.get(1).close();
+        assertThat(check()).isEqualTo(1);
+        assertThat(out.toString())
+                .contains("It does not answer")
+                .contains("No quorum is left while one of these is replaced: Server 2, Server 3");
+    }
+
+    @Test
+    void oneWithoutALeaderIsInTheWay() throws IOException {
+        servers.get(1)
+                .says("srvr", "This ZooKeeper instance is not currently serving requests\n")
+                .says("conf", "This ZooKeeper instance is not currently serving requests\n");
+        assertThat(check()).isEqualTo(1);
+        assertThat(out.toString()).contains("It answers, but serves nobody");
+    }
+
+    @Test
+    void allServersMustBeNamed() throws IOException {
+        assertThat(check(servers.get(1).address())).isEqualTo(1);
+        assertThat(out.toString()).contains("It has 3 servers, and only 1 were looked at");
+    }
+
+    @Test
+    void versionsAndDigestsAreWorthKnowing() throws IOException {
+        servers.get(1)
+                .is(1, OLD, "follower", 0x100000005L)
+                .says("mntr", "zk_version\t3.8.4\nzk_digest_mismatches_count\t7\n");
+        assertThat(check()).isZero();
+        assertThat(out.toString())
+                .contains("different versions: ZooKeeper 3.8.4, ZooKeeper 3.9.5")
+                .contains("It has found 7 times that its state is not the leader's");
+    }
+
+    @Test
+    void serversOfTwoEnsemblesAreNotOne() throws IOException {
+        servers.get(1).is(1, NEW, "leader", 0x100000005L);
+        assertThat(check()).isEqualTo(1);
+        assertThat(out.toString()).contains("More than one server says that it leads");
+    }
+
+    @Test
+    void anOldServerCannotBeMixed() throws IOException {
+        servers.get(1).is(1, "3.4.14-4c25d480e66a", "follower", 0x100000005L);
+        assertThat(check()).isEqualTo(1);
+        assertThat(out.toString())
+                .contains("ZooKeeper 3.4 cannot be replaced one server at a time");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "3.7.2, '', true, true",
+        "3.8.6, '', true, true",
+        "3.9.5, '', true, false",
+        "3.9.6, '', true, true",
+        "3.9.10, '', true, true",
+        "3.10.0, fips-mode=true, true, true",
+        "3.9.7-zabra-1, '', true, false",
+        "3.9.7, fips-mode=false, false, false",
+        "3.9.7, ssl.quorum.hostnameVerification=true, false, false",
+        "3.9.7, ssl.quorum.hostnameVerification=false, false, false"
+    })
+    void losingTheCheckOfHostNamesIsInTheWay(
+            String version, String line, boolean warns, boolean objects, @TempDir Path directory)
+            throws IOException {
+        List<String> lines =
+                new ArrayList<>(
+                        List.of(
+                                "dataDir=" + directory,
+                                "initLimit=10",
+                                "syncLimit=5",
+                                "sslQuorum=true",
+                                "ssl.quorum.keyStore.location=k.pem",
+                                line));
+        servers.forEach((sid, server) ->
+                lines.add(
+                        "server.%d=127.0.0.1:288%d:388%d;%s"
+                                .formatted(sid, sid, sid, server.address())));
+        servers.get(1).is(1, version, "follower", 0x100000005L);
+        Files.writeString(directory.resolve("myid"), "1");
+
+        print(
+                preflight()
+                        .checkConfig(
+                                Files.write(directory.resolve("zoo.cfg"), lines),
+                                List.of(),
+                                false));
+
+        String said = out.toString();
+        assertThat(said.contains("host names of other servers are not checked"))
+                .as(said)
+                .isEqualTo(warns);
+        assertThat(
+                        said.contains(
+                                "IN THE WAY  ZooKeeper "
+                                        + version.replaceFirst("-.*", "")
+                                        + " checks"))
+                .as(said)
+                .isEqualTo(objects);
+    }
+}

@@ -1,0 +1,150 @@
+package zabra.tools.ensemble;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import zabra.consensus.quorum.Membership;
+import zabra.protocol.ErrorCode;
+import zabra.tools.ensemble.ChangeRequest.Action;
+import zabra.tools.ensemble.MemberStatus.Mode;
+
+/** One change from the wish to the ensemble that serves with its new members. */
+class ChangeRunnerTest {
+    private static final Membership THREE = FakeEnsemble.members(3, 7);
+    private static final EnsembleStatus BEFORE = FakeEnsemble.healthy(THREE);
+
+    private final FakeEnsemble servers = new FakeEnsemble();
+    private final List<String> steps = new ArrayList<>();
+    private Duration timeout = Duration.ofMinutes(1);
+    private ChangeRunner runner;
+
+    private static MembershipChange change(Action action, String... words) throws IOException {
+        return MembershipChange.of(ChangeRequest.parse(action, List.of(words)), THREE, 2181)
+                .orElseThrow();
+    }
+
+    private static MembershipChange addition() throws IOException {
+        return change(Action.ADD, "4=zk4:2888:3888;2181");
+    }
+
+    private EnsembleStatus run(MembershipChange change, EnsembleStatus before) throws Exception {
+        runner = new ChangeRunner(servers, steps::add, _ -> {}, timeout, Duration.ZERO);
+        return runner.run(change, before);
+    }
+
+    private static EnsembleStatus after(MembershipChange change) {
+        Membership next = change.next();
+        return FakeEnsemble.healthy(next.withVersion(next.version() + 1));
+    }
+
+    private static EnsembleStatus fourth(Mode mode, long behind) {
+        return FakeEnsemble.with(BEFORE, FakeEnsemble.server(4, mode, behind));
+    }
+
+    @Test
+    void aServerIsAddedOnceItHasCaughtUp() throws Exception {
+        MembershipChange change = addition();
+        servers.sees(fourth(Mode.SILENT, 0))
+                .sees(fourth(Mode.SEARCHING, 0))
+                .seesNobody()
+                .sees(fourth(Mode.ELSEWHERE, 0))
+                .sees(fourth(Mode.FOLLOWING, 7))
+                .sees(fourth(Mode.FOLLOWING, 0))
+                .seesNobody()
+                .sees(after(change));
+        assertThat(run(change, BEFORE).isMember(4)).isTrue();
+        assertThat(servers.changes).containsExactly(change);
+        assertThat(steps)
+                .containsSubsequence(
+                        "Add server 4 at zk4, which will vote.",
+                        "Server 4 does not answer: connection refused.",
+                        "  reconfigEnabled=true",
+                        "  server.1=zk1:2888:3888:participant;0.0.0.0:2181",
+                        "  server.4=zk4:2888:3888:participant;0.0.0.0:2181",
+                        "Server 4 follows the leader and has all data.",
+                        "The change is made. Waiting until all have their new roles.");
+        assertThat(runner.state()).startsWith("The change is made");
+    }
+
+    @Test
+    void aServerThatNeverFollowsChangesNothing() throws Exception {
+        timeout = Duration.ZERO;
+        servers.sees(fourth(Mode.FOLLOWING, 12));
+        assertThatThrownBy(() -> run(addition(), BEFORE))
+                .isInstanceOf(IOException.class)
+                .hasMessage(
+                        "Server 4 has not caught up: it follows, 12 transactions behind. Nothing"
+                                + " was changed");
+        assertThat(servers.changes).isEmpty();
+        assertThat(runner.state()).isEqualTo("Nothing was changed.");
+    }
+
+    /** The others would elect nobody if the change were made now. */
+    @Test
+    void aChangeThatLeavesNoQuorumIsNotSent() throws Exception {
+        EnsembleStatus two = FakeEnsemble.with(BEFORE, FakeEnsemble.server(3, Mode.SILENT, 0));
+        servers.sees(two);
+        assertThatThrownBy(() -> run(change(Action.REMOVE, "2"), two))
+                .hasMessageContaining("This would leave no working quorum: of the 2 voters")
+                .hasMessageEndingWith("Bring back server 3 first");
+        assertThat(servers.changes).isEmpty();
+        MembershipChange removal = change(Action.REMOVE, "3");
+        servers.sees(after(removal));
+        assertThat(run(removal, two).hasQuorum()).isTrue();
+    }
+
+    @Test
+    void whoMayNotIsToldBeforeAnythingElse() throws IOException {
+        servers.notAllowed = new RefusedException(ErrorCode.NOAUTH, "");
+        assertThatThrownBy(() -> run(addition(), BEFORE)).hasMessageContaining("--auth-file");
+        Membership fixed = THREE.withVersion(0);
+        MembershipChange change =
+                MembershipChange.of(ChangeRequest.parse(Action.REMOVE, List.of("7")), fixed, 2181)
+                        .orElseThrow();
+        assertThatThrownBy(() -> run(change, FakeEnsemble.healthy(fixed)))
+                .hasMessageContaining("reconfigEnabled=true");
+        assertThat(steps).isEmpty();
+    }
+
+    @Test
+    void aRefusalIsExplained() throws Exception {
+        MembershipChange change = change(Action.REMOVE, "7");
+        servers.sees(after(change)).refuses(ErrorCode.BADVERSION);
+        assertThatThrownBy(() -> run(change, BEFORE))
+                .hasMessageStartingWith("Somebody else has just changed the members");
+        assertThat(runner.state()).isEqualTo("Nothing was changed.");
+    }
+
+    /** The leader that is removed may close the connection before the answer is there. */
+    @Test
+    void aLostConnectionDoesNotRepeatWhatWasDone() throws Exception {
+        MembershipChange change = change(Action.REMOVE, "1");
+        servers.refuses(ErrorCode.CONNECTIONLOSS).seesNobody().sees(after(change));
+        assertThat(run(change, BEFORE).isMember(1)).isFalse();
+        assertThat(servers.changes).hasSize(1);
+    }
+
+    @Test
+    void aLostConnectionIsTriedAgainWhereNothingWasDone() throws Exception {
+        MembershipChange change = change(Action.DEMOTE, "3");
+        servers.refuses(ErrorCode.CONNECTIONLOSS).sees(BEFORE).sees(after(change));
+        assertThat(run(change, BEFORE).membership().voters()).containsExactly(1L, 2L);
+        assertThat(servers.changes).hasSize(2);
+    }
+
+    /** An observer that is to vote still observes for a moment. */
+    @Test
+    void theNewRoleIsAwaited() throws Exception {
+        MembershipChange change = change(Action.PROMOTE, "7");
+        EnsembleStatus settled = after(change);
+        servers.sees(FakeEnsemble.with(settled, FakeEnsemble.server(7, Mode.OBSERVING, 0)))
+                .sees(FakeEnsemble.with(settled, FakeEnsemble.server(7, Mode.SEARCHING, 0)))
+                .sees(settled);
+        assertThat(run(change, BEFORE)).isSameAs(settled);
+    }
+}

@@ -1,0 +1,64 @@
+package zabra.tools.ensemble;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import zabra.tools.ensemble.MemberStatus.Mode;
+
+/** What the next failure means, before and after a change. */
+class EnsembleMessagesTest {
+    private static EnsembleStatus without(EnsembleStatus status, long... sids) {
+        EnsembleStatus left = status;
+        for (long sid : sids) {
+            left = FakeEnsemble.with(left, FakeEnsemble.server(sid, Mode.SILENT, 0));
+        }
+        return left;
+    }
+
+    @Test
+    void theOutlookNamesTheServersThatAreNeeded() {
+        EnsembleStatus three = FakeEnsemble.healthy(FakeEnsemble.members(3, 7));
+        assertThat(EnsembleMessages.outlook(three))
+                .isEqualTo("Any server may fail: the others go on.");
+        assertThat(EnsembleMessages.outlook(without(three, 7))).startsWith("Any server may fail");
+        assertThat(EnsembleMessages.outlook(without(three, 3)))
+                .startsWith("If one of the servers 1 or 2 fails")
+                .endsWith("Bring back server 3 first.");
+        assertThat(EnsembleMessages.outlook(without(three, 2, 3)))
+                .startsWith("Nobody can write")
+                .contains("Start servers 2 and 3");
+        assertThat(EnsembleMessages.outlook(FakeEnsemble.healthy(FakeEnsemble.members(2))))
+                .startsWith("If one of the servers 1 or 2 fails")
+                .endsWith("Three voters survive the loss of one.");
+        assertThat(EnsembleMessages.outlook(FakeEnsemble.healthy(FakeEnsemble.members(1))))
+                .startsWith("If server 1 fails, nobody is served.");
+    }
+
+    @Test
+    void aLeaderThatDoesNotAnswerIsNoLossOfTheQuorum() {
+        EnsembleStatus status = without(FakeEnsemble.healthy(FakeEnsemble.members(3)), 1);
+        assertThat(status.hasUnseenLeader()).isTrue();
+        assertThat(EnsembleMessages.outlook(status))
+                .startsWith("A server leads")
+                .contains("--server");
+    }
+
+    private static String warnings(int before, int after) {
+        return String.join(
+                "|",
+                EnsembleMessages.warnings(
+                        FakeEnsemble.members(before), FakeEnsemble.members(after)));
+    }
+
+    @Test
+    void aChangeThatSurvivesLessIsTold() {
+        assertThat(warnings(3, 2))
+                .isEqualTo("2 voters survive no failure. At present it is one failure.");
+        assertThat(warnings(5, 4))
+                .isEqualTo("4 voters survive one failure. At present it is 2 failures.");
+        assertThat(warnings(3, 4))
+                .isEqualTo("4 voters survive one failure, not more than 3. 5 survive 2 failures.");
+        assertThat(warnings(4, 5)).isEmpty();
+        assertThat(warnings(4, 3)).isEmpty();
+    }
+}
