@@ -89,7 +89,11 @@ java_runtime() {
     shift 3
     # Debian's JDKs bring hundreds of megabytes for debuggers of the JVM itself.
     "$jdk/bin/jlink" --add-modules "$modules" --output "$directory" --vm server --strip-java-debug-attributes \
-        --no-header-files --no-man-pages --exclude-files '**.debuginfo' "$@"
+        --no-header-files --no-man-pages --exclude-files '**.debuginfo' "$@" || return
+    [ ! -f "$jdk/NOTICE" ] || cp "$jdk/NOTICE" "$directory/legal/"
+    # Debian's JDKs keep their licence outside the modules.
+    [ -s "$directory/legal/java.base/LICENSE" ] ||
+        cat "$jdk/docs/copyright" /usr/share/common-licenses/GPL-2 >"$directory/legal/java.base/LICENSE"
 }
 
 # take_natives JDK JAR PLATFORM NATIVES JARS: copies the native libraries for a platform, a part of their paths, out of a

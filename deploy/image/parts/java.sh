@@ -12,7 +12,7 @@ small_runtime() {
     rm -rf "${runtime:?}/bin"
     mv "$runtime/programs" "$runtime/bin"
     # Archives of classes would make it faster by a quarter of a second, and larger by a quarter.
-    rm -rf "$runtime/legal" "$runtime"/lib/server/*.jsa
+    rm -f "$runtime"/lib/server/*.jsa
     if command -v strip >/dev/null; then
         find "$runtime/lib" -name '*.so' -exec strip --strip-unneeded {} +
     else

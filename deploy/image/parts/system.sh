@@ -32,6 +32,20 @@ lean_system() {
     printf 'hosts: files dns\n' >"$1/etc/nsswitch.conf"
 }
 
+# system_licenses ROOT: the licences of the libraries that lean_system took, from the places of Debian or Red Hat.
+system_licenses() {
+    local text texts=(doc/libc6/copyright common-licenses/LGPL-2.1 licenses/glibc) target=$1/app/licenses/system
+    [ -z "$(find "$1" -name 'libgcc_s.*' -o -name 'libstdc++.*')" ] ||
+        texts+=(doc/libgcc-s1/copyright common-licenses/GPL-3 licenses/libgcc)
+    [ -z "$(find "$1" -name 'libz.*')" ] || texts+=(doc/zlib1g/copyright licenses/zlib licenses/zlib-ng)
+    for text in "${texts[@]}"; do
+        [ -e "/usr/share/$text" ] || continue
+        mkdir -p "$target/${text%/*}"
+        cp -rL "/usr/share/$text" "$target/$text"
+    done
+    [ -d "$target" ] || echo "image: this machine has no licence text of its C library, so the image lacks it" >&2
+}
+
 # What people, their scripts and their probes call. Of util-linux it is setpriv, for gosu.
 readonly PACKAGES=(base-files bash busybox coreutils findutils grep hostname netcat-openbsd openssl procps sed util-linux)
 # Busybox has much else.
@@ -72,12 +86,12 @@ small_debian() {
     for package in "$4"/*.deb; do
         name=$(dpkg-deb --field "$package" Package)
         only=()
-        [ "$name" != util-linux ] || only=(./usr/bin/setpriv)
+        [ "$name" != util-linux ] || only=(./usr/bin/setpriv ./usr/share/doc/util-linux/copyright)
         dpkg-deb --fsys-tarfile "$package" |
             tar --keep-directory-symlink --no-same-owner -pxf - -C "$root" ${only[@]+"${only[@]}"}
         dpkg-deb --field "$package" >"$root/var/lib/dpkg/status.d/$name"
     done
-    find "$root/usr/share" -mindepth 1 -maxdepth 1 ! -name doc -exec rm -rf {} +
+    find "$root/usr/share" -mindepth 1 -maxdepth 1 ! -name doc ! -name common-licenses -exec rm -rf {} +
     find "$root/usr/share/doc" ! -type d ! -name copyright -delete
     find "$root" -name gconv -prune -exec rm -rf {} +
     # What the packages would link when they are installed.

@@ -66,7 +66,7 @@ public record Repository(Path root) {
             return true;
         }
         String name = directory.getFileName().toString();
-        boolean hidden = name.startsWith(".") && !name.equals(".ci") && !name.equals(".mvn");
+        boolean hidden = name.startsWith(".") && !name.matches("\\.(ci|github|mvn)");
         return !hidden && !name.equals("target");
     }
 }

@@ -135,8 +135,14 @@ final class DocumentsTest {
         for (Path file : repository.files("")) {
             // Every byte is a character here: binary fixtures are looked at, too.
             String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+            // The Maven wrapper must say where it downloads Maven.
+            String checked =
+                    file.endsWith("maven-wrapper.properties")
+                            ? text.replaceFirst(
+                                    "(?m)^distributionUrl=https://repo\\.maven\\.apache\\.org/", "")
+                            : text;
             FOREIGN.stream()
-                    .filter(text::contains)
+                    .filter(checked::contains)
                     .forEach(word -> foreign.add(repository.name(file) + " names " + word));
         }
         assertThat(foreign).isEmpty();

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.googlejavaformat.java.FormatterException;
 import java.io.IOException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 final class FormattingTest {
+    @Tag("slow")
     @Test
     void everySourceIsFormatted() throws IOException {
         assertThat(SourceFormat.check(Repository.ofWorkingDirectory(), false))

@@ -4,7 +4,6 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 
 /** The compiled classes that ship, and which module each belongs to. */
 final class Zabra {
@@ -16,7 +15,7 @@ final class Zabra {
     static JavaClasses classes() {
         JavaClasses classes =
                 new ClassFileImporter()
-                        .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+                        .withImportOption(location -> !location.contains("/test-classes/"))
                         .importPackages("zabra")
                         .that(
                                 DescribedPredicate.describe(

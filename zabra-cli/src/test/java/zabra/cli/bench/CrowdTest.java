@@ -14,6 +14,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import zabra.bench.crowd.CrowdOptions;
@@ -114,6 +115,7 @@ class CrowdTest {
         assertThat(points).containsExactly("empty", "connected", "back");
     }
 
+    @Tag("slow")
     @Test
     void ephemeralsEndWithTheirSilentSessionsWhileOthersWrite() {
         Measurements measurements = run(CrowdScenario.EXPIRY, 5, 4);

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 class ModelTest {
     private static final int SEEDS = 300;
 
+    @Tag("slow")
     @Test
     void holdsItsInvariantsAndRecovers() {
         SortedMap<String, Integer> counts = new TreeMap<>();

@@ -1,7 +1,6 @@
 package zabra.interop.kazoo;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -10,12 +9,14 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import zabra.interop.server.ServerKind;
 import zabra.interop.server.ServerOptions;
 import zabra.interop.server.ServerProcess;
 
 /** Logs in with a password; needs Debian's python3-kazoo and python3-pure-sasl. */
+@EnabledIf(value = "isThere", disabledReason = "needs python3-kazoo and python3-pure-sasl")
 final class KazooSaslTest {
     /** Of the system: others do not see its packages. */
     private static final String PYTHON = "/usr/bin/python3";
@@ -43,7 +44,7 @@ final class KazooSaslTest {
 
     @BeforeAll
     static void start() throws IOException {
-        assumeThat(isThere()).as("python3-kazoo and python3-pure-sasl").isTrue();
+
         Path jaas =
                 Files.writeString(
                         directory.resolve("jaas.conf"),
@@ -67,7 +68,7 @@ final class KazooSaslTest {
         }
     }
 
-    private static boolean isThere() {
+    static boolean isThere() {
         try {
             return python("import kazoo, puresasl").isEmpty();
         } catch (IOException e) {

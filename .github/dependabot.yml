@@ -1,0 +1,16 @@
+version: 2
+updates:
+  - package-ecosystem: maven
+    directories: [/, /deploy/package/rpm]
+    schedule:
+      interval: weekly
+    groups:
+      minor:
+        update-types: [minor, patch]
+    ignore:
+      # The tests need old releases of ZooKeeper, too.
+      - dependency-name: "org.apache.zookeeper:*"
+  - package-ecosystem: github-actions
+    directory: /
+    schedule:
+      interval: monthly

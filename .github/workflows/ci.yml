@@ -1,0 +1,47 @@
+name: CI
+
+on:
+  push:
+    branches: [main]
+  pull_request:
+  schedule:
+    - cron: "17 2 * * 0"
+  workflow_dispatch:
+    inputs:
+      soak:
+        description: Run the soak tests
+        type: boolean
+      coverage:
+        description: Make a coverage report
+        type: boolean
+
+permissions:
+  contents: read
+
+jobs:
+  build:
+    runs-on: ubuntu-24.04
+    timeout-minutes: ${{ (github.event_name == 'schedule' || inputs.soak) && 360 || 60 }}
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: "25"
+          cache: maven
+      # .ci/lint gets its tools with micromamba.
+      - uses: mamba-org/setup-micromamba@v2
+      - run: .ci/run
+      - if: github.event_name == 'schedule' || inputs.soak
+        run: mvn -B --no-transfer-progress --fail-at-end verify -Psoak
+      - if: inputs.coverage
+        run: bin/coverage -B -Dtest.groups.excluded=soak
+      - if: failure() || inputs.coverage
+        uses: actions/upload-artifact@v6
+        with:
+          name: reports
+          path: |
+            */target/surefire-reports
+            target/coverage
