@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import zabra.consensus.quorum.Membership;
+import zabra.peer.ensemble.RareBranch;
 import zabra.peer.memory.Account;
 import zabra.peer.memory.MemoryKind;
 import zabra.peer.memory.MemoryLimits;
@@ -234,6 +235,7 @@ final class Answers {
      */
     void giveUpSyncs() {
         while (isBehindSync()) {
+            events.took(RareBranch.SYNC_ABANDONED);
             complete(pending.pollFirst(), OutBatch.Kind.ABORT);
             run(nowMillis, false);
         }
@@ -374,6 +376,7 @@ final class Answers {
 
     private void answer(ClientRequest request, Txn txn) {
         if (txn instanceof Txn.Failed(int error) && error == ErrorCode.SESSIONMOVED.code()) {
+            events.took(RareBranch.SESSION_MOVED);
             complete(request, OutBatch.Kind.ABORT);
             return;
         }

@@ -24,6 +24,7 @@ import zabra.peer.ensemble.EnsembleInbox;
 import zabra.peer.ensemble.EnsemblePort;
 import zabra.peer.ensemble.MemberView;
 import zabra.peer.ensemble.PeerLink;
+import zabra.peer.ensemble.RareBranch;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.QuorumMessage;
@@ -208,6 +209,9 @@ final class Member implements EnsembleEffects, Uplink {
     }
 
     private void replaceTree(DataTree other) {
+        if (requests.mode() == Mode.HOLDING) {
+            events.took(RareBranch.TREE_REPLACED_DURING_HANDOVER);
+        }
         // Watches do not see the changes between the two states, so the clients must reconnect and
         // ask again.
         letHeldGo();
@@ -314,6 +318,11 @@ final class Member implements EnsembleEffects, Uplink {
     @Override
     public void historySent() {
         replica.stats().sentHistory();
+    }
+
+    @Override
+    public void nextEpochReserved() {
+        events.took(RareBranch.NEXT_EPOCH_RESERVED);
     }
 
     @Override

@@ -5,6 +5,7 @@ import zabra.consensus.quorum.Memberships;
 import zabra.consensus.zab.Census;
 import zabra.consensus.zab.LostLearner;
 import zabra.peer.ensemble.MemberView;
+import zabra.peer.ensemble.RareBranch;
 import zabra.peer.memory.Limit;
 
 /** Receives the reports of a peer, for logs and counters. Any thread; must not block. */
@@ -87,6 +88,9 @@ public interface PeerEvents {
 
     /** This leader has proposed a transaction. */
     default void proposed(int bytes) {}
+
+    /** Only the simulator counts these. */
+    default void took(RareBranch branch) {}
 
     /** Where it is kept who changed what. Asked once. */
     default AuditTrail auditTrail() {

@@ -7,6 +7,7 @@ import zabra.consensus.Consensus;
 import zabra.consensus.zab.Link;
 import zabra.peer.ensemble.MemberOptions;
 import zabra.peer.ensemble.PeerLink;
+import zabra.peer.ensemble.RareBranch;
 import zabra.peer.memory.Limit;
 import zabra.peer.memory.MemoryKind;
 import zabra.peer.memory.MemoryLimits;
@@ -127,6 +128,7 @@ final class Requests {
     /** From now on this server is part of an established epoch, as leader or learner. */
     void serve(Mode serving) {
         if (mode == Mode.READ_ONLY) {
+            events.took(RareBranch.READ_ONLY_UNTIL_ESTABLISHED);
             // These clients had read-only sessions of this server. They reconnect for real ones.
             stopServing();
         }

@@ -98,9 +98,15 @@ final class Ending {
             // The members may have changed since it was chosen.
             return handover.successor().isVoter() ? handover.successor().sid() : -1;
         }
-        // Once it has reserved the next epoch for another server, it cannot use that epoch itself.
-        boolean goesOn = !drain.isResigning() && !handover.hasBegun() && epoch < Member.EPOCH_MAX;
-        return goesOn && learners.isQuorumCapable(true) ? member.options().sid() : -1;
+        if (drain.isResigning() || epoch >= Member.EPOCH_MAX || !learners.isQuorumCapable(true)) {
+            return -1;
+        }
+        if (handover.hasBegun()) {
+            // It has reserved the next epoch for another server, so it cannot use that itself.
+            member.effects().nextEpochReserved();
+            return -1;
+        }
+        return member.options().sid();
     }
 
     private LearnerState successor() {

@@ -42,6 +42,9 @@ public interface EnsembleEffects extends Effects {
     /** A learner was sent the transactions that it had missed. This is only counted. */
     default void historySent() {}
 
+    /** This leader needs a new epoch, but leaves the next to its successor. Only counted. */
+    default void nextEpochReserved() {}
+
     /**
      * Finds the last transaction that the log and a learner's history have in common. Answer with
      * {@code onLocated}.
