@@ -6,6 +6,7 @@ import zabra.simulator.machine.Machine;
 import zabra.simulator.world.Dice;
 import zabra.simulator.world.Network;
 import zabra.simulator.world.VirtualTime;
+import zabra.simulator.world.World;
 
 /** Does harm to machines and network, as its dice say, until it is told to stop. */
 final class Nemesis {
@@ -20,15 +21,10 @@ final class Nemesis {
 
     private boolean stopped;
 
-    Nemesis(
-            VirtualTime time,
-            Dice dice,
-            Network network,
-            List<Machine> machines,
-            List<String> clients) {
-        this.time = time;
+    Nemesis(World world, Dice dice, List<Machine> machines, List<String> clients) {
+        this.time = world.time();
         this.dice = dice.named("nemesis");
-        this.network = network;
+        this.network = world.network();
         this.machines = machines;
         this.clients = clients;
         this.restMicrosMax = this.dice.between(200_000L, 5_000_000L);
@@ -122,8 +118,8 @@ final class Nemesis {
 
     private void isolate(Machine machine) {
         for (String host : others(machine)) {
-            cut(machine.name(), host);
-            cut(host, machine.name());
+            network.cut(machine.name(), host);
+            network.cut(host, machine.name());
         }
         later(6_000_000L, network::mendAll);
     }
@@ -133,10 +129,10 @@ final class Nemesis {
         int direction = dice.between(0, 2);
         for (Machine other : machines) {
             if (other != machine && direction != 0) {
-                cut(machine.name(), other.name());
+                network.cut(machine.name(), other.name());
             }
             if (other != machine && direction != 1) {
-                cut(other.name(), machine.name());
+                network.cut(other.name(), machine.name());
             }
         }
         later(6_000_000L, network::mendAll);
@@ -153,7 +149,7 @@ final class Nemesis {
     }
 
     private void flap(String from, String to, int times) {
-        cut(from, to);
+        network.cut(from, to);
         later(
                 3_000_000L,
                 () -> {
@@ -176,14 +172,10 @@ final class Nemesis {
         }
         for (String a : left) {
             for (String b : right) {
-                cut(a, b);
-                cut(b, a);
+                network.cut(a, b);
+                network.cut(b, a);
             }
         }
         later(8_000_000L, network::mendAll);
-    }
-
-    private void cut(String from, String to) {
-        network.cut(from, to);
     }
 }

@@ -2,8 +2,10 @@ package zabra.simulator;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
+import zabra.peer.ensemble.RareBranch;
 import zabra.simulator.check.Checks;
 import zabra.simulator.check.Violation;
 import zabra.simulator.client.SimulatedClient;
@@ -14,6 +16,7 @@ import zabra.simulator.world.Dice;
 import zabra.simulator.world.Network;
 import zabra.simulator.world.Trace;
 import zabra.simulator.world.VirtualTime;
+import zabra.simulator.world.World;
 import zabra.tree.DataTree;
 
 /**
@@ -46,8 +49,8 @@ public final class Simulation {
         Dice dice = new Dice(options.seed());
         trace = new Trace(time, options.trace());
         Dice shape = dice.named("shape");
-        Network network = network(dice.named("network"), shape);
-        MachineOptions machineOptions = MachineOptions.draw(shape);
+        World world = new World(time, trace, dice, network(dice.named("network"), shape));
+        MachineOptions machineOptions = options.tampering().options(MachineOptions.draw(shape));
         int servers = options.servers() == 0 ? shape.pick(SIZES) : options.servers();
         Membership membership = servers == 1 ? null : Ensembles.draw(servers, shape);
         if (membership != null) {
@@ -70,27 +73,15 @@ public final class Simulation {
                     sid <= servers
                             ? membership
                             : Ensembles.with(membership, candidates.get(sid - 1));
-            Machine machine =
-                    new Machine(
-                            new MachineOptions.Place(sid, known, changes),
-                            time,
-                            trace,
-                            dice,
-                            network,
-                            machineOptions,
-                            checks,
-                            options.tampering());
-            machines.add(machine);
+            var place = new MachineOptions.Place(sid, known, changes);
+            machines.add(new Machine(place, world, machineOptions, checks, options.tampering()));
         }
         int count = shape.between(1, 6);
         for (int i = 1; i <= count; i++) {
             clients.add(
                     new SimulatedClient(
                             "c" + i,
-                            time,
-                            trace,
-                            dice,
-                            network,
+                            world,
                             checks,
                             addresses,
                             shape.between(2, 20) * machineOptions.tickMillis(),
@@ -99,15 +90,10 @@ public final class Simulation {
                             candidates));
         }
         List<String> clientNames = clients.stream().map(SimulatedClient::name).toList();
-        nemesis = new Nemesis(time, dice, network, machines, clientNames);
+        nemesis = new Nemesis(world, dice, machines, clientNames);
         Dice loss = dice.named("loss");
-        diskLoss =
-                new DiskLoss(
-                        loss,
-                        checks,
-                        machines,
-                        clients,
-                        new Nemesis(time, loss, network, machines, clientNames));
+        Nemesis afterLoss = new Nemesis(world, loss, machines, clientNames);
+        diskLoss = new DiskLoss(loss, checks, machines, clients, afterLoss);
     }
 
     private Network network(Dice dice, Dice shape) {
@@ -137,6 +123,11 @@ public final class Simulation {
                 trace.tail());
     }
 
+    /** See {@link Checks#branches}. */
+    Map<RareBranch, Long> branches() {
+        return checks.branches();
+    }
+
     private void live() {
         machines.forEach(Machine::start);
         clients.forEach(SimulatedClient::start);
@@ -162,14 +153,7 @@ public final class Simulation {
         trace.line("simulation", "serves");
         clients.forEach(SimulatedClient::walkAway);
 
-        long settled = time.nowMillis() + SETTLES_WITHIN_MILLIS;
-        while (!isSettled()) {
-            runUntil(time.nowMillis() + 100);
-            if (time.nowMillis() > settled) {
-                throw new Violation(
-                        "healed servers agree", "not all sessions end, or states differ");
-            }
-        }
+        settle("not all sessions end, or states differ");
         machines.forEach(machine -> checks.settled(machine.name(), machine.tree()));
         trace.line("simulation", "is settled");
         restartAll();
@@ -215,11 +199,15 @@ public final class Simulation {
     private void restartAll() {
         machines.forEach(Machine::crash);
         machines.forEach(Machine::start);
+        settle("not after a last restart");
+    }
+
+    private void settle(String failure) {
         long deadline = time.nowMillis() + SETTLES_WITHIN_MILLIS;
         while (!isSettled()) {
             runUntil(time.nowMillis() + 100);
             if (time.nowMillis() > deadline) {
-                throw new Violation("healed servers agree", "not after a last restart");
+                throw new Violation("healed servers agree", failure);
             }
         }
     }

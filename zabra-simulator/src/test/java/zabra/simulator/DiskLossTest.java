@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import zabra.simulator.machine.Tampering;
 import zabra.storage.DelegatingDisk;
@@ -23,6 +24,7 @@ class DiskLossTest {
                 .findFirst();
     }
 
+    @Tag("slow")
     @Test
     void aSurvivingDiskKeepsWhatItHadCommitted() {
         assertThat(firstBroken(Tampering.NONE, 100).map(Outcome::report)).isEmpty();

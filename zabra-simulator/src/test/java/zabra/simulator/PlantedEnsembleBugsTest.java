@@ -1,6 +1,7 @@
 package zabra.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.util.ArrayDeque;
@@ -9,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.LongConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import zabra.peer.Journal;
 import zabra.peer.durable.DurableStep;
@@ -17,11 +19,13 @@ import zabra.protocol.Zxid;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.quorum.QuorumMessage.Proposal;
+import zabra.simulator.client.ScriptedClient;
 import zabra.simulator.machine.Tampering;
 import zabra.storage.DelegatingDisk;
 import zabra.storage.Disk;
 
 /** The net is tested: bugs that lose what an ensemble has promised are found within few seeds. */
+@Tag("slow")
 class PlantedEnsembleBugsTest {
     private static final String HONEST = "acknowledged means durable";
 
@@ -74,19 +78,23 @@ class PlantedEnsembleBugsTest {
 
     @Test
     void aSyncThatAsksNobodyIsFound() {
-        Tampering local =
-                new TamperedLinks() {
+        ScriptedEnsemble ensemble =
+                new ScriptedEnsemble(1) {
                     @Override
                     void sending(Tampered link, QuorumMessage message) {
                         if (message instanceof QuorumMessage.Request request
                                 && request.opCode() == OpCode.SYNC.code()) {
                             link.hear(List.of(new QuorumMessage.Sync()));
                         } else {
-                            link.pass(message);
+                            super.sending(link, message);
                         }
                     }
-                };
-        assertThat(found(local, 100)).contains("sync brings a server up to date");
+                }.serving();
+        ScriptedClient reader = ensemble.connect(ensemble.follower(0));
+        ensemble.delay(ensemble.follower(0), Proposal.class);
+        ensemble.complete(ensemble.connect(ensemble.leader()).create("/a"));
+        assertThatThrownBy(() -> ensemble.complete(reader.sync("/a")))
+                .hasMessageContaining("sync brings a server up to date");
     }
 
     /** A follower that passes a write on twice, as if it took it for one that never left. */

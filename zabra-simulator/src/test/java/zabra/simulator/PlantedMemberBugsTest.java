@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import zabra.protocol.OpCode;
 import zabra.protocol.quorum.Notification;
@@ -18,6 +19,7 @@ import zabra.storage.Disk;
  * Bugs that only show when the members of the ensemble change are found, too. One seed in four
  * changes them.
  */
+@Tag("slow")
 class PlantedMemberBugsTest {
     private static final int SEEDS = 400;
     private static final String FILES = "zoo.cfg.dynamic.";

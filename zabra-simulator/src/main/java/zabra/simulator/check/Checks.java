@@ -2,13 +2,14 @@ package zabra.simulator.check;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import zabra.consensus.quorum.Membership;
+import zabra.peer.ensemble.RareBranch;
 import zabra.protocol.OpCode;
 import zabra.protocol.Zxid;
 import zabra.protocol.quorum.QuorumMessage;
@@ -26,6 +27,7 @@ public final class Checks {
     /** Every transaction that a server ever logged; no server need have it any more. */
     private final Map<Long, Logged> logged = new TreeMap<>();
 
+    private final Map<RareBranch, Long> branches = new EnumMap<>(RareBranch.class);
     private boolean oneHistory = true;
 
     /**
@@ -71,6 +73,15 @@ public final class Checks {
         return history;
     }
 
+    public void took(RareBranch branch) {
+        branches.merge(branch, 1L, Long::sum);
+    }
+
+    /** How often the servers took each branch. One that they never took is absent. */
+    public Map<RareBranch, Long> branches() {
+        return branches;
+    }
+
     public LastCopyStays lastCopy() {
         return lastCopy;
     }
@@ -113,10 +124,6 @@ public final class Checks {
         return state;
     }
 
-    private void tell(Consumer<Check> what) {
-        all.forEach(what);
-    }
-
     // ---- servers
 
     /**
@@ -152,7 +159,7 @@ public final class Checks {
                                     Zxid.toString(history.last())));
         }
         if (accepted >= 0) {
-            tell(check -> check.epochs(ledger, accepted, current));
+            all.forEach(check -> check.epochs(ledger, accepted, current));
         }
         NavigableMap<Long, byte[]> before = upTo(base);
         ledger.log.clear();
@@ -162,12 +169,12 @@ public final class Checks {
         ledger.durable = last;
         ledger.acceptedEpoch = accepted;
         ledger.currentEpoch = current;
-        tell(check -> check.changed(ledger));
+        all.forEach(check -> check.changed(ledger));
     }
 
     public void appending(String server, long zxid, byte[] txn) {
         Ledger ledger = ledger(server);
-        tell(check -> check.appending(ledger, zxid, txn));
+        all.forEach(check -> check.appending(ledger, zxid, txn));
         logged.putIfAbsent(zxid, new Logged(ledger.last(), txn));
         ledger.log.put(zxid, txn);
     }
@@ -180,16 +187,16 @@ public final class Checks {
 
     public void epochs(String server, long accepted, long current) {
         Ledger ledger = ledger(server);
-        tell(check -> check.epochs(ledger, accepted, current));
+        all.forEach(check -> check.epochs(ledger, accepted, current));
         ledger.acceptedEpoch = accepted;
         ledger.currentEpoch = current;
-        tell(check -> check.changed(ledger));
+        all.forEach(check -> check.changed(ledger));
     }
 
     /** A step begins that takes back what follows {@code zxid}; it may stop anywhere. */
     public void cutting(String server, long zxid) {
         Ledger ledger = ledger(server);
-        tell(check -> check.cutting(ledger, zxid));
+        all.forEach(check -> check.cutting(ledger, zxid));
         ledger.durableBeforeCut = ledger.durable;
         ledger.durable = Math.min(ledger.durable, zxid);
     }
@@ -204,7 +211,7 @@ public final class Checks {
         Ledger ledger = ledger(server);
         ledger.after(zxid).clear();
         ledger.shown = Math.min(ledger.shown, zxid);
-        tell(check -> check.changed(ledger));
+        all.forEach(check -> check.changed(ledger));
     }
 
     public void installed(String server, long zxid) {
@@ -217,17 +224,17 @@ public final class Checks {
         ledger.log.putAll(state);
         ledger.shown = zxid;
         ledger.durable = zxid;
-        tell(check -> check.changed(ledger));
+        all.forEach(check -> check.changed(ledger));
     }
 
     public void sent(String server, String to, String connection, QuorumMessage message) {
         Ledger ledger = ledger(server);
-        tell(check -> check.sent(ledger, to, connection, message));
+        all.forEach(check -> check.sent(ledger, to, connection, message));
     }
 
     public void serving(String server, boolean leads, long epoch) {
         Ledger ledger = ledger(server);
-        tell(check -> check.serving(ledger, leads, epoch));
+        all.forEach(check -> check.serving(ledger, leads, epoch));
     }
 
     /** The server shows clients its state, which is that of {@code zxid}. */
@@ -239,29 +246,29 @@ public final class Checks {
         long after = Math.min(Math.min(ledger.shown, history.last()), zxid);
         history.extend(server, after, zxid, ledger.log.subMap(after, false, zxid, true));
         ledger.shown = zxid;
-        tell(check -> check.applied(server, zxid, tree));
+        all.forEach(check -> check.applied(server, zxid, tree));
     }
 
     public void digestDiffers(String server, long zxid, long expected, long actual) {
-        tell(check -> check.digestDiffers(server, zxid, expected, actual));
+        all.forEach(check -> check.digestDiffers(server, zxid, expected, actual));
     }
 
     public void settled(String server, DataTree tree) {
-        tell(check -> check.settled(server, tree));
+        all.forEach(check -> check.settled(server, tree));
     }
 
     // ---- clients
 
     public void invoked(Operation operation) {
-        tell(check -> check.invoked(operation));
+        all.forEach(check -> check.invoked(operation));
     }
 
     public void heard(Session session, long zxid) {
-        tell(check -> check.heard(session, zxid));
+        all.forEach(check -> check.heard(session, zxid));
     }
 
     public void rearmed(Session session, long zxid) {
-        tell(check -> check.rearmed(session, zxid));
+        all.forEach(check -> check.rearmed(session, zxid));
     }
 
     public void completed(Operation operation) {
@@ -270,10 +277,10 @@ public final class Checks {
             // The end of a session that only one server knew makes no history.
             return;
         }
-        tell(check -> check.completed(operation));
+        all.forEach(check -> check.completed(operation));
     }
 
     public void event(Session session, String path, int type, long zxid) {
-        tell(check -> check.event(session, path, type, zxid));
+        all.forEach(check -> check.event(session, path, type, zxid));
     }
 }

@@ -7,7 +7,7 @@ import zabra.protocol.Stat;
 /** One request of a client, and what became of it. */
 public final class Operation {
     /** What the client knows. */
-    public enum Outcome {
+    private enum Outcome {
         /** No answer yet. */
         OPEN,
         /** Answered without an error. */
@@ -23,9 +23,9 @@ public final class Operation {
     private final OpCode op;
     private final String path;
     private final byte[] data;
-    private final long invokedMicros;
+
     private Outcome outcome = Outcome.OPEN;
-    private long completedMicros;
+
     private long zxid;
     private int error;
     private String resultPath;
@@ -37,14 +37,12 @@ public final class Operation {
      * @param path as asked, without a sequence number
      * @param data to be written; null for what writes none
      */
-    public Operation(
-            Session session, int xid, OpCode op, String path, byte[] data, long invokedMicros) {
+    public Operation(Session session, int xid, OpCode op, String path, byte[] data) {
         this.session = session;
         this.xid = xid;
         this.op = op;
         this.path = path;
         this.data = data;
-        this.invokedMicros = invokedMicros;
     }
 
     public Session session() {
@@ -65,18 +63,6 @@ public final class Operation {
 
     public byte[] data() {
         return data;
-    }
-
-    public long invokedMicros() {
-        return invokedMicros;
-    }
-
-    public Outcome outcome() {
-        return outcome;
-    }
-
-    public long completedMicros() {
-        return completedMicros;
     }
 
     /** Of the reply's header. */
@@ -124,8 +110,8 @@ public final class Operation {
         outcome = Outcome.UNKNOWN;
     }
 
-    public void answered(long nowMicros, long replyZxid, int replyError) {
-        completedMicros = nowMicros;
+    public void answered(long replyZxid, int replyError) {
+
         zxid = replyZxid;
         error = replyError;
         outcome = replyError == 0 ? Outcome.OK : Outcome.REFUSED;

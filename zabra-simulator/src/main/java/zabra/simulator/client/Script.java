@@ -166,7 +166,7 @@ final class Script {
                 new JuteWriter().writeString(path).writeBoolean(watch).toByteArray());
     }
 
-    private static Request sync(String path) {
+    static Request sync(String path) {
         return new Request(
                 OpCode.SYNC, path, false, null, new JuteWriter().writeString(path).toByteArray());
     }

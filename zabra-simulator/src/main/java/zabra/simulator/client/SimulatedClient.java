@@ -21,6 +21,7 @@ import zabra.simulator.world.Network;
 import zabra.simulator.world.Socket;
 import zabra.simulator.world.Trace;
 import zabra.simulator.world.VirtualTime;
+import zabra.simulator.world.World;
 
 /**
  * A client as ZooKeeper's own behaves: keeps a session, over one server after the other, sets its
@@ -71,10 +72,7 @@ public final class SimulatedClient {
      */
     public SimulatedClient(
             String name,
-            VirtualTime time,
-            Trace trace,
-            Dice dice,
-            Network network,
+            World world,
             Checks checks,
             List<String> servers,
             int timeoutMillis,
@@ -82,10 +80,10 @@ public final class SimulatedClient {
             boolean acceptsReadOnly,
             List<Member> candidates) {
         this.name = name;
-        this.time = time;
-        this.trace = trace;
-        this.dice = dice.named(name);
-        this.network = network;
+        this.time = world.time();
+        this.trace = world.trace();
+        this.dice = world.dice().named(name);
+        this.network = world.network();
         this.checks = checks;
         this.servers = servers;
         this.timeoutMillis = timeoutMillis;
@@ -142,7 +140,7 @@ public final class SimulatedClient {
 
     // ---- the connection
 
-    private void dial() {
+    void dial() {
         if (socket != null || (resting && session == null)) {
             return;
         }
@@ -184,7 +182,6 @@ public final class SimulatedClient {
         heardMicros = time.nowMicros();
         grantedMillis = timeoutMillis;
         JuteWriter out = new JuteWriter();
-        int frame = out.beginFrame();
         new ConnectRequest(
                         0,
                         lastZxid,
@@ -194,8 +191,7 @@ public final class SimulatedClient {
                         true,
                         acceptsReadOnly)
                 .write(out);
-        out.endFrame(frame);
-        made.send(out.toByteArray());
+        send(out);
         watchSilence(made);
     }
 
@@ -372,15 +368,9 @@ public final class SimulatedClient {
         }
     }
 
-    private void ask(Script.Request request) {
+    Operation ask(Script.Request request) {
         Operation operation =
-                new Operation(
-                        session,
-                        ++xid,
-                        request.op(),
-                        request.path(),
-                        request.data(),
-                        time.nowMicros());
+                new Operation(session, ++xid, request.op(), request.path(), request.data());
         outstanding.add(new Sent(operation, request.watch()));
         checks.invoked(operation);
         send(
@@ -388,6 +378,7 @@ public final class SimulatedClient {
                         .writeInt(xid)
                         .writeInt(request.op().code())
                         .writeBytes(request.body(), 0, request.body().length));
+        return operation;
     }
 
     // ---- replies
@@ -435,7 +426,7 @@ public final class SimulatedClient {
     private void answer(ReplyHeader header, JuteReader in) {
         Sent sent = next(header, header.xid());
         Operation operation = sent.operation;
-        operation.answered(time.nowMicros(), header.zxid(), header.error());
+        operation.answered(header.zxid(), header.error());
         if (header.error() == 0) {
             Results.read(operation, in);
         }

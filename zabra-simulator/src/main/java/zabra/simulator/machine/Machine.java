@@ -13,6 +13,7 @@ import zabra.simulator.world.Incarnation;
 import zabra.simulator.world.Network;
 import zabra.simulator.world.Trace;
 import zabra.simulator.world.VirtualTime;
+import zabra.simulator.world.World;
 import zabra.storage.Backup;
 import zabra.storage.Disk;
 import zabra.storage.DiskFile;
@@ -47,19 +48,16 @@ public final class Machine {
 
     public Machine(
             MachineOptions.Place place,
-            VirtualTime time,
-            Trace trace,
-            Dice dice,
-            Network network,
+            World world,
             MachineOptions options,
             Checks checks,
             Tampering tampering) {
         this.place = place;
         this.name = "s" + place.sid();
-        this.time = time;
-        this.trace = trace;
-        this.dice = dice.named(name);
-        this.network = network;
+        this.time = world.time();
+        this.trace = world.trace();
+        this.dice = world.dice().named(name);
+        this.network = world.network();
         this.options = options;
         this.checks = checks;
         this.tampering = tampering;

@@ -21,6 +21,7 @@ import zabra.peer.durable.RecoveredMembership;
 import zabra.peer.ensemble.Ensemble;
 import zabra.peer.ensemble.LiveMembership;
 import zabra.peer.ensemble.MemberView;
+import zabra.peer.ensemble.RareBranch;
 import zabra.peer.network.DiskSyncStorage;
 import zabra.protocol.quorum.QuorumMessage.Proposal;
 import zabra.simulator.check.Checks;
@@ -278,6 +279,16 @@ final class ServerProcess {
     private PeerEvents events() {
         return new PeerEvents() {
             @Override
+            public void took(RareBranch branch) {
+                checks.took(branch);
+            }
+
+            @Override
+            public void leaderRefused(long leader, String why) {
+                took(RareBranch.LEADER_REFUSED);
+            }
+
+            @Override
             public void digestMismatch(long zxid, long expected, long actual) {
                 checks.digestDiffers(name, zxid, expected, actual);
             }
@@ -335,10 +346,11 @@ final class ServerProcess {
                             name,
                             machine.epochOnDisk("acceptedEpoch"),
                             machine.epochOnDisk("currentEpoch"));
-            case DurableStep.Truncate(long zxid, _) -> {
+            case DurableStep.Truncate(long zxid, boolean reload) -> {
                 if (outcome.done()) {
                     durable = zxid;
                     checks.truncated(name, zxid);
+                    checks.took(reload ? RareBranch.TRUNCATION_WITH_RELOAD : RareBranch.TRUNCATION);
                 } else {
                     checks.notCut(name);
                 }
@@ -346,6 +358,7 @@ final class ServerProcess {
             case DurableStep.Install(long zxid, _, _, _) -> {
                 durable = zxid;
                 checks.installed(name, zxid);
+                checks.took(RareBranch.SNAPSHOT_SYNC);
             }
         }
         peer.replica().performed(step, outcome);

@@ -3,6 +3,7 @@ package zabra.simulator.machine;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
@@ -85,20 +86,17 @@ final class SimulatedConnections {
     void open(EnsembleInbox inbox) {
         connections.open(inbox);
         Member.Endpoint endpoint = machine.place().self().endpoints().getFirst();
+        listen(endpoint.electionAddress().toString(), connections::acceptElection);
+        listen(endpoint.quorumAddress().toString(), connections::acceptQuorum);
+    }
+
+    private void listen(String address, Consumer<SimulatedWire> accept) {
         network.listen(
                 life,
-                endpoint.electionAddress().toString(),
+                address,
                 socket -> {
                     SimulatedWire wire = new SimulatedWire(machine, life, socket);
-                    connections.acceptElection(wire);
-                    return wire;
-                });
-        network.listen(
-                life,
-                endpoint.quorumAddress().toString(),
-                socket -> {
-                    SimulatedWire wire = new SimulatedWire(machine, life, socket);
-                    connections.acceptQuorum(wire);
+                    accept.accept(wire);
                     return wire;
                 });
     }

@@ -16,6 +16,11 @@ public interface Tampering {
     /** Nothing is tampered with. */
     Tampering NONE = new Tampering() {};
 
+    /** The options that the machines get instead of the drawn ones. */
+    default MachineOptions options(MachineOptions drawn) {
+        return drawn;
+    }
+
     /** The disk that the server gets. */
     default Disk disk(Disk disk) {
         return disk;

@@ -1,13 +1,11 @@
 package zabra.simulator.world;
 
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 
 /**
  * Connections between hosts, as TCP gives them: each direction in order, with a delay; nothing is
@@ -73,11 +71,6 @@ public final class Network {
     /** {@code owner} takes connections at {@code address} as long as it lives. */
     public void listen(Incarnation owner, String address, Listener listener) {
         listeners.put(address, new Listening(owner, listener));
-    }
-
-    /** Nobody takes connections at {@code address} any more. */
-    public void unlisten(String address) {
-        listeners.remove(address);
     }
 
     /** The host has a new address, and for so long its name still leads to the old one. */
@@ -149,7 +142,7 @@ public final class Network {
      */
     public void ended(Incarnation process, boolean silently) {
         listeners.values().removeIf(listening -> listening.owner == process);
-        for (Socket socket : List.copyOf(open)) {
+        for (Socket socket : sockets()) {
             if (socket.owner() == process) {
                 socket.die(silently);
             }
@@ -158,9 +151,8 @@ public final class Network {
 
     /** Breaks one connection between two servers or to one, if there is any, in mid-sentence. */
     public void breakOne() {
-        List<Socket> all = new ArrayList<>(open);
-        if (!all.isEmpty()) {
-            dice.pick(all).breakOff();
+        if (!open.isEmpty()) {
+            dice.pick(sockets()).breakOff();
         }
     }
 
@@ -169,9 +161,8 @@ public final class Network {
      * forgot it.
      */
     public void swallowOne() {
-        List<Socket> all = new ArrayList<>(open);
-        if (!all.isEmpty()) {
-            dice.pick(all).swallow();
+        if (!open.isEmpty()) {
+            dice.pick(sockets()).swallow();
         }
     }
 
@@ -197,7 +188,7 @@ public final class Network {
     }
 
     private void pump() {
-        for (Socket socket : List.copyOf(open)) {
+        for (Socket socket : sockets()) {
             time.after(delay(), socket::pump);
         }
     }
@@ -206,8 +197,8 @@ public final class Network {
         return cut.contains(from + ">" + to);
     }
 
-    /** Every connection's side that is not closed, oldest first. */
-    public void forEachOpen(Consumer<Socket> action) {
-        List.copyOf(open).forEach(action);
+    /** The open ends of all connections, oldest first. */
+    public List<Socket> sockets() {
+        return List.copyOf(open);
     }
 }

@@ -155,7 +155,7 @@ public final class Socket {
     }
 
     /** Something between the two forgets the connection: nothing comes through, nobody is told. */
-    void swallow() {
+    public void swallow() {
         network.trace.line("network", "swallows " + connection);
         for (Socket side : new Socket[] {this, other}) {
             side.loseSome();

@@ -16,7 +16,6 @@ public final class Trace {
     private final Consumer<String> sink;
     private final ArrayDeque<String> tail = new ArrayDeque<>(TAIL);
     private long hash = 0xcbf2_9ce4_8422_2325L;
-    private long lines;
 
     /**
      * @param sink gets every line; null for none
@@ -31,7 +30,7 @@ public final class Trace {
         for (int i = 0; i < line.length(); i++) {
             hash = (hash ^ line.charAt(i)) * PRIME;
         }
-        lines++;
+
         if (tail.size() == TAIL) {
             tail.removeFirst();
         }
@@ -48,10 +47,6 @@ public final class Trace {
 
     public long hash() {
         return hash;
-    }
-
-    public long lines() {
-        return lines;
     }
 
     /** The last lines, oldest first. */

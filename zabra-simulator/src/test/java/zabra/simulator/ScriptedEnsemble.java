@@ -1,0 +1,213 @@
+package zabra.simulator;
+
+import static org.assertj.core.api.Assertions.fail;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiPredicate;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import zabra.consensus.quorum.Membership;
+import zabra.peer.ensemble.MemberOptions;
+import zabra.peer.ensemble.RareBranch;
+import zabra.protocol.quorum.QuorumMessage;
+import zabra.simulator.check.Checks;
+import zabra.simulator.check.Operation;
+import zabra.simulator.client.ScriptedClient;
+import zabra.simulator.machine.Ensembles;
+import zabra.simulator.machine.Machine;
+import zabra.simulator.machine.MachineOptions;
+import zabra.simulator.world.Dice;
+import zabra.simulator.world.Network;
+import zabra.simulator.world.Trace;
+import zabra.simulator.world.VirtualTime;
+import zabra.simulator.world.World;
+import zabra.storage.Snapshots;
+import zabra.storage.TxnLogOptions;
+
+/**
+ * Three simulated voters whose faults a test chooses. All rules of the simulator are checked. The
+ * seed only varies small things, such as the delays of disks and packets.
+ */
+class ScriptedEnsemble extends TamperedLinks {
+    /** The number of transactions in an epoch. */
+    static final int EPOCH_LENGTH = 100;
+
+    private static final int TICK_MILLIS = 2_000;
+    private static final int TIMEOUT_MILLIS = 60_000;
+    private static final Membership VOTERS =
+            Membership.majority(0, Stream.of(1L, 2L, 3L).map(Ensembles::candidate).toList());
+
+    private final VirtualTime time = new VirtualTime();
+    private final Checks checks = new Checks(VOTERS, List.of("s1", "s2", "s3", "s4"));
+    private final World world;
+    private final MachineOptions options;
+    private final List<Machine> machines = new ArrayList<>();
+    private final List<QuorumMessage> sent = new ArrayList<>();
+    private final Map<Tampered, List<QuorumMessage>> delayed = new LinkedHashMap<>();
+    private BiPredicate<Tampered, QuorumMessage> delays = (_, _) -> false;
+    private Machine leader;
+    private int clients;
+
+    ScriptedEnsemble(long seed) {
+        this(seed, MemberOptions.DEFAULT);
+    }
+
+    ScriptedEnsemble(long seed, MemberOptions sessions) {
+        Dice dice = new Dice(seed);
+        Trace trace = new Trace(time, null);
+        world = new World(time, trace, dice, new Network(time, dice, trace, 100, 500));
+        // A leader keeps two transactions in memory, so a learner that lags far gets a snapshot.
+        options =
+                new MachineOptions(
+                        TICK_MILLIS,
+                        1_000,
+                        new TxnLogOptions(0, 0, true),
+                        Snapshots.Compression.NONE,
+                        500,
+                        2,
+                        0,
+                        sessions,
+                        EPOCH_LENGTH,
+                        false);
+        for (int i = 0; i < 3; i++) {
+            add(VOTERS);
+        }
+    }
+
+    private Machine add(Membership known) {
+        var place = new MachineOptions.Place(machines.size() + 1L, known, true);
+        machines.add(new Machine(place, world, options, checks, this));
+        start(machines.getLast());
+        return machines.getLast();
+    }
+
+    /** Starts server 4, which follows the leader without a vote. */
+    Machine addLearner() {
+        Machine added = add(Ensembles.with(VOTERS, Ensembles.candidate(4)));
+        serving();
+        return added;
+    }
+
+    void start(Machine... some) {
+        for (Machine machine : some) {
+            machine.start();
+            // A machine may start with a stale name, which is a fault of its own.
+            network().moved(machine.name(), 0);
+        }
+    }
+
+    List<Machine> machines() {
+        return machines;
+    }
+
+    Network network() {
+        return world.network();
+    }
+
+    /** The server that sent the last NEWLEADER. */
+    Machine leader() {
+        await("a leader is elected", () -> leader != null);
+        return leader;
+    }
+
+    Machine follower(int index) {
+        return machines.stream().filter(each -> each != leader()).toList().get(index);
+    }
+
+    ScriptedClient connect(Machine server) {
+        var client = new ScriptedClient("c" + ++clients, world, checks, server.name());
+        await("the client connects", client::isConnected);
+        return client;
+    }
+
+    Map<RareBranch, Long> branches() {
+        return checks.branches();
+    }
+
+    // ---- time
+
+    /** Runs until all servers that are up serve. */
+    ScriptedEnsemble serving() {
+        await(
+                "all running servers serve",
+                () -> machines.stream().filter(Machine::isUp).allMatch(Machine::isServing));
+        return this;
+    }
+
+    /** Runs until the request has succeeded. */
+    Operation complete(Operation operation) {
+        await(operation.op() + " succeeds", operation::isOk);
+        return operation;
+    }
+
+    void run(long millis) {
+        long end = time.nowMillis() + millis;
+        time.after(millis * 1_000, () -> {});
+        await("time passes", () -> time.nowMillis() >= end);
+    }
+
+    void await(String what, BooleanSupplier condition) {
+        long deadline = time.nowMillis() + TIMEOUT_MILLIS;
+        while (!condition.getAsBoolean()) {
+            if (!time.step() || time.nowMillis() > deadline) {
+                fail("timed out waiting until " + what);
+            }
+        }
+    }
+
+    // ---- messages
+
+    <T extends QuorumMessage> List<T> sent(Class<T> type) {
+        return sent.stream().filter(type::isInstance).map(type::cast).toList();
+    }
+
+    /** Delays the next such message from or to the learner, and all behind it on its link. */
+    void delay(Machine learner, Class<? extends QuorumMessage> type) {
+        delays =
+                delays.or((link, message) ->
+                        type.isInstance(message)
+                                && link.remoteAddress().startsWith(learner.name()));
+    }
+
+    /** Delivers the delayed messages, and delays no more. */
+    void release() {
+        delays = (_, _) -> false;
+        delayed.forEach(Tampered::hear);
+        delayed.clear();
+    }
+
+    /** Kills all servers. Delayed messages are lost. */
+    void killAll() {
+        machines.forEach(Machine::kill);
+        delayed.clear();
+        release();
+    }
+
+    @Override
+    void sending(Tampered link, QuorumMessage message) {
+        sent.add(message);
+        if (message instanceof QuorumMessage.NewLeader) {
+            // The address of a simulated link has the form learner>leader.
+            leader =
+                    machines.stream()
+                            .filter(each -> link.remoteAddress().contains(each.name() + ":"))
+                            .findFirst()
+                            .orElseThrow();
+        }
+        link.pass(message);
+    }
+
+    @Override
+    void receiving(Tampered link, List<QuorumMessage> messages) {
+        for (QuorumMessage message : messages) {
+            if (delayed.containsKey(link) || delays.test(link, message)) {
+                delayed.computeIfAbsent(link, _ -> new ArrayList<>()).add(message);
+            } else {
+                link.hear(List.of(message));
+            }
+        }
+    }
+}

@@ -1,0 +1,59 @@
+package zabra.simulator.client;
+
+import java.util.List;
+import zabra.protocol.JuteWriter;
+import zabra.protocol.OpCode;
+import zabra.simulator.check.Checks;
+import zabra.simulator.check.Operation;
+import zabra.simulator.world.World;
+
+/** A simulated client of one server that sends the requests of a test instead of random ones. */
+public final class ScriptedClient {
+    private static final int TIMEOUT_MILLIS = 40_000;
+
+    private final SimulatedClient client;
+    private final Script script;
+
+    public ScriptedClient(String name, World world, Checks checks, String server) {
+        List<String> servers = List.of(server + ":client");
+        client =
+                new SimulatedClient(
+                        name, world, checks, servers, TIMEOUT_MILLIS, 0, true, List.of());
+        script = new Script(name, world.dice().named(name), List.of());
+        client.dial();
+    }
+
+    public boolean isConnected() {
+        return client.isConnected();
+    }
+
+    public Operation create(String path) {
+        return client.ask(script.createParent(path));
+    }
+
+    public Operation set(String path) {
+        return client.ask(script.setData(path));
+    }
+
+    public Operation sync(String path) {
+        return client.ask(Script.sync(path));
+    }
+
+    public Operation get(String path, boolean watch) {
+        JuteWriter body = new JuteWriter().writeString(path).writeBoolean(watch);
+        return client.ask(
+                new Script.Request(OpCode.GET_DATA, path, watch, null, body.toByteArray()));
+    }
+
+    public void reconfigure(String members) {
+        JuteWriter body =
+                new JuteWriter()
+                        .writeString(null)
+                        .writeString(null)
+                        .writeString(members)
+                        .writeLong(-1);
+        client.ask(
+                new Script.Request(
+                        OpCode.RECONFIG, "/zookeeper/config", false, null, body.toByteArray()));
+    }
+}
