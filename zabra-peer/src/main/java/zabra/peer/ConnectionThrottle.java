@@ -1,6 +1,7 @@
 package zabra.peer;
 
 import java.util.random.RandomGenerator;
+import zabra.peer.stats.Distribution;
 
 /**
  * Limits how fast sessions are opened. Each session takes tokens from a bucket, which is filled at
@@ -8,7 +9,8 @@ import java.util.random.RandomGenerator;
  * while the bucket is empty and falls while it has enough tokens (the BLUE scheme). A refused
  * client is disconnected without an answer, and tries again or elsewhere.
  *
- * <p>Thread-safe: the lanes share one.
+ * <p>Thread-safe: the lanes share one. It is in this package because {@link Options} is part of the
+ * public configuration.
  */
 public final class ConnectionThrottle {
     /**
@@ -64,8 +66,12 @@ public final class ConnectionThrottle {
         return options.weighted() ? options.tokens() * options.globalWeight() : options.tokens();
     }
 
-    /** Other settings. The tokens that are missing from the bucket stay missing. */
-    synchronized void change(Options next) {
+    public Options options() {
+        return options;
+    }
+
+    /** Changes the settings. The tokens that are missing from the bucket stay missing. */
+    public synchronized void change(Options next) {
         int before = capacity;
         options = next;
         capacity = capacity(next);

@@ -2,25 +2,26 @@ package zabra.peer;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.random.RandomGenerator;
-import zabra.consensus.quorum.MembershipRequest;
+import java.util.function.Function;
 import zabra.consensus.zab.Census;
+import zabra.peer.connection.ConnectionContext;
+import zabra.peer.connection.Lane;
 import zabra.peer.ensemble.Ensemble;
 import zabra.peer.ensemble.EnsembleInbox;
-import zabra.peer.ensemble.MemberOptions;
 import zabra.peer.ensemble.MemberView;
-import zabra.peer.memory.MemoryBudget;
-import zabra.peer.memory.MemoryKind;
-import zabra.peer.memory.SharedLimit;
+import zabra.peer.exchange.SharedState;
+import zabra.peer.exchange.TreeLock;
+import zabra.peer.limits.MemoryBudget;
+import zabra.peer.limits.MemoryKind;
 import zabra.peer.output.SharedPieces;
+import zabra.peer.port.Clock;
+import zabra.peer.port.PeerPorts;
+import zabra.peer.replica.Replica;
+import zabra.peer.replica.ServingMode;
+import zabra.peer.stats.ReplicaStats;
 import zabra.tree.DataTree;
 import zabra.tree.acl.Acls;
-import zabra.tree.prepare.MembershipChanges;
 import zabra.tree.prepare.PrepareOptions;
-import zabra.tree.prepare.Preparer;
-import zabra.tree.session.SessionIds;
-import zabra.tree.session.SessionTracker;
-import zabra.tree.watch.EventType;
 import zabra.tree.watch.Watches;
 
 /**
@@ -28,32 +29,10 @@ import zabra.tree.watch.Watches;
  * share, and the lock between them.
  */
 public final class Peer {
-    private final DataTree tree;
-    private final TreeLock treeLock;
-    private final Watches watches;
+    private final SharedState shared;
     private final Replica replica;
-    private final Serving serving;
-    private final SnapshotSchedule snapshots;
-    private final SharedLimit outstanding;
-    private final SharedLimit outstandingBytes;
-    private final MemoryBudget budget;
-    private final SharedPieces pieces;
-
-    /**
-     * The ports of a peer.
-     *
-     * @param clock the time
-     * @param journal where transactions are logged
-     * @param snapshots where images are saved
-     * @param random chooses the times of snapshots
-     * @param events gets reports
-     */
-    public record Ports(
-            Clock clock,
-            Journal journal,
-            SnapshotPort snapshots,
-            RandomGenerator random,
-            PeerEvents events) {}
+    private final ConnectionThrottle throttle;
+    private final ConnectionContext connections;
 
     /**
      * @param tree as recovered from disk
@@ -68,56 +47,33 @@ public final class Peer {
             PrepareOptions prepareOptions,
             int serverId,
             Ensemble ensemble,
-            Ports ports) {
-        this.tree = tree;
-        this.treeLock = treeLock;
-        this.watches = new Watches(acls, this::fired);
-        this.outstanding = new SharedLimit(options.outstandingMax());
-        this.outstandingBytes = new SharedLimit(options.outstandingBytesMax());
-        this.snapshots = new SnapshotSchedule(ports.snapshots(), options, ports.random());
-        this.budget = new MemoryBudget(options.memory());
-        this.pieces = new SharedPieces(budget.of(MemoryKind.REPLIES));
-        ReadExecutor reads = new ReadExecutor(tree, watches, acls, budget, ports.events());
-        Sessions sessions =
-                new Sessions(
-                        tree,
-                        new SessionTracker(options.tickMillis()),
-                        new SessionTracker(options.tickMillis()),
-                        ensemble == null ? MemberOptions.DEFAULT : ensemble.clients(),
-                        new SessionIds(serverId, ports.clock().wallMillis()),
-                        ports.clock(),
-                        ports.events());
-        Preparer preparer =
-                new Preparer(
-                        tree,
-                        sessions,
-                        acls,
-                        prepareOptions,
-                        ports.events()::sequenceNearEnd,
-                        ensemble == null ? MembershipChanges.NONE : this::changeMembership);
-        this.replica =
+            PeerPorts ports) {
+        ReplicaStats stats = new ReplicaStats();
+        MemoryBudget budget = new MemoryBudget(options.memory());
+        SharedPieces pieces = new SharedPieces(budget.of(MemoryKind.REPLIES));
+        Watches watches = new Watches(acls, stats::fired);
+        Clock clock = ports.clock();
+        shared = new SharedState(tree, treeLock, watches, acls, budget, pieces);
+        replica =
                 new Replica(
-                        tree, treeLock, watches, preparer, ports, options, budget, pieces, reads,
-                        sessions, snapshots, ensemble);
-        this.serving =
-                new Serving(
-                        options,
-                        ports.clock(),
+                        shared,
+                        ports,
+                        stats,
+                        options.replica(),
+                        prepareOptions,
+                        serverId,
+                        ensemble);
+        throttle =
+                new ConnectionThrottle(options.throttle(), ports.random(), clock.monotonicMillis());
+        connections =
+                new ConnectionContext(
+                        shared,
+                        ports,
                         replica,
-                        reads,
-                        acls,
-                        ports.events(),
-                        ports.random());
-    }
-
-    private MembershipChanges.Decision changeMembership(
-            String joining, String leaving, String members, long version, long zxid) {
-        return replica.member()
-                .changeMembership(new MembershipRequest(joining, leaving, members), version, zxid);
-    }
-
-    private void fired(EventType type, int watches) {
-        replica.stats().fired(type, watches);
+                        options.requests(),
+                        options.admission(),
+                        request ->
+                                throttle.admit(request.sessionId() != 0, clock.monotonicMillis()));
     }
 
     /**
@@ -129,48 +85,40 @@ public final class Peer {
         return newLane(wakeUp, null);
     }
 
-    /**
-     * As the other.
-     *
-     * @param later runs a task on the lane's thread after that has looked at its sockets
-     */
+    /** The same, with the executor that {@link Lane} uses for deferred work. */
     public Lane newLane(Runnable wakeUp, Executor later) {
-        Lane lane =
-                new Lane(
-                        serving.clock(),
-                        treeLock,
-                        outstanding,
-                        outstandingBytes,
-                        new LaneMemory(budget, pieces),
-                        wakeUp,
-                        later,
-                        replica::help);
-        replica.addLane(lane);
+        Lane lane = new Lane(connections, wakeUp, later);
+        replica.addLane(lane.mailbox());
         return lane;
     }
 
     public DataTree tree() {
-        return tree;
+        return shared.tree();
     }
 
     public TreeLock treeLock() {
-        return treeLock;
+        return shared.treeLock();
     }
 
     public Watches watches() {
-        return watches;
+        return shared.watches();
     }
 
     public Replica replica() {
         return replica;
     }
 
-    public Serving serving() {
-        return serving;
+    public ConnectionContext connections() {
+        return connections;
     }
 
-    public SnapshotSchedule snapshots() {
-        return snapshots;
+    public ConnectionThrottle throttle() {
+        return throttle;
+    }
+
+    /** Asks the tree under the read side of its lock. Any thread. */
+    public <T> T readTree(Function<DataTree, T> question) {
+        return treeLock().read(() -> question.apply(tree()));
     }
 
     /** Receives what the port to the other servers reports. Only in an ensemble. */
@@ -179,7 +127,7 @@ public final class Peer {
     }
 
     public MemoryBudget budget() {
-        return budget;
+        return shared.budget();
     }
 
     /** The followers of this member. Only in an ensemble. Replica thread. */
@@ -194,17 +142,17 @@ public final class Peer {
 
     /** Whether it serves clients. Any thread. */
     public boolean isServing() {
-        return replica.mode() != Mode.IDLE;
+        return replica.mode() != ServingMode.IDLE;
     }
 
     /** Whether its clients wait while one leader hands over to another. Any thread. */
     public boolean isHolding() {
-        return replica.mode() == Mode.HOLDING;
+        return replica.mode() == ServingMode.HOLDING;
     }
 
     /** Whether it has no quorum, and lets clients read. Any thread. */
     public boolean isReadOnly() {
-        return replica.mode() == Mode.READ_ONLY;
+        return replica.mode() == ServingMode.READ_ONLY;
     }
 
     /**

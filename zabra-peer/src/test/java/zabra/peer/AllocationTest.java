@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
 import org.junit.jupiter.api.Test;
+import zabra.peer.connection.ClientConnection;
 import zabra.peer.ensemble.MemberOptions;
+import zabra.peer.read.ChildListCache;
 import zabra.protocol.OpCode;
 
 /**
@@ -43,8 +45,7 @@ final class AllocationTest {
     private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     private final PeerHarness harness = new PeerHarness();
     private final Drain replies = new Drain();
-    private final ClientConnection connection =
-            new ClientConnection(harness.peer.serving(), harness.lane, replies);
+    private final ClientConnection connection = new ClientConnection(harness.lane, replies);
 
     /** Counts replies without keeping them. */
     private static final class Drain extends Loopback {
@@ -96,7 +97,7 @@ final class AllocationTest {
     void listingNamesAgainAllocatesNextToNothing() {
         open();
         PeerHarness.Client client = harness.connect();
-        int children = 2 * ListedNames.CHILDREN_MIN;
+        int children = 2 * ChildListCache.CHILDREN_MIN;
         for (int i = 0; i < children; i++) {
             client.create(i + 1, "/a/" + (100 + i), "");
             harness.sync();

@@ -6,6 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import zabra.peer.connection.ClientConnection;
+import zabra.peer.exchange.Route;
+import zabra.peer.port.Transport;
 import zabra.protocol.ConnectRequest;
 import zabra.protocol.JuteWriter;
 import zabra.protocol.OpCode;
@@ -72,7 +75,7 @@ final class ContainmentTest {
     /** A client with an open session on a socket that may be exhausted later. */
     private Exhausted connect() {
         Exhausted transport = new Exhausted();
-        connection = new ClientConnection(harness.peer.serving(), harness.lane, transport);
+        connection = new ClientConnection(harness.lane, transport);
         JuteWriter out = new JuteWriter();
         int frame = out.beginFrame();
         new ConnectRequest(0, 0, 30_000, 0, new byte[16], true, false).write(out);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 import zabra.peer.ensemble.MemberOptions;
-import zabra.peer.memory.MemoryKind;
+import zabra.peer.limits.MemoryKind;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.OpCode;
 

@@ -3,10 +3,11 @@ package zabra.peer;
 import java.util.ArrayList;
 import java.util.List;
 import zabra.peer.durable.DurableStep;
+import zabra.peer.port.Journal;
 import zabra.protocol.quorum.QuorumMessage.Proposal;
 
 /** A log in memory that is durable when the test says so. */
-final class FakeJournal implements Journal {
+public final class FakeJournal implements Journal {
     final List<Long> appended = new ArrayList<>();
     final List<Long> flushed = new ArrayList<>();
     final List<DurableStep> steps = new ArrayList<>();

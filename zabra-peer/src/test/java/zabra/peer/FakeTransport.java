@@ -3,6 +3,8 @@ package zabra.peer;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;
+import zabra.peer.port.SaslExchange;
+import zabra.peer.port.Transport;
 import zabra.protocol.JuteReader;
 
 /** A socket in memory: keeps what was flushed, splits it into frames. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import zabra.peer.ensemble.MemberOptions;
+import zabra.peer.replica.Replica;
 import zabra.protocol.ConnectResponse;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.OpCode;
@@ -211,7 +212,7 @@ final class HoldingTest {
         Members.One prompt = five.followers().get(0);
         Members.One late = five.followers().get(1);
         PeerHarness.Client told = watching(five, prompt);
-        PeerHarness.Client letGo = watching(five, late);
+        PeerHarness.Client disconnectAll = watching(five, late);
         hold(five, leader);
         assertThat(leader.harness.peer.view().leader()).isNotEqualTo(late.sid);
         late.sendsSlowly();
@@ -219,12 +220,12 @@ final class HoldingTest {
         five.settle();
         assertThat(told.xids()).containsExactly(ReplyHeader.NOTIFICATION_XID);
         assertThat(late.harness.peer.isHolding()).isTrue();
-        assertThat(letGo.transport.aborted).isFalse();
+        assertThat(disconnectAll.transport.aborted).isFalse();
         late.arrives();
         five.settle();
         assertThat(late.installed).isOne();
         assertThat(late.harness.peer.view().serving()).isTrue();
-        assertThat(letGo.transport.aborted).isTrue();
+        assertThat(disconnectAll.transport.aborted).isTrue();
         assertThat(told.transport.aborted).isFalse();
     }
 

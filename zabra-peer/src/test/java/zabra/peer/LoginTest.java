@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import zabra.peer.limits.RequestLimits;
+import zabra.peer.port.SaslExchange;
 import zabra.protocol.ConnectResponse;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.Id;
@@ -155,23 +157,10 @@ class LoginTest {
     private static PeerOptions requiring(String scheme) {
         PeerOptions defaults = PeerOptions.defaults(2000);
         return new PeerOptions(
-                defaults.tickMillis(),
-                defaults.minSessionTimeoutMillis(),
-                defaults.maxSessionTimeoutMillis(),
-                defaults.maxFrameBytes(),
-                defaults.outstandingPerConnectionMax(),
-                defaults.outstandingMax(),
-                defaults.outstandingBytesMax(),
-                defaults.largeRequestThresholdBytes(),
-                defaults.largeRequestMaxBytes(),
-                defaults.memory(),
-                defaults.throttledOpWaitMillis(),
-                defaults.snapCount(),
-                defaults.snapSizeBytes(),
-                defaults.containerCheckMillis(),
-                defaults.containerMaxPerMinute(),
-                defaults.containerMaxNeverUsedMillis(),
-                defaults.connectionThrottle(),
-                Set.of(scheme));
+                defaults.replica(),
+                new RequestLimits(0xfffff, 1_000, 100_000, -1, Set.of(scheme)),
+                defaults.admission(),
+                defaults.throttle(),
+                defaults.memory());
     }
 }

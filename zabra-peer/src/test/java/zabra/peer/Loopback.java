@@ -2,6 +2,7 @@ package zabra.peer;
 
 import java.util.ArrayList;
 import java.util.List;
+import zabra.peer.port.Transport;
 import zabra.protocol.JuteReader;
 import zabra.protocol.JuteWriter;
 

@@ -11,7 +11,7 @@ import zabra.consensus.quorum.Membership;
 import zabra.consensus.zab.ZabOptions;
 import zabra.consensus.zab.ZabState;
 import zabra.peer.durable.DurableStep;
-import zabra.peer.durable.Outcome;
+import zabra.peer.durable.StepResult;
 import zabra.peer.ensemble.Ensemble;
 import zabra.peer.ensemble.EnsemblePort;
 import zabra.peer.ensemble.MemberOptions;
@@ -180,17 +180,9 @@ final class Members {
                     new ZabOptions(
                             sid,
                             membership,
-                            false,
-                            2,
-                            false,
-                            TICK,
-                            10,
-                            5,
-                            500,
-                            8L << 20,
-                            32L << 20,
-                            alwaysSnapshot,
-                            200,
+                            ZabOptions.Reconfig.OFF,
+                            new ZabOptions.Timing(TICK, 10, 5, 200),
+                            new ZabOptions.Sync(500, 8L << 20, 32L << 20, alwaysSnapshot),
                             ZabOptions.COUNTER_MAX);
             Ensemble ensemble = new Ensemble(options, new ZabState(0, 0, 0, 0), this, clients);
             harness = new PeerHarness(PeerOptions.defaults(TICK), (int) sid, ensemble);
@@ -220,7 +212,7 @@ final class Members {
             journal.steps.clear();
             for (DurableStep step : steps) {
                 installed += step instanceof DurableStep.Install ? 1 : 0;
-                harness.peer.replica().performed(step, new Outcome(true, null));
+                harness.peer.replica().performed(step, new StepResult(true, null));
             }
             return true;
         }

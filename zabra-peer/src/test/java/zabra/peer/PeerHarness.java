@@ -6,10 +6,17 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
 import zabra.consensus.zab.Census;
+import zabra.peer.connection.ClientConnection;
+import zabra.peer.connection.Lane;
 import zabra.peer.ensemble.Ensemble;
-import zabra.peer.memory.Limit;
-import zabra.peer.memory.MemoryKind;
-import zabra.peer.memory.MemoryLimits;
+import zabra.peer.exchange.TreeLock;
+import zabra.peer.limits.Limit;
+import zabra.peer.limits.MemoryKind;
+import zabra.peer.limits.MemoryLimits;
+import zabra.peer.port.Clock;
+import zabra.peer.port.PeerEvents;
+import zabra.peer.port.PeerPorts;
+import zabra.peer.port.SnapshotPort;
 import zabra.protocol.Acl;
 import zabra.protocol.ConnectRequest;
 import zabra.protocol.ConnectResponse;
@@ -27,7 +34,7 @@ import zabra.tree.acl.IpAuthProvider;
 import zabra.tree.prepare.PrepareOptions;
 
 /** A whole peer on the test's thread: time, disk and sockets are the test's. */
-final class PeerHarness {
+public final class PeerHarness {
     final FakeJournal journal = new FakeJournal();
     final List<StateImage> saved = new ArrayList<>();
 
@@ -133,7 +140,7 @@ final class PeerHarness {
                         prepare,
                         serverId,
                         ensemble,
-                        new Peer.Ports(clock, journal, snapshots, new Random(1), events));
+                        new PeerPorts(clock, journal, snapshots, new Random(1), events));
         lane = peer.newLane(() -> laneWoken = true);
     }
 
@@ -187,7 +194,7 @@ final class PeerHarness {
     /** One client's side of a connection. */
     final class Client {
         final FakeTransport transport = new FakeTransport();
-        final ClientConnection connection = new ClientConnection(peer.serving(), lane, transport);
+        final ClientConnection connection = new ClientConnection(lane, transport);
         long sessionId;
         byte[] password;
 

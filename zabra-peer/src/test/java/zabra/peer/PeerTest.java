@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import zabra.peer.limits.RequestLimits;
 import zabra.protocol.ConnectResponse;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.JuteReader;
@@ -281,24 +282,11 @@ final class PeerTest {
     private static PeerOptions withOutstanding(int perConnection) {
         PeerOptions d = PeerOptions.defaults(2000);
         return new PeerOptions(
-                d.tickMillis(),
-                d.minSessionTimeoutMillis(),
-                d.maxSessionTimeoutMillis(),
-                d.maxFrameBytes(),
-                perConnection,
-                d.outstandingMax(),
-                d.outstandingBytesMax(),
-                d.largeRequestThresholdBytes(),
-                d.largeRequestMaxBytes(),
-                d.memory(),
-                d.throttledOpWaitMillis(),
-                d.snapCount(),
-                d.snapSizeBytes(),
-                d.containerCheckMillis(),
-                d.containerMaxPerMinute(),
-                d.containerMaxNeverUsedMillis(),
-                d.connectionThrottle(),
-                Set.of());
+                d.replica(),
+                new RequestLimits(0xfffff, perConnection, 100_000, -1, Set.of()),
+                d.admission(),
+                d.throttle(),
+                d.memory());
     }
 
     @Test

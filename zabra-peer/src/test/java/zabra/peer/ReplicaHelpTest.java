@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import zabra.peer.exchange.ReplicaMessage;
+import zabra.peer.replica.Replica;
+import zabra.peer.replica.ReplicaHost;
 
 /** Who does the work of a replica whose thread sleeps. */
 class ReplicaHelpTest {
@@ -44,10 +47,10 @@ class ReplicaHelpTest {
         assertThat(replica.maySleep()).isPositive();
     }
 
-    private void bring(int count) {
+    private void enqueue(int count) {
         for (int i = 0; i < count; i++) {
             int number = i;
-            replica.bring(new Inbound.Task(() -> done.add(number)));
+            replica.enqueue(new ReplicaMessage.Task(() -> done.add(number)));
         }
         replica.help();
     }
@@ -55,7 +58,7 @@ class ReplicaHelpTest {
     @Test
     void littleIsDoneByWhoBringsIt() {
         sleep();
-        bring(2);
+        enqueue(2);
         assertThat(done).containsExactly(0, 1);
         assertThat(host.wakeUps).isZero();
         assertThat(replica.awake()).as("the turn is given back").isTrue();
@@ -64,7 +67,7 @@ class ReplicaHelpTest {
     @Test
     void muchIsLeftToTheThread() {
         sleep();
-        bring(100);
+        enqueue(100);
         assertThat(done).isEmpty();
         assertThat(host.wakeUps).isEqualTo(1);
     }
@@ -73,14 +76,14 @@ class ReplicaHelpTest {
     void whoMayNotHelpWakesTheThread() {
         host.mayHelp = false;
         sleep();
-        bring(1);
+        enqueue(1);
         assertThat(done).isEmpty();
         assertThat(host.wakeUps).isEqualTo(1);
     }
 
     @Test
     void whileTheThreadIsAtItNobodyElseIs() {
-        bring(1);
+        enqueue(1);
         assertThat(done).isEmpty();
         assertThat(replica.maySleep()).as("it looks once more").isZero();
         replica.work();
@@ -90,10 +93,10 @@ class ReplicaHelpTest {
     @Test
     void whatComesWhileSomebodyHelpsIsNotForgotten() {
         sleep();
-        replica.bring(
-                new Inbound.Task(() -> {
+        replica.enqueue(
+                new ReplicaMessage.Task(() -> {
                     assertThat(replica.awake()).as("the thread must wait").isFalse();
-                    bring(100);
+                    enqueue(100);
                 }));
         replica.help();
         assertThat(done).hasSize(100);
@@ -105,13 +108,13 @@ class ReplicaHelpTest {
     void afterABugNobodyWorks() {
         sleep();
         IllegalStateException bug = new IllegalStateException("planted");
-        replica.bring(
-                new Inbound.Task(() -> {
+        replica.enqueue(
+                new ReplicaMessage.Task(() -> {
                     throw bug;
                 }));
         assertThatThrownBy(replica::help).isSameAs(bug);
         assertThat(host.bug).isSameAs(bug);
-        bring(1);
+        enqueue(1);
         assertThat(done).isEmpty();
         assertThat(replica.awake()).isFalse();
     }

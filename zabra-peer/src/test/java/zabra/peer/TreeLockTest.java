@@ -17,7 +17,16 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import zabra.peer.connection.ClientConnection;
+import zabra.peer.connection.Lane;
 import zabra.peer.durable.DurableStep;
+import zabra.peer.exchange.TreeLock;
+import zabra.peer.port.Clock;
+import zabra.peer.port.Journal;
+import zabra.peer.port.PeerEvents;
+import zabra.peer.port.PeerPorts;
+import zabra.peer.port.SnapshotPort;
+import zabra.peer.replica.Replica;
 import zabra.protocol.ConnectRequest;
 import zabra.protocol.JuteReader;
 import zabra.protocol.JuteWriter;
@@ -89,7 +98,7 @@ final class TreeLockTest {
                         PrepareOptions.DEFAULT,
                         1,
                         null,
-                        new Peer.Ports(clock, journal, snapshots, new Random(1), PeerEvents.NONE));
+                        new PeerPorts(clock, journal, snapshots, new Random(1), PeerEvents.NONE));
         journal.replica = peer.replica();
         for (int i = 0; i < LANES; i++) {
             lanes.add(new LaneThread());
@@ -162,7 +171,7 @@ final class TreeLockTest {
 
         Client(LaneThread thread) {
             this.thread = thread;
-            this.connection = new ClientConnection(peer.serving(), thread.lane, transport);
+            this.connection = new ClientConnection(thread.lane, transport);
         }
 
         void connect() {

@@ -9,9 +9,10 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import zabra.peer.memory.Limit;
-import zabra.peer.memory.MemoryKind;
-import zabra.peer.memory.MemoryLimits;
+import zabra.peer.connection.SlowClients;
+import zabra.peer.limits.Limit;
+import zabra.peer.limits.MemoryKind;
+import zabra.peer.limits.MemoryLimits;
 import zabra.protocol.Acl;
 import zabra.protocol.ConnectResponse;
 import zabra.protocol.ErrorCode;
@@ -74,7 +75,7 @@ final class WriteMemoryTest {
     @Test
     void writesWaitWhileASnapshotKeepsTooManyOldVersions() {
         int count = fill(600_000);
-        harness.peer.snapshots().now(harness.peer.tree());
+        harness.saved.add(harness.peer.tree().image());
         harness.snapshotting = true;
         for (int i = 0; i < count; i++) {
             writer.setData(2, "/n" + i, "y".repeat(600_000));

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import zabra.network.sasl.SaslServers;
-import zabra.peer.TreeLock;
+import zabra.peer.exchange.TreeLock;
 import zabra.server.config.AuthConfig;
 import zabra.server.run.ServerExit;
 import zabra.server.run.StartException;

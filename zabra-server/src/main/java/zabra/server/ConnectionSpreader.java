@@ -8,10 +8,10 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import zabra.network.client.ClientListener;
-import zabra.peer.ClientConnection;
-import zabra.peer.Clock;
 import zabra.peer.Peer;
+import zabra.peer.connection.ClientConnection;
 import zabra.peer.ensemble.LiveMembership;
+import zabra.peer.port.Clock;
 
 /**
  * Disconnects the clients that {@link ConnectionSpread} says should move, once a second: always, or

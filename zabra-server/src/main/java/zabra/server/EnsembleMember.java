@@ -25,17 +25,17 @@ import zabra.network.sasl.QuorumLogins;
 import zabra.network.sasl.QuorumSaslOptions;
 import zabra.network.tls.Certificates;
 import zabra.network.tls.TlsContext;
-import zabra.peer.Clock;
 import zabra.peer.Peer;
-import zabra.peer.TreeLock;
 import zabra.peer.ensemble.Ensemble;
 import zabra.peer.ensemble.LiveMembership;
 import zabra.peer.ensemble.MemberView;
-import zabra.peer.memory.MemoryLimits;
+import zabra.peer.exchange.TreeLock;
+import zabra.peer.limits.MemoryLimits;
 import zabra.peer.network.ElectionOptions;
 import zabra.peer.network.LinkOptions;
 import zabra.peer.network.NetworkOptions;
 import zabra.peer.network.StrangerOptions;
+import zabra.peer.port.Clock;
 import zabra.server.config.EnsembleConfig;
 import zabra.server.config.QuorumPortsConfig;
 import zabra.server.config.ServerConfig;
@@ -115,17 +115,20 @@ final class EnsembleMember {
         return new ZabOptions(
                 member.sid(),
                 member.membership(),
-                member.reconfiguration(),
-                member.votersMin(),
-                member.ports().multiAddress(),
-                config.sessions().tickMillis(),
-                member.initLimit(),
-                member.syncLimit(),
-                member.windowTxns(),
-                WINDOW_BYTES_MAX,
-                PeerLimits.memory(config).windowBytesMax(),
-                member.alwaysSnapshot(),
-                ELECTION_WAIT_MILLIS,
+                new ZabOptions.Reconfig(
+                        member.reconfiguration(),
+                        member.votersMin(),
+                        member.ports().multiAddress()),
+                new ZabOptions.Timing(
+                        config.sessions().tickMillis(),
+                        member.initLimit(),
+                        member.syncLimit(),
+                        ELECTION_WAIT_MILLIS),
+                new ZabOptions.Sync(
+                        member.windowTxns(),
+                        WINDOW_BYTES_MAX,
+                        PeerLimits.memory(config).windowBytesMax(),
+                        member.alwaysSnapshot()),
                 ZabOptions.COUNTER_MAX);
     }
 

@@ -6,9 +6,9 @@ import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import zabra.consensus.zab.Role;
-import zabra.peer.Clock;
-import zabra.peer.Distribution;
 import zabra.peer.ensemble.MemberView;
+import zabra.peer.port.Clock;
+import zabra.peer.stats.Distribution;
 import zabra.server.words.Metric;
 import zabra.server.words.ServerFacts.Sizes;
 
@@ -62,7 +62,7 @@ final class EnsembleStats {
         return logged;
     }
 
-    /** As {@link zabra.peer.PeerEvents#memberChanged}. */
+    /** As {@link zabra.peer.port.PeerEvents#memberChanged}. */
     void changed(MemberView now, String because) {
         commits.changed(now.role() == Role.LEADING);
         logged.changed(now.role() == Role.LEADING);

@@ -6,8 +6,8 @@ import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import zabra.network.client.RareLine;
-import zabra.peer.Clock;
-import zabra.peer.memory.Limit;
+import zabra.peer.limits.Limit;
+import zabra.peer.port.Clock;
 
 /** Counts how often clients reach each limit, and logs it without flooding the log. Any thread. */
 final class LimitLog {

@@ -6,10 +6,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import zabra.network.client.EventLoops;
-import zabra.peer.LaneStats;
-import zabra.peer.NamespaceStats;
 import zabra.peer.Peer;
-import zabra.peer.ReplicaStats;
+import zabra.peer.stats.LaneStats;
+import zabra.peer.stats.NamespaceStats;
+import zabra.peer.stats.ReplicaStats;
 import zabra.server.words.Metric;
 import zabra.tree.Quotas;
 

@@ -4,7 +4,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import zabra.peer.Distribution;
+import zabra.peer.stats.Distribution;
 import zabra.server.config.PauseConfig;
 
 /**

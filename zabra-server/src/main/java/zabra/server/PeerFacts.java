@@ -15,9 +15,9 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import zabra.network.client.ClientListener;
 import zabra.network.client.EventLoops;
-import zabra.peer.Clock;
-import zabra.peer.LaneStats;
 import zabra.peer.Peer;
+import zabra.peer.port.Clock;
+import zabra.peer.stats.LaneStats;
 import zabra.protocol.Acl;
 import zabra.protocol.HeapBytes;
 import zabra.server.admin.AdminCounts;
@@ -199,13 +199,15 @@ final class PeerFacts implements ServerFacts {
 
     @Override
     public Limits limits() {
-        return new Limits(listener.perClientMax(), peer.serving().admission());
+        return new Limits(
+                listener.perClientMax(), peer.connections().admission(), peer.throttle().options());
     }
 
     @Override
     public void change(Limits limits) {
         listener.changePerClientMax(limits.connectionsPerClientMax());
-        peer.serving().change(limits.admission());
+        peer.connections().change(limits.admission());
+        peer.throttle().change(limits.throttle());
     }
 
     @Override

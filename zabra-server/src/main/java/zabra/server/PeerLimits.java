@@ -5,10 +5,15 @@ import java.util.List;
 import java.util.Set;
 import zabra.network.client.EventLoops;
 import zabra.peer.PeerOptions;
-import zabra.peer.memory.MemoryLimits;
+import zabra.peer.limits.AdmissionLimits;
+import zabra.peer.limits.MemoryLimits;
+import zabra.peer.limits.RequestLimits;
+import zabra.peer.replica.ReplicaOptions;
 import zabra.server.config.MemoryConfig;
+import zabra.server.config.ReaperConfig;
 import zabra.server.config.RequestConfig;
 import zabra.server.config.ServerConfig;
+import zabra.server.config.SessionConfig;
 
 /** What the configuration says, and the heap allows, as the options of a peer. */
 public final class PeerLimits {
@@ -39,28 +44,33 @@ public final class PeerLimits {
     }
 
     static PeerOptions of(ServerConfig config) {
-        PeerOptions defaults = PeerOptions.defaults(config.sessions().tickMillis());
+        SessionConfig sessions = config.sessions();
+        RequestConfig requests = config.requests();
+        ReaperConfig reaper = config.reaper();
         return new PeerOptions(
-                config.sessions().tickMillis(),
-                config.sessions().timeoutMillisMin(),
-                config.sessions().timeoutMillisMax(),
-                config.requests().frameBytesMax(),
-                defaults.outstandingPerConnectionMax(),
-                outstandingMax(config.requests()),
-                defaults.outstandingBytesMax(),
-                config.requests().largeBytes(),
-                config.requests().largeBytesMax(),
-                memory(config),
-                config.requests().throttledOpMillis(),
-                config.storage().snapCount(),
-                config.storage().snapSizeBytesMax(),
-                config.reaper().checkIntervalMillis(),
-                config.reaper().perMinuteMax(),
-                config.reaper().neverUsedMillisMax(),
+                new ReplicaOptions(
+                        sessions.tickMillis(),
+                        requests.throttledOpMillis(),
+                        config.storage().snapCount(),
+                        config.storage().snapSizeBytesMax(),
+                        new ReplicaOptions.Containers(
+                                reaper.checkIntervalMillis(),
+                                reaper.perMinuteMax(),
+                                reaper.neverUsedMillisMax())),
+                new RequestLimits(
+                        requests.frameBytesMax(),
+                        RequestLimits.DEFAULT.outstandingPerConnectionMax(),
+                        outstandingMax(requests),
+                        requests.largeBytes(),
+                        config.auth().enforceEnabled()
+                                ? Set.copyOf(config.auth().enforceSchemes())
+                                : Set.of()),
+                new AdmissionLimits(
+                        sessions.timeoutMillisMin(),
+                        sessions.timeoutMillisMax(),
+                        requests.largeBytesMax()),
                 config.connections().throttle(),
-                config.auth().enforceEnabled()
-                        ? Set.copyOf(config.auth().enforceSchemes())
-                        : Set.of());
+                memory(config));
     }
 
     private static int outstandingMax(RequestConfig requests) {

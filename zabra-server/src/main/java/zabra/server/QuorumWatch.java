@@ -11,9 +11,9 @@ import zabra.consensus.quorum.Membership;
 import zabra.consensus.zab.Census;
 import zabra.consensus.zab.LostLearner;
 import zabra.consensus.zab.Role;
-import zabra.peer.Clock;
 import zabra.peer.ensemble.Contact;
 import zabra.peer.ensemble.MemberView;
+import zabra.peer.port.Clock;
 
 /**
  * Says in words what keeps a member of an ensemble from serving, or brings it close to that: which
@@ -58,7 +58,7 @@ final class QuorumWatch {
         this.fewFollowers = new Reminder(clock, FOLLOWERS_MILLIS);
     }
 
-    /** As {@link zabra.peer.PeerEvents#memberChanged}. */
+    /** As {@link zabra.peer.port.PeerEvents#memberChanged}. */
     void changed(MemberView now, String why) {
         if (view.serving() && !now.serving()) {
             idle.begin();
@@ -69,7 +69,7 @@ final class QuorumWatch {
         view = now;
     }
 
-    /** As {@link zabra.peer.PeerEvents#voted}. Any thread. */
+    /** As {@link zabra.peer.port.PeerEvents#voted}. Any thread. */
     void voted(long from, boolean hasData) {
         if (hasData) {
             withoutData.remove(from);

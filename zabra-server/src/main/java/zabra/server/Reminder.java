@@ -1,6 +1,6 @@
 package zabra.server;
 
-import zabra.peer.Clock;
+import zabra.peer.port.Clock;
 
 /**
  * When to say again what has not changed: each time after twice as long, until that is ten minutes.

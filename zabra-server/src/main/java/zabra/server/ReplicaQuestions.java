@@ -5,7 +5,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
-import zabra.peer.Replica;
+import zabra.peer.replica.Replica;
 
 /** Asks for data that only the replica thread may read. Any other thread. */
 final class ReplicaQuestions {

@@ -10,12 +10,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.zab.ZabState;
-import zabra.peer.TreeLock;
 import zabra.peer.durable.DurableStep;
 import zabra.peer.durable.DurableSteps;
-import zabra.peer.durable.Outcome;
 import zabra.peer.durable.RecoveredMembership;
 import zabra.peer.durable.RecoveredState;
+import zabra.peer.durable.StepResult;
+import zabra.peer.exchange.TreeLock;
 import zabra.peer.network.DiskSyncStorage;
 import zabra.protocol.Zxid;
 import zabra.server.config.ConfigUpdate;
@@ -278,7 +278,7 @@ final class ServerDisks {
     }
 
     /** The journal reports that a step is done. */
-    void performed(DurableStep step, Outcome outcome) {
+    void performed(DurableStep step, StepResult outcome) {
         switch (step) {
             case DurableStep.Truncate(long zxid, _) when outcome.done() -> durable.set(zxid);
             case DurableStep.Install(long zxid, _, _, _) -> durable.set(zxid);

@@ -14,13 +14,13 @@ import java.util.function.ToLongFunction;
 import zabra.network.client.ClientListener;
 import zabra.network.client.EventLoops;
 import zabra.peer.ConnectionThrottle;
-import zabra.peer.Distribution;
-import zabra.peer.LaneStats;
 import zabra.peer.Peer;
-import zabra.peer.ReplicaStats;
-import zabra.peer.memory.Limit;
-import zabra.peer.memory.MemoryBudget;
-import zabra.peer.memory.MemoryKind;
+import zabra.peer.limits.Limit;
+import zabra.peer.limits.MemoryBudget;
+import zabra.peer.limits.MemoryKind;
+import zabra.peer.stats.Distribution;
+import zabra.peer.stats.LaneStats;
+import zabra.peer.stats.ReplicaStats;
 import zabra.protocol.OpCode;
 import zabra.server.admin.AdminCounts;
 import zabra.server.run.DiskStats;
@@ -92,7 +92,7 @@ final class ServerMetrics {
         count(
                 "connection_request_count",
                 () -> sum(lane -> lane.operations(OpCode.CREATE_SESSION)));
-        count("connection_revalidate_count", peer.serving()::returnedCount);
+        count("connection_revalidate_count", peer.connections()::returnedCount);
         count("revalidate_count", replica::revalidatedCount);
         count("snap_count", replica::statesSentCount);
         count("diff_count", replica::historiesSentCount);
@@ -121,7 +121,7 @@ final class ServerMetrics {
     }
 
     private ConnectionThrottle throttle() {
-        return peer.serving().throttle();
+        return peer.throttle();
     }
 
     private void count(String name, LongSupplier sinceStart) {

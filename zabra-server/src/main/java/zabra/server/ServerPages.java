@@ -22,7 +22,7 @@ import zabra.network.tls.Certificates;
 import zabra.network.tls.Handshakes;
 import zabra.network.tls.TlsContext;
 import zabra.network.tls.TlsPort;
-import zabra.peer.Replica;
+import zabra.peer.replica.Replica;
 import zabra.server.admin.AdminPages;
 import zabra.server.config.AdminConfig;
 import zabra.server.config.EnsembleConfig;

@@ -5,7 +5,7 @@ import java.lang.management.ManagementFactory;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.LongSupplier;
-import zabra.peer.Clock;
+import zabra.peer.port.Clock;
 
 /**
  * Notices that this process did not run for seconds: other servers and clients took it for dead

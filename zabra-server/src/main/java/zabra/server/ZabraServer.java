@@ -17,8 +17,9 @@ import zabra.network.http.KubernetesApi;
 import zabra.network.tls.Certificates;
 import zabra.network.tls.TlsException;
 import zabra.peer.Peer;
-import zabra.peer.TreeLock;
 import zabra.peer.ensemble.Ensemble;
+import zabra.peer.exchange.TreeLock;
+import zabra.peer.port.PeerPorts;
 import zabra.server.admin.AdminAccess;
 import zabra.server.admin.AdminPages;
 import zabra.server.config.EnsembleConfig;
@@ -257,7 +258,6 @@ public final class ZabraServer implements AutoCloseable {
         ClientListener listener =
                 new ClientListener(
                         loops,
-                        peer.serving(),
                         config.connections(),
                         words,
                         x509,
@@ -311,7 +311,7 @@ public final class ZabraServer implements AutoCloseable {
                 config.tree().prepare(),
                 sessionIdByte(config),
                 ensemble,
-                new Peer.Ports(
+                new PeerPorts(
                         clock,
                         disks.journal(),
                         disks.snapshots(),

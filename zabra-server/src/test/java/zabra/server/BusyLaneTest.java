@@ -34,7 +34,7 @@ final class BusyLaneTest {
         ConnectionOptions limits =
                 new ConnectionOptions(0, CLIENTS_MAX, 0, 1, ConnectionThrottle.Options.OFF);
         // No words and no certificates: nobody has one.
-        listener = new ClientListener(loops, peer.serving(), limits, null, null, null);
+        listener = new ClientListener(loops, limits, null, null, null);
         CountDownLatch held = new CountDownLatch(1);
         loops.executors()
                 .get("event loop 0")

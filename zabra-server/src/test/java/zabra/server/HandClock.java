@@ -1,6 +1,6 @@
 package zabra.server;
 
-import zabra.peer.Clock;
+import zabra.peer.port.Clock;
 
 /** A clock that a test moves. */
 final class HandClock implements Clock {

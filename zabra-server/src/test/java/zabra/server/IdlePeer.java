@@ -2,13 +2,14 @@ package zabra.server;
 
 import java.util.List;
 import java.util.Random;
-import zabra.peer.Journal;
 import zabra.peer.Peer;
-import zabra.peer.PeerEvents;
 import zabra.peer.PeerOptions;
-import zabra.peer.SnapshotPort;
-import zabra.peer.TreeLock;
 import zabra.peer.durable.DurableStep;
+import zabra.peer.exchange.TreeLock;
+import zabra.peer.port.Journal;
+import zabra.peer.port.PeerEvents;
+import zabra.peer.port.PeerPorts;
+import zabra.peer.port.SnapshotPort;
 import zabra.protocol.quorum.QuorumMessage.Proposal;
 import zabra.protocol.snapshot.StateImage;
 import zabra.server.run.SystemClock;
@@ -30,7 +31,7 @@ public final class IdlePeer {
                 PrepareOptions.DEFAULT,
                 1,
                 null,
-                new Peer.Ports(
+                new PeerPorts(
                         new SystemClock(),
                         new UnusedJournal(),
                         new UnusedSnapshots(),

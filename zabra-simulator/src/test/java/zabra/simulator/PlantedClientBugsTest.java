@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
-import zabra.peer.Transport;
+import zabra.peer.port.Transport;
 import zabra.protocol.ReplyHeader;
 import zabra.protocol.RequestHeader;
 import zabra.simulator.machine.Tampering;

@@ -22,7 +22,7 @@ import zabra.protocol.quorum.QuorumMessage.Revalidate;
  * quorum has it on disk. This server counts, too, when its own disk has it.
  */
 final class Broadcast {
-    private final Member member;
+    private final PhaseContext member;
     private final History history;
     private final List<LearnerState> learners = new ArrayList<>();
     private final Roster roster;
@@ -39,7 +39,7 @@ final class Broadcast {
     private long roundBatch = -1;
     private long nextPing;
 
-    Broadcast(Member member, long epoch) {
+    Broadcast(PhaseContext member, long epoch) {
         this.member = member;
         history = member.history();
         roster = member.roster();
@@ -251,7 +251,7 @@ final class Broadcast {
     /** Pings all synchronized learners. */
     void pingRegularly() {
         ping();
-        nextPing = member.now() + Math.max(1, member.options().tickMillis() / 2);
+        nextPing = member.now() + Math.max(1, member.options().timing().tickMillis() / 2);
     }
 
     private void ping() {

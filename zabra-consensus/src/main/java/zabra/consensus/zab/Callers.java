@@ -42,7 +42,7 @@ final class Callers {
     /** More connections than this are refused; no ensemble is so large. */
     private static final int CALLERS_MAX = 1_000;
 
-    private final Member member;
+    private final PhaseContext member;
     private final long epoch;
     private final Map<Link, Caller> callers = new LinkedHashMap<>();
 
@@ -50,7 +50,7 @@ final class Callers {
      * @param epoch the epoch that this server will certainly use if it leads, or 0 if it is not
      *     known. Callers can then get LEADERINFO already
      */
-    Callers(Member member, long epoch) {
+    Callers(PhaseContext member, long epoch) {
         this.member = member;
         this.epoch = epoch;
     }
@@ -113,7 +113,7 @@ final class Callers {
     }
 
     private long deadline(Caller who) {
-        return who.since + member.ticks(member.options().initLimit());
+        return who.since + member.ticks(member.options().timing().initLimit());
     }
 
     long nextMillis() {

@@ -10,14 +10,14 @@ import zabra.protocol.quorum.QuorumMessage.Leaving;
  * other sides close them.
  */
 final class Departure {
-    private final Member member;
+    private final PhaseContext member;
     private final List<Link> farewells = new ArrayList<>();
     private long farewellsUntil = Learners.NEVER;
     private boolean begun;
     private boolean resigned;
     private boolean left;
 
-    Departure(Member member) {
+    Departure(PhaseContext member) {
         this.member = member;
     }
 

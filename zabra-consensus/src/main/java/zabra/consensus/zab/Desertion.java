@@ -19,7 +19,7 @@ final class Desertion {
      * @param appointed whether the previous leader named this server. Then the voters may not know
      *     about it
      */
-    Desertion(Member member, Learners learners, boolean appointed) {
+    Desertion(PhaseContext member, Learners learners, boolean appointed) {
         this.learners = learners;
         this.appointed = appointed;
         graceEnd = member.now() + member.ticks(1);

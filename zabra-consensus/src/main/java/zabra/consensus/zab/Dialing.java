@@ -8,16 +8,16 @@ final class Dialing {
     private static final int ATTEMPTS_MAX = 5;
     private static final int PAUSE_MILLIS = 100;
 
-    private final Member member;
+    private final PhaseContext member;
     private final long leader;
     private final long endsAt;
     private int attempts;
     private long nextAt = Learners.NEVER;
 
-    Dialing(Member member, long leader) {
+    Dialing(PhaseContext member, long leader) {
         this.member = member;
         this.leader = leader;
-        endsAt = member.now() + member.ticks(member.options().initLimit());
+        endsAt = member.now() + member.ticks(member.options().timing().initLimit());
     }
 
     void dial() {

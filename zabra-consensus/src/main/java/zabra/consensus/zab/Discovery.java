@@ -22,7 +22,7 @@ final class Discovery {
     /**
      * @param greatest the greatest epoch that any server is known to have accepted
      */
-    Discovery(Member member, long greatest) {
+    Discovery(PhaseContext member, long greatest) {
         History history = member.history();
         roster = member.roster();
         ownEpoch = history.currentEpoch();
@@ -44,8 +44,8 @@ final class Discovery {
 
     /** The new epoch, when enough servers have reported. */
     long nextEpoch() {
-        if (greatest >= Member.EPOCH_MAX) {
-            throw new IllegalStateException("no epoch is left after " + Member.EPOCH_MAX);
+        if (greatest >= PhaseContext.EPOCH_MAX) {
+            throw new IllegalStateException("no epoch is left after " + PhaseContext.EPOCH_MAX);
         }
         return greatest + 1;
     }

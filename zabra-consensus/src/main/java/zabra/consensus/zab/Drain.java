@@ -7,13 +7,13 @@ import static zabra.consensus.zab.Learners.NEVER;
  * committed and the others know it, or when its time is over.
  */
 final class Drain {
-    private final Member member;
+    private final PhaseContext member;
     private boolean begun;
     private boolean resigning;
     private long until;
     private long drainedAt = NEVER;
 
-    Drain(Member member) {
+    Drain(PhaseContext member) {
         this.member = member;
     }
 

@@ -9,14 +9,14 @@ import zabra.protocol.quorum.QuorumMessage.HandOver;
  * another server in the others. Otherwise the followers notice that it is gone, and elect.
  */
 final class Ending {
-    private final Member member;
+    private final PhaseContext member;
     private final Learners learners;
     private final Drain drain;
     private final Handover handover;
     private Broadcast broadcast;
     private long epoch;
 
-    Ending(Member member, Learners learners) {
+    Ending(PhaseContext member, Learners learners) {
         this.member = member;
         this.learners = learners;
         drain = new Drain(member);
@@ -98,7 +98,9 @@ final class Ending {
             // The members may have changed since it was chosen.
             return handover.successor().isVoter() ? handover.successor().sid() : -1;
         }
-        if (drain.isResigning() || epoch >= Member.EPOCH_MAX || !learners.isQuorumCapable(true)) {
+        if (drain.isResigning()
+                || epoch >= PhaseContext.EPOCH_MAX
+                || !learners.isQuorumCapable(true)) {
             return -1;
         }
         if (handover.hasBegun()) {

@@ -23,7 +23,7 @@ import zabra.protocol.quorum.QuorumMessage.Sync;
  * too long.
  */
 final class Following implements Phase {
-    private final Member member;
+    private final PhaseContext member;
     private final History history;
     private final long leader;
     private final long epoch;
@@ -33,7 +33,7 @@ final class Following implements Phase {
     private final Proposals proposals;
     private final Acknowledgements acknowledgements;
     private final Succession succession;
-    private final Hearing hearing;
+    private final LeaderTimeout hearing;
     private boolean broken;
 
     /**
@@ -43,7 +43,7 @@ final class Following implements Phase {
      * @param proposals what the leader has sent so far
      */
     Following(
-            Member member,
+            PhaseContext member,
             long leader,
             long epoch,
             Link link,
@@ -61,7 +61,7 @@ final class Following implements Phase {
         acknowledgements =
                 new Acknowledgements(link, epoch, ranges, observes, history.lastLogged());
         succession = new Succession(member, leader);
-        hearing = new Hearing(member);
+        hearing = new LeaderTimeout(member);
     }
 
     void start() {

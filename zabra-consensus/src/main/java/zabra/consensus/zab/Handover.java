@@ -25,7 +25,7 @@ final class Handover {
         FAILED
     }
 
-    private final Member member;
+    private final PhaseContext member;
     private final Learners learners;
     private final Set<Long> prepared = new TreeSet<>();
     private Stage stage = Stage.NOT_ASKED;
@@ -33,7 +33,7 @@ final class Handover {
     private long epoch;
     private long until = NEVER;
 
-    Handover(Member member, Learners learners) {
+    Handover(PhaseContext member, Learners learners) {
         this.member = member;
         this.learners = learners;
     }
@@ -52,13 +52,13 @@ final class Handover {
         if (successor == null
                 || !learners.isQuorumCapable(false)
                 || nextEpoch <= member.history().acceptedEpoch()
-                || nextEpoch > Member.EPOCH_MAX) {
+                || nextEpoch > PhaseContext.EPOCH_MAX) {
             stage = Stage.FAILED;
             return false;
         }
         epoch = nextEpoch;
         stage = Stage.ASKING_SUCCESSOR;
-        until = member.now() + Math.max(1, member.options().tickMillis() / 2);
+        until = member.now() + Math.max(1, member.options().timing().tickMillis() / 2);
         successor.link().send(new Prepare(successor.sid(), epoch));
         member.history().storeAcceptedEpoch(epoch);
         return true;

@@ -62,9 +62,9 @@ final class History {
         window =
                 new Window(
                         lastLogged,
-                        options.windowTxns(),
-                        options.windowBytes(),
-                        options.windowHeapBytesMax());
+                        options.sync().windowTxns(),
+                        options.sync().windowBytes(),
+                        options.sync().windowHeapBytesMax());
     }
 
     /** The last transaction in the log; -1 without any history, not even an empty one. */

@@ -15,7 +15,7 @@ import zabra.protocol.quorum.QuorumMessage.ObserverInfo;
  */
 record Introduction(long sid, boolean follower, boolean ranges, long acceptedEpoch) {
     /** The first message of this server. */
-    static QuorumMessage by(Member member, boolean observes) {
+    static QuorumMessage by(PhaseContext member, boolean observes) {
         long acceptedEpoch = member.history().acceptedEpoch();
         LearnerInfo info =
                 LearnerInfo.withRanges(member.options().sid(), member.roster().current().version());
@@ -27,7 +27,8 @@ record Introduction(long sid, boolean follower, boolean ranges, long acceptedEpo
     /**
      * @param anonymous the number for a server that has none
      */
-    static Introduction of(QuorumMessage message, Member member, long anonymous) throws Breach {
+    static Introduction of(QuorumMessage message, PhaseContext member, long anonymous)
+            throws Breach {
         return switch (message) {
             case FollowerInfo m -> of(m.info(), true, m.acceptedEpoch(), member, anonymous);
             case ObserverInfo m -> of(m.info(), false, m.acceptedEpoch(), member, anonymous);
@@ -37,7 +38,11 @@ record Introduction(long sid, boolean follower, boolean ranges, long acceptedEpo
     }
 
     private static Introduction of(
-            LearnerInfo info, boolean follower, long acceptedEpoch, Member member, long anonymous)
+            LearnerInfo info,
+            boolean follower,
+            long acceptedEpoch,
+            PhaseContext member,
+            long anonymous)
             throws Breach {
         if (info.protocolVersion() < LearnerInfo.PROTOCOL_VERSION) {
             throw new Breach("it speaks protocol " + info.protocolVersion() + ", which is too old");
@@ -46,7 +51,7 @@ record Introduction(long sid, boolean follower, boolean ranges, long acceptedEpo
             throw new Breach("its configuration is newer than this server's");
         }
         // There must be one greater epoch left for this server.
-        if (acceptedEpoch < 0 || acceptedEpoch >= Member.EPOCH_MAX) {
+        if (acceptedEpoch < 0 || acceptedEpoch >= PhaseContext.EPOCH_MAX) {
             throw new Breach(
                     "it has accepted epoch " + acceptedEpoch + ", which is the last possible one");
         }

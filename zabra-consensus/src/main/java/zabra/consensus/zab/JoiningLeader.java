@@ -40,10 +40,10 @@ final class JoiningLeader implements Phase {
     /** To remove more transactions, this server wants to compare the leader's state first. */
     private static final int TRUNCATED_MAX = 100;
 
-    private final Member member;
+    private final PhaseContext member;
     private final History history;
     private final long leader;
-    private final Hearing hearing;
+    private final LeaderTimeout hearing;
 
     /** Whether this voter behaves as an observer, because it may have lost its data. */
     private final boolean observes;
@@ -72,11 +72,11 @@ final class JoiningLeader implements Phase {
     private Proposals proposals;
     private boolean storing;
 
-    JoiningLeader(Member member, long leader, long reserved) {
+    JoiningLeader(PhaseContext member, long leader, long reserved) {
         this.member = member;
         this.history = member.history();
         this.leader = leader;
-        this.hearing = new Hearing(member);
+        this.hearing = new LeaderTimeout(member);
         this.reserved = reserved;
         observes = member.roster().observes() || !history.isVoting();
     }
@@ -233,7 +233,7 @@ final class JoiningLeader implements Phase {
         ranges = info.ranges();
         long accepted = history.acceptedEpoch();
         if (epoch <= 0
-                || epoch > Member.EPOCH_MAX
+                || epoch > PhaseContext.EPOCH_MAX
                 || info.protocolVersion() < LearnerInfo.PROTOCOL_VERSION) {
             throw new Breach("it offers epoch " + epoch + ", protocol " + info.protocolVersion());
         }

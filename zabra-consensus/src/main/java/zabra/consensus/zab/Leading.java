@@ -21,7 +21,7 @@ import zabra.protocol.quorum.QuorumMessage.UpToDate;
  * others can elect.
  */
 final class Leading implements Phase {
-    private final Member member;
+    private final PhaseContext member;
     private final History history;
     private final long sid;
     private final Discovery discovery;
@@ -45,7 +45,7 @@ final class Leading implements Phase {
     /**
      * @param predecessor the server that handed over to this one; -1 for none
      */
-    Leading(Member member, long greatestEpoch, long predecessor) {
+    Leading(PhaseContext member, long greatestEpoch, long predecessor) {
         this.member = member;
         this.predecessor = predecessor;
         history = member.history();
@@ -364,7 +364,7 @@ final class Leading implements Phase {
     // ---- time
 
     private long initLimitMillis() {
-        return member.ticks(member.options().initLimit());
+        return member.ticks(member.options().timing().initLimit());
     }
 
     @Override

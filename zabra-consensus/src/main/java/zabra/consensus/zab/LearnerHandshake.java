@@ -14,14 +14,14 @@ import zabra.protocol.quorum.QuorumMessage.PingReply;
  */
 final class LearnerHandshake {
     private final Leading leading;
-    private final Member member;
+    private final PhaseContext member;
     private final Learners learners;
     private final Desertion desertion;
 
     /** The last number that was given to a learner without one. */
     private long anonymous;
 
-    LearnerHandshake(Leading leading, Member member, Learners learners, Desertion desertion) {
+    LearnerHandshake(Leading leading, PhaseContext member, Learners learners, Desertion desertion) {
         this.leading = leading;
         this.member = member;
         this.learners = learners;
@@ -75,7 +75,8 @@ final class LearnerHandshake {
     private void onGreaterPromise(LearnerState learner) throws Breach {
         boolean bearable =
                 leading.stage() == LeadingStage.ESTABLISHED
-                        ? leading.stageMillis() < member.ticks(member.options().initLimit())
+                        ? leading.stageMillis()
+                                < member.ticks(member.options().timing().initLimit())
                         : learners.hasQuorum(LearnerState.Stage.INTRODUCED, learner);
         if (bearable) {
             throw new Breach(

@@ -23,11 +23,11 @@ final class Learners {
     /** The time of something that will not happen. */
     static final long NEVER = Long.MAX_VALUE;
 
-    private final Member member;
+    private final PhaseContext member;
     private final Roster roster;
     private final Map<Link, LearnerState> byLink = new LinkedHashMap<>();
 
-    Learners(Member member) {
+    Learners(PhaseContext member) {
         this.member = member;
         roster = member.roster();
     }
@@ -108,14 +108,14 @@ final class Learners {
         } catch (InvalidMembershipException e) {
             throw new MembershipRefusedException(Reason.INVALID, e.getMessage());
         }
-        if (!member.options().multiAddress()
+        if (!member.options().reconfig().multiAddress()
                 && next.members().values().stream().anyMatch(each -> each.endpoints().size() > 1)) {
             throw new MembershipRefusedException(
                     Reason.INVALID,
                     "a server would have several addresses, and the line multiAddress.enabled=true"
                             + " is missing in zoo.cfg");
         }
-        int least = member.options().votersMin();
+        int least = member.options().reconfig().votersMin();
         if (next.voters().size() < least) {
             throw new MembershipRefusedException(
                     Reason.INVALID,
@@ -288,8 +288,8 @@ final class Learners {
         ZabOptions options = member.options();
         return switch (learner.stage()) {
             case CONNECTED, INVITED, SYNCHRONIZING ->
-                    learner.heardAt() + member.ticks(options.initLimit());
-            case SERVING -> learner.heardAt() + member.ticks(options.syncLimit());
+                    learner.heardAt() + member.ticks(options.timing().initLimit());
+            case SERVING -> learner.heardAt() + member.ticks(options.timing().syncLimit());
             // It waits for this server.
             case INTRODUCED, PROMISED, LOCATING, SYNCHRONIZED -> NEVER;
         };
@@ -297,7 +297,7 @@ final class Learners {
 
     private long overdueAt(LearnerState learner) {
         long since = learner.overdueSince();
-        return since == NEVER ? NEVER : since + member.ticks(member.options().syncLimit());
+        return since == NEVER ? NEVER : since + member.ticks(member.options().timing().syncLimit());
     }
 
     /** What is wrong with a learner in {@link #silent}. */

@@ -12,11 +12,11 @@ import zabra.protocol.quorum.QuorumMessage;
  * meanwhile wait without an answer.
  */
 final class Looking implements Phase {
-    private final Member member;
+    private final PhaseContext member;
     private final Callers callers;
     private boolean electing;
 
-    Looking(Member member) {
+    Looking(PhaseContext member) {
         this.member = member;
         callers = new Callers(member, 0);
     }

@@ -10,7 +10,7 @@ import zabra.protocol.quorum.QuorumMessage;
  * leader has handed over.
  */
 final class Prospect {
-    private final Member member;
+    private final PhaseContext member;
     private final long leader;
     private final long epoch;
     private final Callers callers;
@@ -22,7 +22,7 @@ final class Prospect {
      * @param epoch the epoch that is reserved for the next leader, and on this server's disk when
      *     it leads; 0 for none
      */
-    Prospect(Member member, long leader, long epoch) {
+    Prospect(PhaseContext member, long leader, long epoch) {
         this.member = member;
         this.leader = leader;
         this.epoch = epoch;

@@ -7,10 +7,10 @@ import zabra.protocol.quorum.QuorumMessage;
  * own links.
  */
 final class Prospects {
-    private final Member member;
+    private final PhaseContext member;
     private Prospect expected;
 
-    Prospects(Member member) {
+    Prospects(PhaseContext member) {
         this.member = member;
     }
 

@@ -15,13 +15,13 @@ final class Refusals {
     private static final int REPORTED_LATE_FROM = 5;
     private static final int PAUSE_TICKS_MAX = 128;
 
-    private final Member member;
+    private final PhaseContext member;
     private int count;
     private int pauseTicks;
     private long leader;
     private long pauseEnd = Long.MIN_VALUE;
 
-    Refusals(Member member) {
+    Refusals(PhaseContext member) {
         this.member = member;
     }
 

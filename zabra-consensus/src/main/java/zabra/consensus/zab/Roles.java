@@ -7,7 +7,7 @@ import zabra.consensus.quorum.Roster;
 import zabra.protocol.quorum.PeerState;
 
 /** The present phase of a member, and the ways from one phase to the next. */
-final class Roles implements Member {
+final class Roles implements PhaseContext {
     private final ZabOptions options;
     private final EnsembleEffects effects;
     private final Roster roster;
@@ -30,7 +30,7 @@ final class Roles implements Member {
                 new Roster(
                         options.sid(),
                         new Memberships(options.membership(), recovered.proposed()),
-                        options.reconfiguration(),
+                        options.reconfig().enabled(),
                         effects::membershipChanged);
         history = new History(options, recovered, roster, effects);
         voting = new Voting(this);

@@ -6,11 +6,11 @@ import zabra.protocol.quorum.QuorumMessage.Prepare;
 
 /** What a learner does when its leader hands over to another server. */
 final class Succession {
-    private final Member member;
+    private final PhaseContext member;
     private final History history;
     private final long leader;
 
-    Succession(Member member, long leader) {
+    Succession(PhaseContext member, long leader) {
         this.member = member;
         this.history = member.history();
         this.leader = leader;
@@ -21,7 +21,7 @@ final class Succession {
         if (said.successor() == leader
                 || !isElectable(said.successor())
                 || said.epoch() != epoch + 1
-                || said.epoch() > Member.EPOCH_MAX
+                || said.epoch() > PhaseContext.EPOCH_MAX
                 || history.hasSteps()) {
             throw new Breach("it sent " + said + " in epoch " + epoch);
         }

@@ -8,7 +8,7 @@ import zabra.protocol.quorum.QuorumMessage.Trunc;
 
 /** Sends a learner what it lacks of its leader's history. {@link SyncPlan} decides how. */
 final class Synchronizer {
-    private final Member member;
+    private final PhaseContext member;
     private final History history;
     private final Broadcast broadcast;
     private final long epoch;
@@ -17,7 +17,7 @@ final class Synchronizer {
     /** Whether a learner waits until its last transactions are committed. */
     private boolean waitsForCommit;
 
-    Synchronizer(Member member, long epoch, Broadcast broadcast) {
+    Synchronizer(PhaseContext member, long epoch, Broadcast broadcast) {
         this.member = member;
         history = member.history();
         this.broadcast = broadcast;
@@ -68,7 +68,7 @@ final class Synchronizer {
                         learner.lastZxid(),
                         history.window(),
                         committed,
-                        member.options().alwaysSnapshot(),
+                        member.options().sync().alwaysSnapshot(),
                         learner.hasRanges());
         if (plan instanceof SyncPlan.Locate) {
             learner.enter(LearnerState.Stage.LOCATING, member.now());

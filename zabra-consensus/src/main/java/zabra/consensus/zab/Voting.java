@@ -16,7 +16,7 @@ final class Voting {
     /** At most this many servers that are not in the configuration can vote early. */
     private static final int EARLY_MAX = 100;
 
-    private final Member member;
+    private final PhaseContext member;
     private final Election election;
 
     /** The last vote of each server. */
@@ -25,13 +25,13 @@ final class Voting {
     private Election.Vote decided;
     private boolean nobodyHasAnything;
 
-    Voting(Member member) {
+    Voting(PhaseContext member) {
         this.member = member;
         election =
                 new Election(
                         member.options().sid(),
                         member.roster(),
-                        member.options().electionWaitMillis(),
+                        member.options().timing().electionWaitMillis(),
                         new Ballot());
     }
 

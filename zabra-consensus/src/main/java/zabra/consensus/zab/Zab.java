@@ -52,7 +52,7 @@ public final class Zab implements Consensus {
             pace.begin(nowMillis);
             return;
         }
-        pace.advance(nowMillis, nextMillis(), options.tickMillis() / 2);
+        pace.advance(nowMillis, nextMillis(), options.timing().tickMillis() / 2);
         election.tick(nowMillis);
         roles.takeDecision();
         roles.phase().time();

@@ -105,17 +105,13 @@ final class ModelServer implements EnsembleEffects, ModelDisk.Reports {
                 new ZabOptions(
                         options.sid(),
                         options.membership(),
-                        options.reconfiguration(),
-                        options.votersMin(),
-                        options.multiAddress(),
-                        options.tickMillis(),
-                        options.initLimit(),
-                        options.syncLimit(),
-                        faults.windowTxns(),
-                        faults.windowBytes(),
-                        options.windowHeapBytesMax(),
-                        faults.alwaysSnapshot(),
-                        options.electionWaitMillis(),
+                        options.reconfig(),
+                        options.timing(),
+                        new ZabOptions.Sync(
+                                faults.windowTxns(),
+                                faults.windowBytes(),
+                                options.sync().windowHeapBytesMax(),
+                                faults.alwaysSnapshot()),
                         faults.lastCounter());
         zab =
                 new Zab(

@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import zabra.network.sasl.SaslServers;
-import zabra.peer.SaslExchange;
-import zabra.peer.Transport;
+import zabra.peer.port.SaslExchange;
+import zabra.peer.port.Transport;
 import zabra.protocol.Id;
 
 /** One channel as a connection's transport. All on the channel's event loop. */

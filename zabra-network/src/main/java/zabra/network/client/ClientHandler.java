@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import zabra.network.client.EventLoops.LoopContext;
-import zabra.peer.ClientConnection;
+import zabra.peer.connection.ClientConnection;
 import zabra.protocol.Id;
 
 /**
@@ -57,7 +57,7 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
                         secure,
                         proved,
                         listener.sasl());
-        connection = new ClientConnection(listener.serving(), loop.lane(), transport);
+        connection = new ClientConnection(loop.lane(), transport);
         ctx.channel()
                 .config()
                 .<LimitedReads>getRecvByteBufAllocator()

@@ -25,8 +25,7 @@ import org.slf4j.event.Level;
 import zabra.network.client.EventLoops.LoopContext;
 import zabra.network.sasl.SaslServers;
 import zabra.network.tls.TlsPort;
-import zabra.peer.ClientConnection;
-import zabra.peer.Serving;
+import zabra.peer.connection.ClientConnection;
 import zabra.protocol.Id;
 import zabra.tree.acl.X509AuthProvider;
 
@@ -43,7 +42,6 @@ public final class ClientListener {
     private static final int BACKLOG = 4096;
 
     private final EventLoops loops;
-    private final Serving serving;
     private final ConnectionOptions limits;
     private final Words words;
     private final X509AuthProvider x509;
@@ -65,13 +63,12 @@ public final class ClientListener {
      */
     public ClientListener(
             EventLoops loops,
-            Serving serving,
             ConnectionOptions limits,
             Words words,
             X509AuthProvider x509,
             SaslServers sasl) {
         this.loops = loops;
-        this.serving = serving;
+
         this.limits = limits;
         this.admission = new ConnectionLimits(limits, FileHandles.forClients());
         this.words = words;
@@ -229,10 +226,6 @@ public final class ClientListener {
 
     SaslServers sasl() {
         return sasl;
-    }
-
-    Serving serving() {
-        return serving;
     }
 
     ConnectionOptions limits() {

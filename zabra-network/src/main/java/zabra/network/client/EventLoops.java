@@ -20,9 +20,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import zabra.peer.Lane;
-import zabra.peer.LaneStats;
 import zabra.peer.Peer;
+import zabra.peer.connection.Lane;
+import zabra.peer.stats.LaneStats;
 
 /**
  * The event loops, the lane of each, and the loop that accepts: native epoll where there is one,

@@ -4,7 +4,7 @@ import java.util.List;
 import javax.security.sasl.SaslException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import zabra.peer.SaslExchange;
+import zabra.peer.port.SaslExchange;
 import zabra.protocol.Id;
 
 /** One client's exchange, by a mechanism of the JDK. One thread. */

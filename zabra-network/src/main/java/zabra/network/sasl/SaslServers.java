@@ -8,7 +8,7 @@ import java.util.Map;
 import javax.security.auth.kerberos.KerberosPrincipal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import zabra.peer.SaslExchange;
+import zabra.peer.port.SaslExchange;
 import zabra.protocol.Id;
 import zabra.tree.acl.Acls;
 import zabra.tree.acl.SaslAuthProvider;

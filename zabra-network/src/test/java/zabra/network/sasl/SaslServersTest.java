@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import zabra.peer.SaslExchange;
+import zabra.peer.port.SaslExchange;
 import zabra.protocol.Id;
 
 /** Users with passwords, as the JDK's own SASL client logs them in. */

@@ -4,8 +4,8 @@ import zabra.consensus.quorum.Memberships;
 import zabra.tree.DataTree;
 
 /**
- * A change of the files other than appending transactions. {@link zabra.peer.Journal#perform} asks
- * for it, {@link DurableSteps} does it.
+ * A change of the files other than appending transactions. {@link zabra.peer.port.Journal#perform}
+ * asks for it, {@link DurableSteps} does it.
  */
 public sealed interface DurableStep {
     /** Stores the accepted epoch. This server will not follow the leader of an older one. */

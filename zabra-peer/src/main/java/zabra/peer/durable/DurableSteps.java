@@ -61,15 +61,15 @@ public final class DurableSteps {
      * @throws IOException if the disk fails; the process must end
      * @throws zabra.storage.StorageException if files are damaged; the process must end, too
      */
-    public Outcome perform(DurableStep step) throws IOException {
+    public StepResult perform(DurableStep step) throws IOException {
         return switch (step) {
             case DurableStep.AcceptedEpoch(long epoch) -> {
                 epochs.writeAccepted(epoch);
-                yield Outcome.DONE;
+                yield StepResult.DONE;
             }
             case DurableStep.CurrentEpoch(long epoch) -> {
                 epochs.writeCurrent(epoch);
-                yield Outcome.DONE;
+                yield StepResult.DONE;
             }
             case DurableStep.Truncate(long zxid, boolean reload) -> truncate(zxid, reload);
             case DurableStep.Install(
@@ -78,35 +78,35 @@ public final class DurableSteps {
                             boolean exact,
                             boolean containsOld) -> {
                 install(zxid, tree.image(), exact, containsOld);
-                yield Outcome.DONE;
+                yield StepResult.DONE;
             }
             case DurableStep.Belongs(Memberships now) -> {
                 memberships.write(
                         now.current().version(),
                         now.current().lines(),
                         now.proposed().map(Membership::text));
-                yield Outcome.DONE;
+                yield StepResult.DONE;
             }
             case DurableStep.Reload(long zxid) -> {
                 log.rest();
                 log.continueAfter(zxid);
-                yield new Outcome(true, reload(zxid));
+                yield new StepResult(true, reload(zxid));
             }
             case DurableStep.Admit _ -> {
                 snapshots.admit(emptyTree.get().image());
-                yield Outcome.DONE;
+                yield StepResult.DONE;
             }
         };
     }
 
-    private Outcome truncate(long zxid, boolean reload) throws IOException {
+    private StepResult truncate(long zxid, boolean reload) throws IOException {
         log.rest();
         String why = "The leader does not have the transactions after " + Zxid.toString(zxid);
         if (!snapshots.truncate(zxid, () -> replaced.save(why))) {
-            return Outcome.REFUSED;
+            return StepResult.REFUSED;
         }
         log.continueAfter(zxid);
-        return reload ? new Outcome(true, reload(zxid)) : Outcome.DONE;
+        return reload ? new StepResult(true, reload(zxid)) : StepResult.DONE;
     }
 
     private DataTree reload(long zxid) throws IOException {

@@ -3,7 +3,7 @@ package zabra.peer.output;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import zabra.peer.memory.MemoryLimits;
+import zabra.peer.limits.MemoryLimits;
 import zabra.protocol.JuteReader;
 import zabra.protocol.JuteWriter;
 

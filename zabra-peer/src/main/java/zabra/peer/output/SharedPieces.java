@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
-import zabra.peer.memory.Account;
+import zabra.peer.limits.Account;
 
 /**
  * Pieces of replies that wait for sockets. Equal pieces are kept and charged once, so a thousand

@@ -1,10 +1,10 @@
 package zabra.peer.rehearsal;
 
 import java.util.ArrayDeque;
-import zabra.peer.Journal;
-import zabra.peer.Replica;
 import zabra.peer.durable.DurableStep;
-import zabra.peer.durable.Outcome;
+import zabra.peer.durable.StepResult;
+import zabra.peer.port.Journal;
+import zabra.peer.replica.Replica;
 import zabra.protocol.quorum.QuorumMessage.Proposal;
 
 /** A log that stores nothing. Its transactions are durable at the next call of {@link #work}. */
@@ -41,7 +41,7 @@ final class MemoryJournal implements Journal {
             replica.durable(durable);
         }
         for (DurableStep step = steps.poll(); step != null; step = steps.poll()) {
-            replica.performed(step, new Outcome(true, null));
+            replica.performed(step, new StepResult(true, null));
         }
         return worked;
     }

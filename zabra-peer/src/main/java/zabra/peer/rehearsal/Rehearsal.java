@@ -21,8 +21,8 @@ public final class Rehearsal {
 
     private static final int STEP_MILLIS = 10;
 
-    private final Map<Long, Actor> actors = new TreeMap<>();
-    private final List<PlayedClient> clients = new ArrayList<>();
+    private final Map<Long, MemoryServer> actors = new TreeMap<>();
+    private final List<MemoryClient> clients = new ArrayList<>();
     private final ArrayDeque<Runnable> network = new ArrayDeque<>();
     private final Membership membership;
     private long millis;
@@ -47,28 +47,28 @@ public final class Rehearsal {
 
     private int perform() {
         for (long sid = 1; sid <= SERVERS; sid++) {
-            actors.put(sid, new Actor(this, sid));
+            actors.put(sid, new MemoryServer(this, sid));
         }
-        actors.values().forEach(Actor::dialVoters);
+        actors.values().forEach(MemoryServer::dialVoters);
         until(() -> serving() == SERVERS);
-        actors.values().forEach(actor -> clients.add(new PlayedClient(actor)));
+        actors.values().forEach(actor -> clients.add(new MemoryClient(actor)));
         until(() -> haveAnswers(1));
-        clients.forEach(PlayedClient::create);
+        clients.forEach(MemoryClient::create);
         until(() -> haveAnswers(2));
         endLeader();
         until(() -> serving() == SERVERS - 1);
-        Actor home = actors.values().iterator().next();
-        for (PlayedClient client : clients) {
+        MemoryServer home = actors.values().iterator().next();
+        for (MemoryClient client : clients) {
             client.goTo(actors.getOrDefault(client.server().sid(), home));
         }
         until(() -> haveAnswers(3));
-        clients.forEach(PlayedClient::setData);
+        clients.forEach(MemoryClient::setData);
         until(() -> haveAnswers(4));
         return clients.size();
     }
 
     private long serving() {
-        return actors.values().stream().filter(Actor::isServing).count();
+        return actors.values().stream().filter(MemoryServer::isServing).count();
     }
 
     private boolean haveAnswers(int count) {
@@ -76,7 +76,8 @@ public final class Rehearsal {
     }
 
     private void endLeader() {
-        Actor leader = actors.values().stream().filter(Actor::leads).findFirst().orElseThrow();
+        MemoryServer leader =
+                actors.values().stream().filter(MemoryServer::leads).findFirst().orElseThrow();
         actors.remove(leader.sid());
         leader.end();
         actors.values().forEach(other -> other.reachable(leader.sid(), false));
@@ -104,7 +105,7 @@ public final class Rehearsal {
         boolean worked = true;
         while (worked) {
             worked = false;
-            for (Actor actor : List.copyOf(actors.values())) {
+            for (MemoryServer actor : List.copyOf(actors.values())) {
                 worked |= actor.work();
             }
             for (Runnable next = network.poll(); next != null; next = network.poll()) {
@@ -125,11 +126,11 @@ public final class Rehearsal {
     }
 
     /** A running server, or null. */
-    Actor actor(long sid) {
+    MemoryServer actor(long sid) {
         return actors.get(sid);
     }
 
-    Collection<Actor> others(Actor than) {
+    Collection<MemoryServer> others(MemoryServer than) {
         return actors.values().stream().filter(actor -> actor != than).toList();
     }
 

@@ -145,11 +145,12 @@ class DurableStepsTest {
     @Test
     void epochsAreOnDiskWhenTheStepIsDone() throws IOException {
         Server server = new Server(new SimulatedDisk());
-        assertThat(server.steps.perform(new DurableStep.AcceptedEpoch(4))).isEqualTo(Outcome.DONE);
+        assertThat(server.steps.perform(new DurableStep.AcceptedEpoch(4)))
+                .isEqualTo(StepResult.DONE);
         server.disk.crash(new SplittableRandom(1));
         assertThat(new Server(server.disk).epochs.epochs()).isEqualTo(new EpochFiles.Epochs(4, 0));
         Server again = new Server(server.disk);
-        assertThat(again.steps.perform(new DurableStep.CurrentEpoch(4))).isEqualTo(Outcome.DONE);
+        assertThat(again.steps.perform(new DurableStep.CurrentEpoch(4))).isEqualTo(StepResult.DONE);
         server.disk.crash(new SplittableRandom(2));
         assertThat(new Server(server.disk).epochs.epochs()).isEqualTo(new EpochFiles.Epochs(4, 4));
     }
@@ -158,7 +159,7 @@ class DurableStepsTest {
     void aTruncationWithoutReloadLeavesTheTreeToItsOwner() throws IOException {
         Server server = history();
         assertThat(server.steps.perform(new DurableStep.Truncate(EPOCH2 + 2, false)))
-                .isEqualTo(Outcome.DONE);
+                .isEqualTo(StepResult.DONE);
         // The log goes on right there.
         DataTree expected = restarted(server).tree;
         assertThat(expected.lastZxid()).isEqualTo(EPOCH2 + 2);
@@ -174,7 +175,7 @@ class DurableStepsTest {
     void aReloadedTreeIsWhatIsOnDisk() throws IOException {
         for (long to : List.of(0L, EPOCH1 + 2, EPOCH1 + 4, EPOCH1 + 6, EPOCH2 + 1, EPOCH2 + 3)) {
             Server server = history();
-            Outcome outcome = server.steps.perform(new DurableStep.Truncate(to, true));
+            StepResult outcome = server.steps.perform(new DurableStep.Truncate(to, true));
             assertThat(outcome.done()).isTrue();
             assertThat(outcome.reloaded().lastZxid()).isEqualTo(to);
             assertThat(outcome.reloaded()).isNotSameAs(server.tree);
@@ -194,7 +195,7 @@ class DurableStepsTest {
         Map<String, String> before = server.znodes();
         for (long to : List.of(EPOCH1 + 8, EPOCH2, EPOCH2 + 4, zxid(3, 1))) {
             assertThat(server.steps.perform(new DurableStep.Truncate(to, true)))
-                    .isEqualTo(Outcome.REFUSED);
+                    .isEqualTo(StepResult.REFUSED);
         }
         server.write(EPOCH2 + 4, EPOCH2 + 4);
         assertThat(restarted(server).znodes())
@@ -218,7 +219,7 @@ class DurableStepsTest {
             server.steps.perform(new DurableStep.AcceptedEpoch(4));
             DataTree tree = received(at);
             assertThat(server.steps.perform(new DurableStep.Install(at, tree, true, false)))
-                    .isEqualTo(Outcome.DONE);
+                    .isEqualTo(StepResult.DONE);
             server.tree.become(tree);
             assertThat(server.znodes()).containsKey("n" + Long.toHexString(at) + "received5");
             server.write(at + 1, at + 2);

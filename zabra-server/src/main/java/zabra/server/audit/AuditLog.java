@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import zabra.peer.AuditTrail;
+import zabra.peer.port.AuditTrail;
 import zabra.protocol.HeapBytes;
 import zabra.protocol.Id;
 import zabra.tree.prepare.AskedChange;

@@ -1,6 +1,6 @@
 package zabra.server.config;
 
-import zabra.peer.memory.MemoryLimits;
+import zabra.peer.limits.MemoryLimits;
 
 /**
  * The memory budget, and the limits of single clients within it.

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import zabra.network.http.HttpPortOptions;
-import zabra.peer.memory.MemoryLimits;
+import zabra.peer.limits.MemoryLimits;
 import zabra.server.config.Known.Applied;
 import zabra.server.config.Known.Names;
 

@@ -4,8 +4,8 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import zabra.peer.Admission;
 import zabra.peer.ConnectionThrottle;
+import zabra.peer.limits.AdmissionLimits;
 import zabra.server.words.Limits;
 import zabra.server.words.ServerFacts;
 
@@ -36,14 +36,14 @@ final class LimitAttributes {
         whole(
                 "MaxClientCnxnsPerHost",
                 Limits::connectionsPerClientMax,
-                (now, value) -> new Limits(atLeast(0, value), now.admission()));
+                (now, value) -> new Limits(atLeast(0, value), now.admission(), now.throttle()));
         admission(
                 "MinSessionTimeout",
-                Admission::minSessionTimeoutMillis,
+                AdmissionLimits::minSessionTimeoutMillis,
                 (now, value) -> now.withSessionTimeouts(value, now.maxSessionTimeoutMillis()));
         admission(
                 "MaxSessionTimeout",
-                Admission::maxSessionTimeoutMillis,
+                AdmissionLimits::maxSessionTimeoutMillis,
                 (now, value) -> now.withSessionTimeouts(now.minSessionTimeoutMillis(), value));
     }
 
@@ -78,39 +78,32 @@ final class LimitAttributes {
 
     private void admission(
             String name,
-            Function<Admission, Integer> read,
-            BiFunction<Admission, Integer, Admission> with) {
+            Function<AdmissionLimits, Integer> read,
+            BiFunction<AdmissionLimits, Integer, AdmissionLimits> with) {
         whole(
                 name,
                 now -> read.apply(now.admission()),
-                (now, value) ->
-                        new Limits(
-                                now.connectionsPerClientMax(), with.apply(now.admission(), value)));
+                (now, value) -> now.with(with.apply(now.admission(), value)));
     }
 
     private void throttle(String name, int least, Part part) {
-        admission(
+        whole(
                 name,
                 now -> (int) part.of(now.throttle()),
-                (now, value) -> now.withThrottle(part.with(now.throttle(), atLeast(least, value))));
+                (now, value) -> now.with(part.with(now.throttle(), atLeast(least, value))));
     }
 
     private void share(String name, Part part) {
         bean.settableDecimal(
                 name,
-                () -> part.of(facts.limits().admission().throttle()),
+                () -> part.of(facts.limits().throttle()),
                 value -> {
                     if (!(value >= 0 && value <= 1)) {
                         throw new IllegalArgumentException("it must be from 0 to 1");
                     }
                     Limits now = facts.limits();
-                    ConnectionThrottle.Options next = part.with(now.admission().throttle(), value);
-                    change(
-                            name,
-                            value,
-                            new Limits(
-                                    now.connectionsPerClientMax(),
-                                    now.admission().withThrottle(next)));
+                    ConnectionThrottle.Options next = part.with(now.throttle(), value);
+                    change(name, value, now.with(next));
                 });
     }
 

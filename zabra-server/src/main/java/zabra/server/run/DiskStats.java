@@ -1,7 +1,7 @@
 package zabra.server.run;
 
 import java.util.concurrent.atomic.LongAdder;
-import zabra.peer.Distribution;
+import zabra.peer.stats.Distribution;
 
 /** How the disks of a server do. Thread-safe. */
 public final class DiskStats {

@@ -1,6 +1,6 @@
 package zabra.server.run;
 
-import zabra.peer.Distribution;
+import zabra.peer.stats.Distribution;
 
 /** How long something took each time, since the start or the last reset. Thread-safe. */
 public final class Durations {

@@ -12,10 +12,10 @@ import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import zabra.peer.Journal;
 import zabra.peer.durable.DurableStep;
 import zabra.peer.durable.DurableSteps;
-import zabra.peer.durable.Outcome;
+import zabra.peer.durable.StepResult;
+import zabra.peer.port.Journal;
 import zabra.protocol.quorum.QuorumMessage.Proposal;
 import zabra.storage.TxnLog;
 
@@ -71,7 +71,7 @@ public final class JournalThread implements Journal {
     private final AtomicLong queuedBytes = new AtomicLong();
     private final Thread thread;
     private LongConsumer durable;
-    private BiConsumer<DurableStep, Outcome> performed;
+    private BiConsumer<DurableStep, StepResult> performed;
     private Batch current = new Batch();
 
     /** Transactions appended since the last sync. */
@@ -108,7 +108,7 @@ public final class JournalThread implements Journal {
      * @param durable is told the last zxid that is safe, after each sync
      * @param performed is told of each step that is done
      */
-    public void start(LongConsumer durable, BiConsumer<DurableStep, Outcome> performed) {
+    public void start(LongConsumer durable, BiConsumer<DurableStep, StepResult> performed) {
         this.durable = durable;
         this.performed = performed;
         thread.start();

@@ -2,8 +2,8 @@ package zabra.server.run;
 
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import zabra.peer.Replica;
-import zabra.peer.ReplicaHost;
+import zabra.peer.replica.Replica;
+import zabra.peer.replica.ReplicaHost;
 
 /** Runs the replica: works while there is work, sleeps until something comes or a tick is due. */
 public final class ReplicaThread implements ReplicaHost {

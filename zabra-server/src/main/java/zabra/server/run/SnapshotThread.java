@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import zabra.peer.SnapshotPort;
+import zabra.peer.port.SnapshotPort;
 import zabra.protocol.Zxid;
 import zabra.protocol.snapshot.StateImage;
 import zabra.storage.PageCache;

@@ -1,6 +1,6 @@
 package zabra.server.run;
 
-import zabra.peer.Clock;
+import zabra.peer.port.Clock;
 
 /** The machine's time. */
 public final class SystemClock implements Clock {

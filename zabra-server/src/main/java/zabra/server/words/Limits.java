@@ -1,11 +1,22 @@
 package zabra.server.words;
 
-import zabra.peer.Admission;
+import zabra.peer.ConnectionThrottle;
+import zabra.peer.limits.AdmissionLimits;
 
 /**
- * Limits that can be changed while a server runs, as they are now. A restart forgets changes.
+ * The limits that an operator can change while a server runs. A restart forgets the changes.
  *
  * @param connectionsPerClientMax {@code maxClientCnxns}; 0 for none
- * @param admission what clients may do
  */
-public record Limits(int connectionsPerClientMax, Admission admission) {}
+public record Limits(
+        int connectionsPerClientMax,
+        AdmissionLimits admission,
+        ConnectionThrottle.Options throttle) {
+    public Limits with(AdmissionLimits other) {
+        return new Limits(connectionsPerClientMax, other, throttle);
+    }
+
+    public Limits with(ConnectionThrottle.Options other) {
+        return new Limits(connectionsPerClientMax, admission, other);
+    }
+}

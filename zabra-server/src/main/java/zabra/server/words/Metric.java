@@ -1,7 +1,7 @@
 package zabra.server.words;
 
 import java.util.Map;
-import zabra.peer.Distribution;
+import zabra.peer.stats.Distribution;
 
 /** One measured thing, by its base name, {@code fsynctime} for one. */
 public sealed interface Metric {

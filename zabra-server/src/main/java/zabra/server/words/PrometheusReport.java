@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import zabra.peer.Distribution;
+import zabra.peer.stats.Distribution;
 
 /**
  * {@code /metrics}: the numbers of {@code mntr} for Prometheus, under ZooKeeper's names and without

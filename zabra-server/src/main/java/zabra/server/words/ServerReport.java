@@ -7,7 +7,7 @@ import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
-import zabra.peer.Admission;
+import zabra.peer.limits.AdmissionLimits;
 import zabra.server.config.EnsembleConfig;
 import zabra.server.config.ServerConfig;
 
@@ -72,7 +72,7 @@ final class ServerReport {
         out.append("dataLogSize=").append(facts.logDirBytes()).append('\n');
         out.append("tickTime=").append(config.sessions().tickMillis()).append('\n');
         Limits limits = facts.limits();
-        Admission admission = limits.admission();
+        AdmissionLimits admission = limits.admission();
         out.append("maxClientCnxns=").append(limits.connectionsPerClientMax()).append('\n');
         out.append("minSessionTimeout=").append(admission.minSessionTimeoutMillis()).append('\n');
         out.append("maxSessionTimeout=").append(admission.maxSessionTimeoutMillis()).append('\n');

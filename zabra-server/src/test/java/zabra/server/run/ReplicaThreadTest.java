@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import zabra.peer.Replica;
+import zabra.peer.replica.Replica;
 import zabra.server.IdlePeer;
 
 final class ReplicaThreadTest {

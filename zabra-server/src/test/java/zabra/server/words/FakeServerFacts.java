@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import zabra.peer.Admission;
 import zabra.peer.ConnectionThrottle;
+import zabra.peer.limits.AdmissionLimits;
 import zabra.tree.watch.WatchSummary;
 
 /** A server that tells what a test wrote into its fields. */
@@ -27,7 +27,8 @@ final class FakeServerFacts implements ServerFacts {
     final SortedMap<Long, List<ConnectionFacts>> connectionBuckets = new TreeMap<>();
     final SortedMap<Long, Long> digests = new TreeMap<>();
     final List<Metric> metrics = new ArrayList<>();
-    Limits limits = new Limits(60, new Admission(4000, 40_000, 0, ConnectionThrottle.Options.OFF));
+    Limits limits =
+            new Limits(60, new AdmissionLimits(4000, 40_000, 0), ConnectionThrottle.Options.OFF);
     MemberFacts member;
     int resets;
     int connectionResets;

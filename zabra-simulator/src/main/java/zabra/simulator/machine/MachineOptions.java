@@ -5,7 +5,8 @@ import zabra.consensus.quorum.Membership;
 import zabra.consensus.zab.ZabOptions;
 import zabra.peer.PeerOptions;
 import zabra.peer.ensemble.MemberOptions;
-import zabra.peer.memory.MemoryLimits;
+import zabra.peer.limits.MemoryLimits;
+import zabra.peer.replica.ReplicaOptions;
 import zabra.simulator.world.Dice;
 import zabra.storage.Snapshots;
 import zabra.storage.TxnLogOptions;
@@ -69,17 +70,13 @@ public record MachineOptions(
             return new ZabOptions(
                     sid,
                     current,
-                    changes,
-                    zab.votersMin(),
-                    zab.multiAddress(),
-                    zab.tickMillis(),
-                    zab.initLimit(),
-                    zab.syncLimit(),
-                    options.windowTxns,
-                    options.windowBytes,
-                    zab.windowHeapBytesMax(),
-                    zab.alwaysSnapshot(),
-                    zab.electionWaitMillis(),
+                    new ZabOptions.Reconfig(changes, 2, false),
+                    zab.timing(),
+                    new ZabOptions.Sync(
+                            options.windowTxns,
+                            options.windowBytes,
+                            zab.sync().windowHeapBytesMax(),
+                            false),
                     options.lastCounter);
         }
     }
@@ -111,23 +108,10 @@ public record MachineOptions(
     PeerOptions peer() {
         PeerOptions defaults = PeerOptions.defaults(tickMillis);
         return new PeerOptions(
-                tickMillis,
-                defaults.minSessionTimeoutMillis(),
-                defaults.maxSessionTimeoutMillis(),
-                defaults.maxFrameBytes(),
-                defaults.outstandingPerConnectionMax(),
-                defaults.outstandingMax(),
-                defaults.outstandingBytesMax(),
-                defaults.largeRequestThresholdBytes(),
-                defaults.largeRequestMaxBytes(),
-                isShortOfMemory ? SHORT : defaults.memory(),
-                defaults.throttledOpWaitMillis(),
-                snapCount,
-                defaults.snapSizeBytes(),
-                defaults.containerCheckMillis(),
-                defaults.containerMaxPerMinute(),
-                defaults.containerMaxNeverUsedMillis(),
-                defaults.connectionThrottle(),
-                defaults.requiredSchemes());
+                ReplicaOptions.of(tickMillis, snapCount),
+                defaults.requests(),
+                defaults.admission(),
+                defaults.throttle(),
+                isShortOfMemory ? SHORT : defaults.memory());
     }
 }

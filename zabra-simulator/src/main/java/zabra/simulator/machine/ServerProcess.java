@@ -6,23 +6,24 @@ import java.util.List;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.quorum.Memberships;
 import zabra.consensus.zab.ZabState;
-import zabra.peer.Clock;
-import zabra.peer.Journal;
-import zabra.peer.Lane;
 import zabra.peer.Peer;
-import zabra.peer.PeerEvents;
-import zabra.peer.Replica;
-import zabra.peer.ReplicaHost;
-import zabra.peer.TreeLock;
+import zabra.peer.connection.Lane;
 import zabra.peer.durable.DurableStep;
 import zabra.peer.durable.DurableSteps;
-import zabra.peer.durable.Outcome;
 import zabra.peer.durable.RecoveredMembership;
+import zabra.peer.durable.StepResult;
 import zabra.peer.ensemble.Ensemble;
 import zabra.peer.ensemble.LiveMembership;
 import zabra.peer.ensemble.MemberView;
 import zabra.peer.ensemble.RareBranch;
+import zabra.peer.exchange.TreeLock;
 import zabra.peer.network.DiskSyncStorage;
+import zabra.peer.port.Clock;
+import zabra.peer.port.Journal;
+import zabra.peer.port.PeerEvents;
+import zabra.peer.port.PeerPorts;
+import zabra.peer.replica.Replica;
+import zabra.peer.replica.ReplicaHost;
 import zabra.protocol.quorum.QuorumMessage.Proposal;
 import zabra.simulator.check.Checks;
 import zabra.simulator.check.Violation;
@@ -213,7 +214,7 @@ final class ServerProcess {
                 mayChange ? CHANGING : PrepareOptions.DEFAULT,
                 (int) machine.place().sid(),
                 ensemble,
-                new Peer.Ports(clock(), journal, saving, dice, events()));
+                new PeerPorts(clock(), journal, saving, dice, events()));
     }
 
     private SimulatedTransport accept(Socket socket) {
@@ -221,7 +222,6 @@ final class ServerProcess {
                 new SimulatedTransport(
                         life,
                         socket,
-                        peer.serving(),
                         lane,
                         tampering,
                         machine.options().isShortOfMemory() ? dice : null);
@@ -337,7 +337,7 @@ final class ServerProcess {
         }
     }
 
-    private void performed(DurableStep step, Outcome outcome) {
+    private void performed(DurableStep step, StepResult outcome) {
         machine.trace(step.toString().replaceFirst(", tree=.*", "") + " " + outcome.done());
         switch (step) {
             case DurableStep.Admit _, DurableStep.Reload _, DurableStep.Belongs _ -> {}

@@ -8,10 +8,10 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
-import zabra.peer.Journal;
 import zabra.peer.durable.DurableStep;
 import zabra.peer.durable.DurableSteps;
-import zabra.peer.durable.Outcome;
+import zabra.peer.durable.StepResult;
+import zabra.peer.port.Journal;
 import zabra.protocol.quorum.QuorumMessage.Proposal;
 import zabra.simulator.world.Incarnation;
 import zabra.storage.TxnLog;
@@ -40,7 +40,7 @@ final class SimulatedJournal implements Journal {
     private final ArrayDeque<Batch> queue = new ArrayDeque<>();
     private LongConsumer durable = _ -> {};
     private Consumer<DurableStep> beginning = _ -> {};
-    private BiConsumer<DurableStep, Outcome> performed = (_, _) -> {};
+    private BiConsumer<DurableStep, StepResult> performed = (_, _) -> {};
     private boolean rollNext;
     private List<Proposal> current = new ArrayList<>();
     private boolean busy;
@@ -72,7 +72,7 @@ final class SimulatedJournal implements Journal {
     void start(
             LongConsumer durable,
             Consumer<DurableStep> beginning,
-            BiConsumer<DurableStep, Outcome> performed) {
+            BiConsumer<DurableStep, StepResult> performed) {
         this.beginning = beginning;
         this.durable = durable;
         this.performed = performed;

@@ -2,7 +2,7 @@ package zabra.simulator.machine;
 
 import java.io.IOException;
 import java.util.function.LongSupplier;
-import zabra.peer.SnapshotPort;
+import zabra.peer.port.SnapshotPort;
 import zabra.protocol.snapshot.StateImage;
 import zabra.simulator.world.Incarnation;
 import zabra.storage.Snapshots;

@@ -1,10 +1,9 @@
 package zabra.simulator.machine;
 
 import java.util.ArrayDeque;
-import zabra.peer.ClientConnection;
-import zabra.peer.Lane;
-import zabra.peer.Serving;
-import zabra.peer.Transport;
+import zabra.peer.connection.ClientConnection;
+import zabra.peer.connection.Lane;
+import zabra.peer.port.Transport;
 import zabra.protocol.JuteWriter;
 import zabra.simulator.world.Dice;
 import zabra.simulator.world.Incarnation;
@@ -28,17 +27,13 @@ final class SimulatedTransport implements Transport, Network.Receiver {
     private boolean full;
 
     SimulatedTransport(
-            Incarnation process,
-            Socket socket,
-            Serving serving,
-            Lane lane,
-            Tampering tampering,
-            Dice congestion) {
+            Incarnation process, Socket socket, Lane lane, Tampering tampering, Dice congestion) {
+
         this.congestion = congestion;
         this.process = process;
         this.socket = socket;
         this.lane = lane;
-        this.connection = new ClientConnection(serving, lane, tampering.transport(this));
+        this.connection = new ClientConnection(lane, tampering.transport(this));
     }
 
     // From the network.

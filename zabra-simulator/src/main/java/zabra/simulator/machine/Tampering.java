@@ -1,10 +1,10 @@
 package zabra.simulator.machine;
 
 import java.util.function.LongConsumer;
-import zabra.peer.Journal;
-import zabra.peer.Transport;
 import zabra.peer.ensemble.EnsembleInbox;
 import zabra.peer.ensemble.EnsemblePort;
+import zabra.peer.port.Journal;
+import zabra.peer.port.Transport;
 import zabra.storage.Disk;
 import zabra.tree.DataTree;
 

@@ -1,0 +1,135 @@
+package zabra.peer.connection;
+
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+import zabra.peer.exchange.ClientHandle;
+import zabra.peer.exchange.OpenStep;
+import zabra.peer.exchange.ReplicaInbox;
+import zabra.peer.exchange.ReplicaMessage;
+import zabra.peer.exchange.SharedState;
+import zabra.peer.limits.AdmissionLimits;
+import zabra.peer.limits.RequestLimits;
+import zabra.peer.limits.SharedLimit;
+import zabra.peer.port.Clock;
+import zabra.peer.port.PeerEvents;
+import zabra.peer.port.PeerPorts;
+import zabra.peer.read.ReadExecutor;
+import zabra.protocol.ConnectRequest;
+
+/**
+ * What the connections of all lanes share, and the admission of their sessions and large requests.
+ * Any lane.
+ */
+public final class ConnectionContext {
+    final SharedState shared;
+    final RequestLimits limits;
+    final Clock clock;
+    final PeerEvents events;
+    final ReplicaInbox replica;
+    final ReadExecutor reads;
+    final SharedLimit outstanding;
+    final SharedLimit outstandingBytes = new SharedLimit(RequestLimits.OUTSTANDING_BYTES_MAX);
+    private final Predicate<ConnectRequest> throttle;
+    private volatile AdmissionLimits admission;
+    private final AtomicLong largeBytes = new AtomicLong();
+    private final AtomicLong returned = new AtomicLong();
+
+    /**
+     * @param throttle whether a session may be opened now
+     */
+    public ConnectionContext(
+            SharedState shared,
+            PeerPorts ports,
+            ReplicaInbox replica,
+            RequestLimits limits,
+            AdmissionLimits admission,
+            Predicate<ConnectRequest> throttle) {
+        this.shared = shared;
+        this.limits = limits;
+        this.clock = ports.clock();
+        this.events = ports.events();
+        this.replica = replica;
+        this.reads = new ReadExecutor(shared, events);
+        this.outstanding = new SharedLimit(limits.outstandingMax());
+        this.admission = admission;
+        this.throttle = throttle;
+    }
+
+    /** What clients may do at present. */
+    public AdmissionLimits admission() {
+        return admission;
+    }
+
+    /** Applies to what clients ask for from now on. */
+    public void change(AdmissionLimits next) {
+        admission = next;
+    }
+
+    /**
+     * Whether this server may serve the client. If not, the client is disconnected without an
+     * answer.
+     */
+    boolean admit(ClientHandle connection, ConnectRequest request) {
+        // A client that has seen a later state must not see an earlier one. The replica checks this
+        // again when it opens the session; this check only answers sooner.
+        if (request.lastZxidSeen() > replica.lastZxid()) {
+            events.clientAhead(
+                    connection.remoteAddress(), request.lastZxidSeen(), replica.lastZxid());
+            return false;
+        }
+        return throttle.test(request);
+    }
+
+    /** Clients that came back with a session, since the start. */
+    public long returnedCount() {
+        return returned.get();
+    }
+
+    void open(ClientHandle connection, ConnectRequest request, OpenStep step) {
+        if (request.sessionId() != 0 && step != OpenStep.AFTER_LOGIN) {
+            returned.incrementAndGet();
+        }
+        replica.submit(
+                new ReplicaMessage.OpenSession(
+                        connection,
+                        request.lastZxidSeen(),
+                        clampTimeout(request.timeoutMillis()),
+                        request.sessionId(),
+                        request.password(),
+                        request.hasReadOnly(),
+                        request.readOnly(),
+                        step));
+    }
+
+    private int clampTimeout(int askedMillis) {
+        AdmissionLimits now = admission;
+        return Math.clamp(
+                askedMillis, now.minSessionTimeoutMillis(), now.maxSessionTimeoutMillis());
+    }
+
+    /**
+     * Reserves room for a large request. If there is none it returns false, and the client is
+     * disconnected.
+     */
+    boolean admitLarge(int bytes) {
+        if (!isLarge(bytes)) {
+            return true;
+        }
+        if (largeBytes.addAndGet(bytes) > admission.largeRequestMaxBytes()) {
+            largeBytes.addAndGet(-bytes);
+            events.largeRequestRefused(bytes);
+            return false;
+        }
+        return true;
+    }
+
+    void releaseLarge(int bytes) {
+        if (isLarge(bytes)) {
+            largeBytes.addAndGet(-bytes);
+        }
+    }
+
+    private boolean isLarge(int bytes) {
+        return limits.largeThresholdBytes() >= 0 && bytes > limits.largeThresholdBytes();
+    }
+}

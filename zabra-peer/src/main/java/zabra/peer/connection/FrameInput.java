@@ -1,0 +1,152 @@
+package zabra.peer.connection;
+
+import zabra.protocol.JuteReader;
+
+/**
+ * Splits a client's bytes into frames. It keeps incomplete frames, and frames that are not wanted
+ * yet. Each call handles one batch of input: the lane's clock is read before it, and the read side
+ * of the tree lock, if a frame took it, is released after it. Lane thread only.
+ */
+final class FrameInput {
+    /** The connection that gets the frames. */
+    interface Owner {
+        /** Whether the next frame may be passed on now. */
+        boolean wantsFrame();
+
+        /** Whether the remaining bytes are still needed. */
+        boolean isOpen();
+
+        /** A frame of this length has begun. Returns false if it has to wait for memory. */
+        boolean admit(int length);
+
+        /**
+         * One complete frame. The reader stands at its first byte, and is only valid during the
+         * call.
+         *
+         * @return false if it has to wait for memory, and must be passed on again
+         */
+        boolean frame(JuteReader in, int length);
+
+        /** A frame announces an invalid length, or one that is too large. */
+        void badLength(int length);
+    }
+
+    /** What is read ahead from a socket while memory is short. */
+    private static final int SCARCE_READ_BYTES = 1024;
+
+    private final Owner owner;
+    private final LaneState lane;
+    private final int frameBytesMax;
+    private final InputBuffer kept = new InputBuffer();
+    private boolean busy;
+
+    /** The size of the admitted frame that the kept bytes begin with; 0 if there is none. */
+    private int expected;
+
+    private int charged;
+    private boolean laterFrames;
+
+    FrameInput(Owner owner, LaneState lane, int frameBytesMax) {
+        this.owner = owner;
+        this.lane = lane;
+        this.frameBytesMax = frameBytesMax;
+    }
+
+    /** Whether no bytes are left, not even a part of a frame. */
+    boolean isEmpty() {
+        return kept.isEmpty();
+    }
+
+    /** Whether more has arrived behind the frame that is being passed on. */
+    boolean hasLaterFrames() {
+        return laterFrames;
+    }
+
+    /** Whether frames are being passed on at this moment. */
+    boolean isBusy() {
+        return busy;
+    }
+
+    /**
+     * New bytes from the client. The caller may reuse the array when this returns.
+     *
+     * @return whether there was a complete frame
+     */
+    boolean take(byte[] bytes, int offset, int length) {
+        if (!kept.isEmpty() || !owner.wantsFrame()) {
+            kept.append(bytes, offset, length, expected);
+            charge();
+            return owner.wantsFrame() && takeKept();
+        }
+        int end = offset + length;
+        int consumed = process(bytes, offset, end);
+        if (owner.isOpen()) {
+            kept.append(bytes, consumed, end - consumed, expected);
+            charge();
+        }
+        return consumed > offset;
+    }
+
+    /** Continues with the bytes that were kept; otherwise like {@link #take}. */
+    boolean takeKept() {
+        int end = kept.length();
+        byte[] bytes = kept.take();
+        int consumed = process(bytes, 0, end);
+        if (owner.isOpen()) {
+            kept.keepRest(bytes, consumed, end);
+            charge();
+        }
+        return consumed > 0;
+    }
+
+    void clear() {
+        kept.clear();
+        charge();
+    }
+
+    /** An admitted frame is charged as a request. */
+    private void charge() {
+        int bytes = Math.max(0, kept.capacity() - expected);
+        lane.memory.input.add(bytes - charged);
+        charged = bytes;
+    }
+
+    /** How much to read from the socket at once. It has to be kept if the connection pauses. */
+    int readBytesMax() {
+        return lane.memory.input.isReached()
+                ? Math.max(SCARCE_READ_BYTES, expected - kept.length())
+                : Integer.MAX_VALUE;
+    }
+
+    /** Passes on complete frames. Returns the position of the first one that was not accepted. */
+    private int process(byte[] bytes, int start, int end) {
+        int position = start;
+        busy = true;
+        try {
+            lane.beginBatch();
+            while (owner.wantsFrame() && end - position >= 4) {
+                int length = lane.in.wrap(bytes, position, 4).readInt();
+                if (length < 0 || length > frameBytesMax) {
+                    owner.badLength(length);
+                    break;
+                }
+                laterFrames = end - position - 4 > length;
+                if (!owner.admit(length)) {
+                    break;
+                }
+                expected = 4 + length;
+                if (end - position - 4 < length
+                        || !owner.frame(lane.in.wrap(bytes, position + 4, length), length)) {
+                    break;
+                }
+                expected = 0;
+                lane.stats.countReceived(length);
+                position += 4 + length;
+            }
+        } finally {
+            busy = false;
+            lane.endBatch();
+        }
+        return position;
+    }
+}

@@ -1,0 +1,129 @@
+package zabra.peer.connection;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Executor;
+import zabra.peer.exchange.Mailbox;
+import zabra.peer.limits.MemoryKind;
+import zabra.peer.stats.LaneStats;
+
+/** One event loop as the peer sees it. It decides when each of its connections reads and writes. */
+public final class Lane {
+
+    private final Executor later;
+    private final Mailbox mailbox;
+    final ConnectionContext context;
+    final LaneState state;
+
+    final SlowClients slow;
+    private final List<ClientConnection> dirty = new ArrayList<>();
+    private final ArrayDeque<ClientConnection> resumable = new ArrayDeque<>();
+    private final ArrayDeque<ClientConnection> deferred = new ArrayDeque<>();
+    private boolean continuesLater;
+
+    /**
+     * @param wakeUp makes the lane's thread call {@link #onWakeUp} soon; called by any thread
+     * @param later runs a task on the lane's thread after it has looked at its sockets; null to use
+     *     {@code wakeUp}
+     */
+    public Lane(ConnectionContext context, Runnable wakeUp, Executor later) {
+        this.context = context;
+        LaneMemory memory = new LaneMemory(context.shared.budget(), context.shared.pieces());
+        this.slow = new SlowClients(memory);
+        this.mailbox =
+                new Mailbox(wakeUp, memory.events, memory.budget.of(MemoryKind.EVENTS), slow);
+        this.state = new LaneState(context, memory, mailbox);
+        this.later = later == null ? mailbox::execute : later;
+    }
+
+    public Mailbox mailbox() {
+        return mailbox;
+    }
+
+    public LaneStats stats() {
+        return state.stats;
+    }
+
+    /** The replica has posted something. */
+    public void onWakeUp() {
+        state.readClock();
+        mailbox.onWakeUp();
+        flush();
+    }
+
+    /**
+     * The connection has more to write or to read, and continues when the others had their turn.
+     */
+    void defer(ClientConnection connection) {
+        deferred.add(connection);
+    }
+
+    private void continueDeferred() {
+        continuesLater = false;
+        state.readClock();
+        state.passBytes = 0;
+        for (int left = deferred.size(); left > 0 && !state.isBusy(); left--) {
+            deferred.remove().continueDeferred();
+            flushDirty();
+        }
+        flush();
+    }
+
+    /** Whether to {@link #flush} now, before all ready sockets are read. */
+    public boolean isFull() {
+        return state.unflushedBytes >= LaneState.UNFLUSHED_BYTES_MAX;
+    }
+
+    void markDirty(ClientConnection connection) {
+        dirty.add(connection);
+    }
+
+    void markResumable(ClientConnection connection) {
+        resumable.add(connection);
+    }
+
+    /**
+     * Ends a batch of input: continues connections that may be read again, sends queued output to
+     * the sockets, and lets the replica process new requests.
+     */
+    public void flush() {
+        ClientConnection connection;
+        while ((connection = resumable.poll()) != null) {
+            connection.resume();
+            if (isFull()) {
+                // Hundreds of connections may continue at once, each with a reply of a megabyte.
+                flushDirty();
+            }
+        }
+        flushDirty();
+        state.memory.publish();
+        if (deferred.isEmpty()) {
+            state.passBytes = 0;
+            state.encodedEvents.clearAndShrink(LaneState.OUT_BYTES_MAX / 4);
+        } else if (!continuesLater) {
+            continuesLater = true;
+            later.execute(this::continueDeferred);
+        }
+        handOver();
+    }
+
+    private void flushDirty() {
+        for (int i = 0; i < dirty.size(); i++) {
+            dirty.get(i).flush();
+        }
+        dirty.clear();
+        state.unflushedBytes = 0;
+    }
+
+    /**
+     * Lets the replica process the requests that connections have passed on, without waiting for
+     * the input of other sockets.
+     */
+    public void handOver() {
+        if (state.submittedAny) {
+            state.submittedAny = false;
+            context.replica.help();
+        }
+    }
+}

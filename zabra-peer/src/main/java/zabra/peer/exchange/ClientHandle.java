@@ -1,0 +1,110 @@
+package zabra.peer.exchange;
+
+import java.util.List;
+import zabra.peer.limits.Limit;
+import zabra.peer.output.Backlog;
+import zabra.peer.output.EventBlock;
+import zabra.protocol.Id;
+import zabra.tree.session.SessionTracker;
+import zabra.tree.watch.EventType;
+import zabra.tree.watch.Watcher;
+
+/**
+ * A client's connection as the replica sees it. Everything that it asks of the connection goes
+ * through the mailbox of its lane.
+ */
+public final class ClientHandle implements Watcher {
+    /** The connection itself. Only its lane calls it, unless a method says otherwise. */
+    public interface Connection {
+        /** The replica has finished one request. */
+        void completed(int requestBytes);
+
+        /** Sends output of the replica: the bytes, and then {@code rest}. */
+        void deliver(
+                OutputBatch.Kind kind,
+                byte[] bytes,
+                int offset,
+                int length,
+                int latencyMillis,
+                List<Backlog.Entry> rest);
+
+        /** Closes the connection at once, because it has reached a limit. */
+        void disconnect(Limit limit);
+
+        /** Any thread. */
+        List<Id> identities();
+
+        /** The client's address and port. Any thread. */
+        String remoteAddress();
+    }
+
+    final Connection connection;
+    private final Mailbox mailbox;
+
+    /** The last section of this connection in the lane's batch, if it has events. */
+    EventBlock.Selection openEvents;
+
+    private boolean gone;
+    private volatile long sessionId;
+    private volatile SessionTracker.Session session;
+
+    public ClientHandle(Connection connection, Mailbox mailbox) {
+        this.connection = connection;
+        this.mailbox = mailbox;
+    }
+
+    @Override
+    public List<Id> identities() {
+        return connection.identities();
+    }
+
+    public String remoteAddress() {
+        return connection.remoteAddress();
+    }
+
+    /** 0 before the session is open. */
+    @Override
+    public long sessionId() {
+        return sessionId;
+    }
+
+    /** Null before the session is open. */
+    public SessionTracker.Session session() {
+        return session;
+    }
+
+    /** The replica has opened the session. The client is told by the batch that follows. */
+    public void attached(SessionTracker.Session opened) {
+        sessionId = opened.id();
+        session = opened;
+    }
+
+    /** The replica has learned that the socket is closed. */
+    public void setGone() {
+        gone = true;
+    }
+
+    public boolean isGone() {
+        return gone;
+    }
+
+    /** The batch to which the replica writes its output for this client. */
+    public OutputBatch batch() {
+        return mailbox.batch();
+    }
+
+    /** Closes the connection when the lane reaches this point of the batch. */
+    public void abort() {
+        batch().mark(this, OutputBatch.Kind.ABORT);
+    }
+
+    /** Closes the connection soon, because it has reached a limit. */
+    public void disconnect(Limit limit) {
+        mailbox.execute(() -> connection.disconnect(limit));
+    }
+
+    @Override
+    public void event(EventType type, String path, long zxid) {
+        batch().event(this, type, path, zxid);
+    }
+}

@@ -1,0 +1,57 @@
+package zabra.peer.exchange;
+
+import zabra.protocol.OpCode;
+
+/** Where a request is answered: by the lane or by the replica. */
+public enum Route {
+    /** Answered at once. It may overtake other requests. */
+    PING,
+    AUTH,
+    SASL,
+    /**
+     * Changes no replicated state: the lane answers, unless a write of the session is in flight.
+     */
+    READ,
+    /** Goes to the replica, in order. */
+    ORDERED,
+    /** No request that a client may send. */
+    UNKNOWN;
+
+    /** The route of an operation; null stands for an unknown one. */
+    public static Route of(OpCode op) {
+        return switch (op) {
+            case OpCode.PING -> PING;
+            case OpCode.AUTH -> AUTH;
+            case OpCode.SASL -> SASL;
+            case CREATE,
+                    CREATE2,
+                    CREATE_CONTAINER,
+                    CREATE_TTL,
+                    DELETE,
+                    SET_DATA,
+                    SET_ACL,
+                    MULTI,
+                    RECONFIG,
+                    SYNC,
+                    CLOSE_SESSION ->
+                    ORDERED;
+            case EXISTS,
+                    GET_DATA,
+                    GET_ACL,
+                    GET_CHILDREN,
+                    GET_CHILDREN2,
+                    MULTI_READ,
+                    CHECK_WATCHES,
+                    REMOVE_WATCHES,
+                    ADD_WATCH,
+                    SET_WATCHES,
+                    SET_WATCHES2,
+                    GET_EPHEMERALS,
+                    GET_ALL_CHILDREN_NUMBER,
+                    WHO_AM_I ->
+                    READ;
+            case NOTIFICATION, CHECK, DELETE_CONTAINER, CREATE_SESSION, ERROR -> UNKNOWN;
+            case null -> UNKNOWN;
+        };
+    }
+}

@@ -1,0 +1,19 @@
+package zabra.peer.exchange;
+
+import zabra.peer.limits.MemoryBudget;
+import zabra.peer.output.SharedPieces;
+import zabra.tree.DataTree;
+import zabra.tree.acl.Acls;
+import zabra.tree.watch.Watches;
+
+/**
+ * The state that the replica and all lanes use. {@code treeLock} guards the tree; the rest is
+ * thread-safe.
+ */
+public record SharedState(
+        DataTree tree,
+        TreeLock treeLock,
+        Watches watches,
+        Acls acls,
+        MemoryBudget budget,
+        SharedPieces pieces) {}

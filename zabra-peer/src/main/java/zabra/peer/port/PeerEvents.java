@@ -1,0 +1,99 @@
+package zabra.peer.port;
+
+import java.util.Set;
+import zabra.consensus.quorum.Memberships;
+import zabra.consensus.zab.Census;
+import zabra.consensus.zab.LostLearner;
+import zabra.peer.ensemble.MemberView;
+import zabra.peer.ensemble.RareBranch;
+import zabra.peer.limits.Limit;
+
+/** Receives the reports of a peer, for logs and counters. Any thread; must not block. */
+public interface PeerEvents {
+    /** Reports nothing. */
+    PeerEvents NONE = new PeerEvents() {};
+
+    /** A client was refused, because it has seen a later state than this server has. */
+    default void clientAhead(String remoteAddress, long clientZxid, long serverZxid) {}
+
+    default void authFailed(String scheme, String remoteHost) {}
+
+    default void saslFailed(String remoteAddress, String why) {}
+
+    /** A client sends requests before it has authenticated as this server requires. */
+    default void loginMissing(String remoteAddress, Set<String> requiredSchemes) {}
+
+    default void largeRequestRefused(int bytes) {}
+
+    default void frameTooLong(String remoteAddress, int length, int max) {}
+
+    /** A request from that address was refused, or its connection closed. */
+    default void limitReached(Limit limit, String remoteAddress) {}
+
+    /** The stored kinds of memory have reached their limit, or have room again. */
+    default void storeFull(boolean full, long bytes, long bytesMax) {}
+
+    /**
+     * A connection was closed after an internal error, or because there was no memory. Others are
+     * not affected.
+     */
+    default void connectionFailed(String remoteAddress, Throwable cause) {}
+
+    default void sessionOpened(long sessionId, int timeoutMillis) {}
+
+    default void sessionRefused(long sessionId, String why) {}
+
+    default void sessionExpired(long sessionId, int timeoutMillis) {}
+
+    default void sessionClosed(long sessionId) {}
+
+    /**
+     * A sequential create below {@code parent} needs {@code number}, after which few numbers are
+     * left, or none. Reported for each such create.
+     */
+    default void sequenceNearEnd(String parent, int number) {}
+
+    /** The digest of the tree after a transaction differs from the one in the transaction. */
+    default void digestMismatch(long zxid, long expected, long actual) {}
+
+    /**
+     * The role of this member has changed.
+     *
+     * @param why the reason if it looks for a leader; otherwise meaningless
+     */
+    default void memberChanged(MemberView view, String why) {}
+
+    /** This member does not join a leader that lacks its committed history. */
+    default void leaderRefused(long leader, String why) {}
+
+    /** A vote came from that server. A server without data only asks who leads. */
+    default void voted(long sid, boolean hasData) {}
+
+    /** Who belongs to the ensemble has changed, or a change was proposed. */
+    default void membershipChanged(Memberships now) {}
+
+    /** A client asked for another membership, and this leader refused. */
+    default void membershipRefused(String why) {}
+
+    /** This member leads, and lost a learner that was connected from that address. */
+    default void learnerLost(LostLearner lost, String remoteAddress) {}
+
+    /**
+     * Called at least once a second, before the replica does what is due by then. A longer gap
+     * means that the replica thread could not run.
+     *
+     * @param census the followers, if this server leads
+     */
+    default void tick(Census census) {}
+
+    /** This leader has proposed a transaction. */
+    default void proposed(int bytes) {}
+
+    /** Only the simulator counts these. */
+    default void took(RareBranch branch) {}
+
+    /** Where it is kept who changed what. Asked once. */
+    default AuditTrail auditTrail() {
+        return AuditTrail.NONE;
+    }
+}

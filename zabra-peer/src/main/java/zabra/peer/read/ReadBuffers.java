@@ -1,0 +1,27 @@
+package zabra.peer.read;
+
+import zabra.peer.output.ReplyPieces;
+import zabra.peer.output.SharedPieces;
+import zabra.peer.stats.NamespaceStats;
+import zabra.protocol.JuteReader;
+import zabra.tree.ZnodeView;
+
+/** The private buffers of a thread that answers reads. */
+public final class ReadBuffers {
+    final ZnodeView view = new ZnodeView();
+
+    /** Null if lists are requested too rarely to keep them. */
+    final ChildListCache names;
+
+    final NamespaceStats namespaces;
+    public final ReplyPieces pieces;
+
+    /** For looking at a request before it is executed. */
+    public final JuteReader preview = new JuteReader();
+
+    public ReadBuffers(ChildListCache names, NamespaceStats namespaces, SharedPieces shared) {
+        this.names = names;
+        this.namespaces = namespaces;
+        this.pieces = new ReplyPieces(shared);
+    }
+}

@@ -1,0 +1,449 @@
+package zabra.peer.read;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Stream;
+import zabra.peer.exchange.ClientHandle;
+import zabra.peer.exchange.SharedState;
+import zabra.peer.limits.Limit;
+import zabra.peer.limits.MemoryBudget;
+import zabra.peer.limits.WatchLimit;
+import zabra.peer.output.EventBlock;
+import zabra.peer.output.ReplyFrames;
+import zabra.peer.output.ReplyPieces;
+import zabra.peer.port.PeerEvents;
+import zabra.protocol.Acl;
+import zabra.protocol.ErrorCode;
+import zabra.protocol.Id;
+import zabra.protocol.JuteReader;
+import zabra.protocol.JuteWriter;
+import zabra.protocol.MarshallingException;
+import zabra.protocol.MultiHeader;
+import zabra.protocol.OpCode;
+import zabra.protocol.ReplyHeader;
+import zabra.protocol.SetWatches;
+import zabra.tree.DataTree;
+import zabra.tree.ZnodeView;
+import zabra.tree.acl.Acls;
+import zabra.tree.watch.WatchMode;
+import zabra.tree.watch.WatchReplay;
+import zabra.tree.watch.Watches;
+
+/**
+ * Answers requests that do not change replicated state: reads, and requests about watches.
+ *
+ * <p>Any thread that holds either side of the tree lock; each has its own scratch and writer. The
+ * answer is appended to the writer, with the events that come before the reply. The rest of a large
+ * one is in the pieces of the scratch.
+ */
+public final class ReadExecutor {
+    /** A frame announces its length in 31 bits. */
+    private static final long REPLY_BYTES_MAX = 1L << 30;
+
+    private final DataTree tree;
+    private final Watches watches;
+    private final Acls acls;
+
+    private final MemoryBudget budget;
+    private final ReplySizes sizes;
+    private final WatchLimit watchLimit;
+    private final PeerEvents events;
+
+    public ReadExecutor(SharedState shared, PeerEvents events) {
+        this.tree = shared.tree();
+        this.watches = shared.watches();
+        this.acls = shared.acls();
+        this.budget = shared.budget();
+        this.events = events;
+        this.sizes = new ReplySizes(tree, acls, budget.limits());
+        this.watchLimit = new WatchLimit(watches, budget);
+    }
+
+    public ReplySizes sizes() {
+        return sizes;
+    }
+
+    /** See {@link MemoryBudget#replyBytesMax}. */
+    public long replyBytesMax() {
+        return Math.min(budget.replyBytesMax(), REPLY_BYTES_MAX);
+    }
+
+    /**
+     * Appends an error instead of a reply of that size.
+     *
+     * @return as {@link #execute}
+     */
+    public boolean refuse(
+            ClientHandle connection, int xid, OpCode op, long replyBytes, JuteWriter out) {
+        events.limitReached(
+                replyBytes == ReplySizes.FORBIDDEN ? Limit.MULTI_READ : Limit.REPLY_SIZE,
+                connection.remoteAddress());
+        if (setsWatches(op)) {
+            return false;
+        }
+        ReplyFrames.writeReply(
+                out,
+                xid,
+                tree.lastZxid(),
+                op == OpCode.MULTI_READ ? ErrorCode.BADARGUMENTS : ErrorCode.SYSTEMERROR);
+        return true;
+    }
+
+    private static boolean setsWatches(OpCode op) {
+        return op == OpCode.SET_WATCHES || op == OpCode.SET_WATCHES2;
+    }
+
+    /**
+     * Appends the frames of the answer.
+     *
+     * @param in positioned at the record of the request
+     * @param identities those of the connection when the request was read
+     * @return false if the connection must be closed, because its watches were not restored.
+     *     Clients ignore an error in that reply
+     */
+    public boolean execute(
+            ClientHandle connection,
+            int xid,
+            OpCode op,
+            JuteReader in,
+            List<Id> identities,
+            ReadBuffers scratch,
+            JuteWriter out) {
+        int mark = out.position();
+        int record = in.position();
+        ReplyPieces pieces = scratch.pieces;
+        try {
+            if (setsWatches(op)) {
+                SetWatches request = SetWatches.read(in, op);
+                if (!hasRoom(connection, request)) {
+                    return false;
+                }
+                pieces.begin(out);
+                setWatches(connection, request, identities, scratch, out);
+                ReplyFrames.writeReply(out, xid, tree.lastZxid(), ErrorCode.OK);
+                pieces.end(out);
+            } else {
+                int frame = beginReply(out, xid);
+                pieces.begin(out);
+                endReply(out, frame, body(connection, op, in, identities, scratch, out), pieces);
+            }
+        } catch (MarshallingException e) {
+            pieces.discard();
+            out.truncate(mark);
+            ReplyFrames.writeReply(out, xid, tree.lastZxid(), ErrorCode.MARSHALLINGERROR);
+        }
+        scratch.namespaces.add(
+                op, in.array(), record, out.position() - mark + pieces.length(), tree);
+        return true;
+    }
+
+    private int beginReply(JuteWriter out, int xid) {
+        int frame = out.beginFrame();
+        ReplyHeader.write(out, xid, tree.lastZxid(), 0);
+        return frame;
+    }
+
+    /** Ends a reply. If there was an error, removes what the body had written. */
+    private static void endReply(JuteWriter out, int frame, ErrorCode error, ReplyPieces pieces) {
+        if (error != ErrorCode.OK) {
+            out.truncate(frame + 4 + ReplyHeader.LENGTH);
+            out.patchInt(frame + 16, error.code());
+        }
+        pieces.end(out);
+        out.patchInt(frame, out.position() - frame - 4 + pieces.length());
+    }
+
+    private boolean hasRoom(ClientHandle watcher, SetWatches request) {
+        long bytes =
+                Stream.of(
+                                request.data(),
+                                request.exist(),
+                                request.child(),
+                                request.persistent(),
+                                request.persistentRecursive())
+                        .flatMap(List::stream)
+                        .mapToLong(Watches::heapBytes)
+                        .sum();
+        return hasRoom(watcher, bytes, Limit.WATCHER);
+    }
+
+    private boolean hasRoom(ClientHandle watcher, long bytes, Limit otherwise) {
+        boolean room = watchLimit.hasRoom(watcher, bytes);
+        if (!room) {
+            events.limitReached(otherwise, watcher.remoteAddress());
+        }
+        return room;
+    }
+
+    /**
+     * Sets a standard watch on the data or the children. Returns false if there is no room for it.
+     */
+    private boolean watch(ClientHandle watcher, String path, boolean children) {
+        if (!hasRoom(watcher, Watches.heapBytes(path), Limit.WATCHES)) {
+            return false;
+        }
+        if (children) {
+            watches.addChild(path, watcher, WatchMode.STANDARD);
+        } else {
+            watches.addData(path, watcher, WatchMode.STANDARD);
+        }
+        return true;
+    }
+
+    private ErrorCode body(
+            ClientHandle connection,
+            OpCode op,
+            JuteReader in,
+            List<Id> identities,
+            ReadBuffers scratch,
+            JuteWriter out) {
+        return switch (op) {
+            case GET_DATA -> getData(connection, in, identities, scratch, out);
+            case EXISTS -> exists(connection, in, identities, scratch.view, out);
+            case GET_CHILDREN -> getChildren(connection, in, identities, scratch, out, false);
+            case GET_CHILDREN2 -> getChildren(connection, in, identities, scratch, out, true);
+            case GET_ACL -> getAcl(in, identities, scratch.view, out);
+            case MULTI_READ -> multiRead(in, identities, scratch, out);
+            case ADD_WATCH -> addWatch(connection, in, out);
+            case CHECK_WATCHES -> matchWatches(connection, in, false);
+            case REMOVE_WATCHES -> matchWatches(connection, in, true);
+            case GET_EPHEMERALS -> getEphemerals(connection, in, scratch.pieces, out);
+            case GET_ALL_CHILDREN_NUMBER -> getAllChildrenNumber(in, identities, scratch.view, out);
+            case WHO_AM_I -> whoAmI(identities, out);
+            default -> throw new IllegalArgumentException("not a read: " + op);
+        };
+    }
+
+    private static String string(JuteReader in, int offset, int length) {
+        return new String(in.array(), offset, length, StandardCharsets.UTF_8);
+    }
+
+    private ErrorCode getData(
+            ClientHandle watcher,
+            JuteReader in,
+            List<Id> identities,
+            ReadBuffers scratch,
+            JuteWriter out) {
+        ZnodeView view = scratch.view;
+        int length = ReplySizes.pathLength(in);
+        int offset = in.position();
+        in.skip(length);
+        boolean watch = in.readBoolean();
+        if (!tree.find(in.array(), offset, length, view)) {
+            return ErrorCode.NONODE;
+        }
+        if (!acls.allows(view.acl(), Acl.READ, identities)) {
+            return ErrorCode.NOAUTH;
+        }
+        if (watch && watcher != null && !watch(watcher, string(in, offset, length), false)) {
+            return ErrorCode.SYSTEMERROR;
+        }
+        writeData(view, scratch.pieces, out);
+        return ErrorCode.OK;
+    }
+
+    private static void writeData(ZnodeView view, ReplyPieces pieces, JuteWriter out) {
+        if (view.dataLength() < 0) {
+            out.writeInt(-1);
+        } else {
+            pieces.writeBuffer(out, view.dataArray(), view.dataOffset(), view.dataLength());
+        }
+        view.writeStat(out);
+    }
+
+    private ErrorCode exists(
+            ClientHandle watcher,
+            JuteReader in,
+            List<Id> identities,
+            ZnodeView view,
+            JuteWriter out) {
+        int length = ReplySizes.pathLength(in);
+        int offset = in.position();
+        in.skip(length);
+        boolean watch = in.readBoolean();
+        for (int i = offset; i < offset + length; i++) {
+            if (in.array()[i] == 0) {
+                return ErrorCode.BADARGUMENTS;
+            }
+        }
+        boolean found = tree.find(in.array(), offset, length, view);
+        if (found && !acls.allows(view.acl(), Acl.READ, identities)) {
+            return ErrorCode.NOAUTH;
+        }
+        // Also if the znode does not exist: the watch waits for its creation.
+        if (watch && !watch(watcher, string(in, offset, length), false)) {
+            return ErrorCode.SYSTEMERROR;
+        }
+        if (!found) {
+            return ErrorCode.NONODE;
+        }
+        view.writeStat(out);
+        return ErrorCode.OK;
+    }
+
+    private ErrorCode getChildren(
+            ClientHandle watcher,
+            JuteReader in,
+            List<Id> identities,
+            ReadBuffers scratch,
+            JuteWriter out,
+            boolean withStat) {
+        ZnodeView view = scratch.view;
+        int length = ReplySizes.pathLength(in);
+        int offset = in.position();
+        in.skip(length);
+        boolean watch = in.readBoolean();
+        if (!tree.find(in.array(), offset, length, view)) {
+            return ErrorCode.NONODE;
+        }
+        if (!acls.allows(view.acl(), Acl.READ, identities)) {
+            return ErrorCode.NOAUTH;
+        }
+        if (watch && watcher != null && !watch(watcher, string(in, offset, length), true)) {
+            return ErrorCode.SYSTEMERROR;
+        }
+        if (scratch.names != null && ReplySizes.ofChildren(view) <= ChildListCache.BYTES_MAX) {
+            scratch.names.write(tree, view, in.array(), offset, length, out);
+        } else {
+            out.writeInt(view.childCount());
+            tree.children(
+                    view,
+                    (name, from, count) -> scratch.pieces.writeBuffer(out, name, from, count));
+        }
+        if (withStat) {
+            view.writeStat(out);
+        }
+        return ErrorCode.OK;
+    }
+
+    private ErrorCode getAcl(JuteReader in, List<Id> identities, ZnodeView view, JuteWriter out) {
+        int length = ReplySizes.pathLength(in);
+        if (!tree.find(in.array(), in.position(), length, view)) {
+            return ErrorCode.NONODE;
+        }
+        List<Acl> acl = view.acl();
+        if (!acls.allows(acl, Acl.READ | Acl.ADMIN, identities)) {
+            return ErrorCode.NOAUTH;
+        }
+        Acl.writeList(out, acls.allows(acl, Acl.ADMIN, identities) ? acl : acls.masked(acl));
+        view.writeStat(out);
+        return ErrorCode.OK;
+    }
+
+    private ErrorCode multiRead(
+            JuteReader in, List<Id> identities, ReadBuffers scratch, JuteWriter out) {
+        MultiHeader header = MultiHeader.read(in);
+        while (!header.done()) {
+            int mark = out.position();
+            out.writeInt(header.type()).writeBoolean(false).writeInt(0);
+            // Without a watcher, because the watch flag of a part is ignored.
+            ErrorCode error =
+                    switch (OpCode.of(header.type())) {
+                        case GET_DATA -> getData(null, in, identities, scratch, out);
+                        case GET_CHILDREN -> getChildren(null, in, identities, scratch, out, false);
+                        case null, default ->
+                                throw new MarshallingException(
+                                        "multiRead of type " + header.type());
+                    };
+            if (error != ErrorCode.OK) {
+                out.truncate(mark);
+                new MultiHeader(-1, false, error.code()).write(out);
+                out.writeInt(error.code());
+            }
+            scratch.pieces.moveIfLong(out);
+            header = MultiHeader.read(in);
+        }
+        MultiHeader.END.write(out);
+        return ErrorCode.OK;
+    }
+
+    private ErrorCode addWatch(ClientHandle watcher, JuteReader in, JuteWriter out) {
+        String path = in.readString();
+        WatchMode mode =
+                switch (in.readInt()) {
+                    case 0 -> WatchMode.PERSISTENT;
+                    case 1 -> WatchMode.PERSISTENT_RECURSIVE;
+                    default -> throw new MarshallingException("unknown watch mode");
+                };
+        if (path != null) {
+            if (!hasRoom(watcher, Watches.heapBytes(path), Limit.WATCHES)) {
+                return ErrorCode.SYSTEMERROR;
+            }
+            watches.addPersistent(path, watcher, mode);
+        }
+        out.writeInt(0);
+        return ErrorCode.OK;
+    }
+
+    /** The events that the client has missed are sent before the reply. */
+    private void setWatches(
+            ClientHandle watcher,
+            SetWatches request,
+            List<Id> identities,
+            ReadBuffers scratch,
+            JuteWriter out) {
+        new WatchReplay(
+                        WatchReplay.Znodes.of(tree, scratch.view, acls, identities),
+                        watches,
+                        watcher,
+                        (type, path) -> {
+                            EventBlock.writeFrame(out, type, path, WatchReplay.REPLAY_ZXID);
+                            scratch.pieces.moveIfLong(out);
+                        },
+                        request.relativeZxid())
+                .replay(
+                        request.data(),
+                        request.exist(),
+                        request.child(),
+                        request.persistent(),
+                        request.persistentRecursive());
+    }
+
+    private ErrorCode matchWatches(ClientHandle watcher, JuteReader in, boolean remove) {
+        String path = in.readString();
+        int type = in.readInt();
+        if (type < 1 || type > 5) {
+            throw new MarshallingException("unknown watcher type " + type);
+        }
+        return path != null && watches.match(path, watcher, type, remove)
+                ? ErrorCode.OK
+                : ErrorCode.NOWATCHER;
+    }
+
+    private ErrorCode getEphemerals(
+            ClientHandle connection, JuteReader in, ReplyPieces pieces, JuteWriter out) {
+        String prefix = ReplySizes.prefix(in);
+        List<String> paths =
+                tree.ephemerals(connection.sessionId()).stream()
+                        .filter(path -> path.startsWith(prefix))
+                        .toList();
+        out.writeInt(paths.size());
+        paths.forEach(path -> pieces.moveIfLong(out.writeString(path)));
+        return ErrorCode.OK;
+    }
+
+    private ErrorCode getAllChildrenNumber(
+            JuteReader in, List<Id> identities, ZnodeView view, JuteWriter out) {
+        String path = in.readString();
+        if (path == null) {
+            throw new MarshallingException("null path");
+        }
+        if (!tree.find(path, view)) {
+            return ErrorCode.NONODE;
+        }
+        if (!acls.allows(view.acl(), Acl.READ, identities)) {
+            return ErrorCode.NOAUTH;
+        }
+        out.writeInt(tree.countDescendants(path));
+        return ErrorCode.OK;
+    }
+
+    private ErrorCode whoAmI(List<Id> identities, JuteWriter out) {
+        List<Id> shown = acls.whoAmI(identities);
+        out.writeInt(shown.size());
+        for (Id id : shown) {
+            id.write(out);
+        }
+        return ErrorCode.OK;
+    }
+}

@@ -1,0 +1,161 @@
+package zabra.peer.read;
+
+import java.util.List;
+import zabra.peer.limits.MemoryLimits;
+import zabra.peer.output.EventBlock;
+import zabra.protocol.Acl;
+import zabra.protocol.HeapBytes;
+import zabra.protocol.Id;
+import zabra.protocol.JuteReader;
+import zabra.protocol.MarshallingException;
+import zabra.protocol.MultiHeader;
+import zabra.protocol.OpCode;
+import zabra.tree.DataTree;
+import zabra.tree.ZnodeView;
+import zabra.tree.acl.Acls;
+
+/**
+ * Estimates the size of a reply without building it. For reads the caller holds either side of the
+ * tree lock.
+ */
+public final class ReplySizes {
+    /** No reply of this size or more is made. */
+    public static final long TOO_LARGE = Integer.MAX_VALUE;
+
+    /** The size of a multiRead that exceeds a configured limit. */
+    static final long FORBIDDEN = Long.MAX_VALUE;
+
+    /** A header and a stat. */
+    private static final int FIXED_BYTES = 96;
+
+    private final DataTree tree;
+    private final Acls acls;
+    private final MemoryLimits limits;
+
+    ReplySizes(DataTree tree, Acls acls, MemoryLimits limits) {
+        this.tree = tree;
+        this.acls = acls;
+        this.limits = limits;
+    }
+
+    /** Whether the reply is no longer than the request that wrote the znode. */
+    public static boolean isAtMostOneZnode(OpCode op) {
+        return op == OpCode.GET_DATA || op == OpCode.EXISTS;
+    }
+
+    /** The reply to a write or a sync repeats paths, and has stats. 0 for a small one. */
+    public static long ofWrite(OpCode op, JuteReader request, ReadBuffers scratch) {
+        int length = request.remaining();
+        if (length <= MemoryLimits.SMALL_BYTES) {
+            return 0;
+        }
+        return op == OpCode.MULTI
+                ? length
+                : Math.clamp(preview(request, scratch).readInt(), 0, length);
+    }
+
+    private static JuteReader preview(JuteReader request, ReadBuffers scratch) {
+        return scratch.preview.wrap(request.array(), request.position(), request.remaining());
+    }
+
+    /**
+     * @param request positioned at the record; it is not moved
+     */
+    public long ofRead(
+            long sessionId,
+            OpCode op,
+            JuteReader request,
+            List<Id> identities,
+            ReadBuffers scratch) {
+        JuteReader in = preview(request, scratch);
+        ZnodeView view = scratch.view;
+        try {
+            return switch (op) {
+                case GET_DATA, GET_CHILDREN, GET_CHILDREN2 ->
+                        FIXED_BYTES + content(op, in, identities, view);
+                case MULTI_READ -> multiRead(in, identities, view);
+                case GET_ACL -> FIXED_BYTES + (find(in, view) ? HeapBytes.ofAcl(view.acl()) : 0);
+                case GET_EPHEMERALS -> FIXED_BYTES + tree.ephemeralPathBytes(sessionId, prefix(in));
+                case WHO_AM_I -> HeapBytes.ofIdentities(identities);
+                case SET_WATCHES, SET_WATCHES2 -> missedEvents(in);
+                default -> FIXED_BYTES;
+            };
+        } catch (MarshallingException e) {
+            return FIXED_BYTES;
+        }
+    }
+
+    private boolean find(JuteReader in, ZnodeView view) {
+        int length = pathLength(in);
+        int offset = in.position();
+        in.skip(length);
+        return tree.find(in.array(), offset, length, view);
+    }
+
+    /** The data, or the names of the children with their lengths. */
+    private long content(OpCode op, JuteReader in, List<Id> identities, ZnodeView view) {
+        boolean found = find(in, view);
+        in.readBoolean();
+        if (!found || !acls.allows(view.acl(), Acl.READ, identities)) {
+            return 0;
+        }
+        return op == OpCode.GET_DATA ? Math.max(0, view.dataLength()) : ofChildren(view);
+    }
+
+    static long ofChildren(ZnodeView view) {
+        return view.childNameBytes() + (long) Integer.BYTES * view.childCount();
+    }
+
+    private long multiRead(JuteReader in, List<Id> identities, ZnodeView view) {
+        long parts = 0;
+        long bytes = 0;
+        try {
+            for (MultiHeader header = MultiHeader.read(in);
+                    !header.done();
+                    header = MultiHeader.read(in)) {
+                bytes += content(OpCode.of(header.type()), in, identities, view);
+                parts++;
+                if (exceeds(parts, limits.multiReadOpsMax())
+                        || exceeds(bytes, limits.multiReadBytesMax())) {
+                    return FORBIDDEN;
+                }
+            }
+        } catch (MarshallingException e) {
+            // The parts before the malformed one are read, too.
+        }
+        return bytes + FIXED_BYTES * (parts + 1);
+    }
+
+    private static boolean exceeds(long value, long limit) {
+        return limit > 0 && value > limit;
+    }
+
+    /** Each watch of the first three lists may have fired. */
+    private static long missedEvents(JuteReader in) {
+        long bytes = FIXED_BYTES;
+        in.readLong();
+        for (int list = 0; list < 3; list++) {
+            for (int left = in.readInt(); left > 0; left--) {
+                int length = pathLength(in);
+                in.skip(length);
+                bytes += EventBlock.FRAME_BYTES + length;
+            }
+        }
+        return bytes;
+    }
+
+    /** Reads the length of a path, which must not be null. */
+    static int pathLength(JuteReader in) {
+        int length = in.readLength();
+        if (length < 0) {
+            throw new MarshallingException("null path");
+        }
+        return length;
+    }
+
+    /** The prefix that a getEphemerals asks for; empty for all paths. */
+    static String prefix(JuteReader in) {
+        String prefix = in.readString();
+        return prefix == null || prefix.isBlank() ? "" : prefix;
+    }
+}

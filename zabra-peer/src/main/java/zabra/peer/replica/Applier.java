@@ -1,0 +1,498 @@
+package zabra.peer.replica;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import zabra.consensus.quorum.Membership;
+import zabra.peer.ensemble.RareBranch;
+import zabra.peer.exchange.ClientRequest;
+import zabra.peer.exchange.Mailbox;
+import zabra.peer.exchange.OutputBatch;
+import zabra.peer.exchange.SharedState;
+import zabra.peer.exchange.TreeLock;
+import zabra.peer.limits.Account;
+import zabra.peer.limits.MemoryKind;
+import zabra.peer.limits.MemoryLimits;
+import zabra.peer.output.ReplyFrames;
+import zabra.peer.output.SharedPieces;
+import zabra.peer.port.Clock;
+import zabra.peer.port.PeerEvents;
+import zabra.peer.port.PeerPorts;
+import zabra.peer.read.ReadBuffers;
+import zabra.peer.read.ReadExecutor;
+import zabra.peer.read.ReplySizes;
+import zabra.peer.stats.DigestHistory;
+import zabra.peer.stats.ReplicaStats;
+import zabra.protocol.ErrorCode;
+import zabra.protocol.JuteReader;
+import zabra.protocol.JuteWriter;
+import zabra.protocol.OpCode;
+import zabra.protocol.Zxid;
+import zabra.protocol.quorum.QuorumMessage.Proposal;
+import zabra.protocol.txn.LoggedTxn;
+import zabra.protocol.txn.Txn;
+import zabra.tree.DataTree;
+import zabra.tree.prepare.Preparer;
+import zabra.tree.watch.Watches;
+
+/**
+ * Applies committed transactions in order, and answers each request as soon as nothing before it
+ * has to wait. Replica thread only.
+ *
+ * <p>Invariants: {@code logged} has the transactions in {@code (applied, appended]}, in order.
+ * {@code pending} has the accepted requests that are not answered yet, in the order in which they
+ * were accepted. The transactions of the writes among them have the same order. This is also true
+ * if a leader elsewhere makes them, because links keep order. So a session gets its answers in the
+ * order of its requests.
+ */
+final class Applier {
+    /**
+     * Transactions that are applied in one turn under the write lock. Readers and replies wait that
+     * long.
+     */
+    private static final int APPLY_BATCH_MAX = 256;
+
+    /** A reply may stay in the batch if it is this much longer than the lane expected. */
+    private static final int UNRESERVED_BYTES_MAX = 512;
+
+    private final DataTree tree;
+    private final TreeLock treeLock;
+    private final Watches watches;
+    private final Preparer preparer;
+    private final Sessions sessions;
+    private final ReadExecutor reads;
+    private final PeerEvents events;
+    private final Clock clock;
+    private final ReplicaStats stats;
+    private final ReplicaMemory memory;
+    private final Account replyBytes;
+    private final Auditor audit;
+    private final DigestHistory digests = new DigestHistory();
+    private final ArrayDeque<Proposal> logged = new ArrayDeque<>(4096);
+    private final AppendTimes appendTimes = new AppendTimes();
+    private final ArrayDeque<ClientRequest> pending = new ArrayDeque<>(4096);
+    private final List<Mailbox> lanes = new ArrayList<>();
+    private final ReadBuffers scratch;
+    private final ReplyWriter replies = new ReplyWriter();
+    private final JuteReader bodyReader = new JuteReader();
+    private long deliverable;
+    private boolean batchFull;
+    private long comparableAfter = Long.MIN_VALUE;
+    private long nowMillis;
+    private long nowMicros;
+    private long wallMillis;
+    private volatile long lastZxid;
+
+    Applier(
+            SharedState shared,
+            PeerPorts ports,
+            Preparer preparer,
+            Sessions sessions,
+            ReplicaStats stats,
+            ReplicaMemory memory) {
+        this.tree = shared.tree();
+        this.treeLock = shared.treeLock();
+        this.watches = shared.watches();
+        this.preparer = preparer;
+        this.sessions = sessions;
+        this.reads = new ReadExecutor(shared, ports.events());
+        this.events = ports.events();
+        this.clock = ports.clock();
+        this.stats = stats;
+        this.scratch = new ReadBuffers(null, stats.namespaceReads(), shared.pieces());
+        this.memory = memory;
+        this.replyBytes = memory.budget().of(MemoryKind.REPLIES);
+        this.audit = new Auditor(events.auditTrail());
+        this.deliverable = tree.lastZxid();
+        this.lastZxid = tree.lastZxid();
+    }
+
+    /** Adds a lane whose connections are answered here. */
+    void addLane(Mailbox lane) {
+        lanes.add(lane);
+    }
+
+    List<Mailbox> lanes() {
+        return lanes;
+    }
+
+    /** The last applied transaction. Any thread. */
+    long lastZxid() {
+        return lastZxid;
+    }
+
+    DigestHistory digests() {
+        return digests;
+    }
+
+    /** Whether the request's body is read once more when it is answered. */
+    boolean needsBody(ClientRequest request) {
+        return audit.needs(request);
+    }
+
+    void add(ClientRequest accepted) {
+        pending.add(accepted);
+    }
+
+    void append(Proposal proposal, long micros) {
+        logged.add(proposal);
+        memory.add(proposal);
+        appendTimes.add(proposal.zxid(), micros);
+    }
+
+    /** All transactions up to {@code zxid} are committed. */
+    void deliver(long zxid) {
+        deliverable = zxid;
+    }
+
+    /** The last transaction of the log, applied or not. */
+    long appended() {
+        return logged.isEmpty() ? tree.lastZxid() : logged.peekLast().zxid();
+    }
+
+    /** The leader has answered the oldest sync. */
+    void syncReached() {
+        for (ClientRequest waiting : pending) {
+            if (waiting.isSync() && !waiting.isReached()) {
+                waiting.reach(deliverable);
+                return;
+            }
+        }
+    }
+
+    /** Transactions after {@code zxid} are removed, and will never be committed. */
+    void truncate(long zxid) {
+        while (!logged.isEmpty() && logged.peekLast().zxid() > zxid) {
+            memory.remove(logged.pollLast());
+        }
+        appendTimes.truncate(zxid);
+        deliverable = Math.min(deliverable, Math.max(zxid, tree.lastZxid()));
+    }
+
+    /** Replaces the tree by another one. The transactions in the log do not continue it. */
+    void replace(DataTree other) {
+        treeLock.write(() -> tree.become(other));
+        logged.forEach(memory::remove);
+        logged.clear();
+        appendTimes.clear();
+        deliverable = tree.lastZxid();
+        lastZxid = tree.lastZxid();
+    }
+
+    /** See {@link DataTree#unload}. */
+    void unload() {
+        treeLock.write(tree::unload);
+    }
+
+    /** Puts the membership in force into the tree. */
+    void describeEnsemble(Membership membership) {
+        treeLock.write(() ->
+                tree.describeEnsemble(membership.text(), membership.version(), clock.wallMillis()));
+    }
+
+    /** See {@link zabra.consensus.zab.EnsembleEffects#comparableAfter}. */
+    void comparableAfter(long zxid) {
+        comparableAfter = zxid;
+    }
+
+    /** The latest value; before the first, less than any zxid. */
+    long comparableAfter() {
+        return comparableAfter;
+    }
+
+    /**
+     * Drops all requests without an answer, because it is not known what happened to the writes.
+     */
+    void abandon() {
+        for (ClientRequest waiting : pending) {
+            complete(waiting, OutputBatch.Kind.ABORT);
+        }
+        pending.clear();
+    }
+
+    /** Removes and returns all requests that wait for an answer, in order. */
+    List<ClientRequest> takePending() {
+        List<ClientRequest> taken = new ArrayList<>(pending);
+        pending.clear();
+        return taken;
+    }
+
+    /**
+     * The leader that should answer the syncs is gone. If a sync delays committed transactions, its
+     * client is disconnected: they must be applied before this server follows another leader.
+     * Otherwise a write behind the sync would seem not to have become a transaction, and would be
+     * executed twice.
+     */
+    void giveUpSyncs() {
+        while (isBehindSync()) {
+            events.took(RareBranch.SYNC_ABANDONED);
+            complete(pending.pollFirst(), OutputBatch.Kind.ABORT);
+            run(nowMillis, false);
+        }
+    }
+
+    private boolean isBehindSync() {
+        Proposal next = logged.peekFirst();
+        ClientRequest head = pending.peekFirst();
+        return next != null && next.zxid() <= deliverable && head != null && head.isSync();
+    }
+
+    /**
+     * Applies and answers everything that is due.
+     *
+     * @param now the monotonic clock, read once per turn
+     * @param mayWait whether to stop while memory is short
+     */
+    void run(long now, boolean mayWait) {
+        nowMillis = now;
+        boolean progress = true;
+        while (progress && isSomethingDue() && (!mayWait || memory.mayApply())) {
+            progress = false;
+            batchFull = false;
+            nowMicros = clock.monotonicMicros();
+            wallMillis = clock.wallMillis();
+            long stamp = treeLock.writeLock();
+            try {
+                for (int i = 0; i < APPLY_BATCH_MAX && step(); i++) {
+                    progress = true;
+                    if (batchFull || memory.isStale()) {
+                        break;
+                    }
+                }
+                lastZxid = tree.lastZxid();
+                // Before the lock is released: see TreeLock.
+                lanes.forEach(Mailbox::post);
+            } finally {
+                treeLock.unlockWrite(stamp);
+            }
+            // The lanes send these while the next transactions are applied.
+            postOutput();
+            preparer.applied(tree.lastZxid());
+            memory.measure(now);
+        }
+    }
+
+    private boolean isSomethingDue() {
+        ClientRequest head = pending.peekFirst();
+        if (head != null && head.isReady(tree.lastZxid())) {
+            return true;
+        }
+        Proposal next = logged.peekFirst();
+        return next != null && next.zxid() <= deliverable;
+    }
+
+    private boolean step() {
+        ClientRequest head = pending.peekFirst();
+        if (head != null && head.isReady(tree.lastZxid())) {
+            answerInOrder(pending.pollFirst());
+            return true;
+        }
+        Proposal next = logged.peekFirst();
+        if (next == null || next.zxid() > deliverable) {
+            return false;
+        }
+        LoggedTxn txn = next.decoded();
+        if (head == null) {
+            apply(txn, null);
+        } else if (head.became(txn)) {
+            apply(txn, pending.pollFirst());
+        } else if (isOfLaterWrite(txn)) {
+            // Only a sync can be in front. The leader received it before this write. Either it was
+            // answered, and everything that it waited for is applied by now, or its answer is on
+            // the way.
+            if (!head.isSync()) {
+                skip(txn);
+            } else if (head.isReached()) {
+                answerInOrder(pending.pollFirst());
+            } else {
+                return false;
+            }
+            return true;
+        } else {
+            apply(txn, null);
+        }
+        return true;
+    }
+
+    private boolean isOfLaterWrite(LoggedTxn txn) {
+        if (!sessions.isAttachedHere(txn.sessionId())) {
+            return false;
+        }
+        for (ClientRequest later : pending) {
+            if (later.became(txn)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The leader skipped writes before this one. It is not known what happened to them. */
+    private void skip(LoggedTxn txn) {
+        Iterator<ClientRequest> all = pending.iterator();
+        while (all.hasNext()) {
+            ClientRequest lost = all.next();
+            if (lost.became(txn)) {
+                return;
+            }
+            complete(lost, OutputBatch.Kind.ABORT);
+            all.remove();
+        }
+    }
+
+    private void apply(LoggedTxn txn, ClientRequest asked) {
+        Proposal next = logged.pollFirst();
+        memory.remove(next);
+        next.forgetDecoded();
+        stats.applied(
+                nowMicros - appendTimes.take(next.zxid()), (wallMillis - txn.timeMillis()) * 1000);
+        audit.applying(txn, tree);
+        tree.apply(txn, watches, asked == null ? null : replies.stats());
+        if (txn.zxid() > comparableAfter) {
+            if (txn.hasDigest() && txn.digest() != tree.digest()) {
+                events.digestMismatch(txn.zxid(), txn.digest(), tree.digest());
+            }
+            digests.record(tree);
+        }
+        if (txn.txn() instanceof Txn.CreateSession(int timeoutMillis)) {
+            sessions.created(txn.sessionId(), timeoutMillis);
+        }
+        if (asked != null) {
+            answer(asked, txn.txn());
+        }
+        if (txn.txn() instanceof Txn.CloseSession) {
+            sessions.closed(txn.sessionId(), asked == null);
+        }
+    }
+
+    private void answer(ClientRequest request, Txn txn) {
+        if (txn instanceof Txn.Failed(int error) && error == ErrorCode.SESSIONMOVED.code()) {
+            events.took(RareBranch.SESSION_MOVED);
+            complete(request, OutputBatch.Kind.ABORT);
+            return;
+        }
+        audit.answered(request, txn);
+        OutputBatch batch = request.connection().batch();
+        replies.write(batch.frames, request.xid(), tree.lastZxid(), txn);
+        complete(
+                request,
+                request.op() == OpCode.CLOSE_SESSION
+                        ? OutputBatch.Kind.CLOSE
+                        : OutputBatch.Kind.REPLY);
+        stats.answered(request.op(), true, nowMicros - request.receivedMicros());
+    }
+
+    /** A read behind writes of its session, a sync, or a refused request: it has no transaction. */
+    private void answerInOrder(ClientRequest request) {
+        ErrorCode refusal = request.refusal();
+        OutputBatch batch = request.connection().batch();
+        if (refusal == ErrorCode.SESSIONMOVED || request.connection().isGone()) {
+            // The client is gone, so nothing is read: a watch that was set now would never be
+            // removed.
+            complete(request, OutputBatch.Kind.ABORT);
+            return;
+        }
+        if (refusal == ErrorCode.UNIMPLEMENTED) {
+            ReplyFrames.writeReply(batch.frames, request.xid(), -1, refusal);
+            complete(request, OutputBatch.Kind.CLOSE);
+            return;
+        }
+        if (refusal != null) {
+            audit.answered(request, null);
+            ReplyFrames.writeReply(batch.frames, request.xid(), tree.lastZxid(), refusal);
+            if (request.op() == OpCode.CLOSE_SESSION) {
+                complete(request, OutputBatch.Kind.CLOSE);
+                return;
+            }
+        } else if (request.op() == OpCode.SYNC) {
+            ReplyWriter.writeSync(
+                    batch.frames, request.xid(), tree.lastZxid(), request.body().bytes());
+        } else if (!read(request, batch.frames)) {
+            complete(request, OutputBatch.Kind.ABORT);
+            return;
+        }
+        complete(request, OutputBatch.Kind.REPLY);
+        stats.answered(request.op(), false, nowMicros - request.receivedMicros());
+    }
+
+    /**
+     * A read changes no state, so if it fails, only the connection of its client is closed, not the
+     * server.
+     */
+    private boolean read(ClientRequest request, JuteWriter out) {
+        int mark = out.position();
+        try {
+            JuteReader in = bodyReader.wrap(request.body().bytes());
+            int reserved = request.reservedBytes();
+            // The tree may have changed since the lane reserved room.
+            if (!ReplySizes.isAtMostOneZnode(request.op()) || replyBytes.isFull()) {
+                long size =
+                        reads.sizes()
+                                .ofRead(
+                                        request.sessionId(),
+                                        request.op(),
+                                        in,
+                                        request.identities(),
+                                        scratch);
+                if (size - reserved
+                        > Math.max(
+                                MemoryLimits.SMALL_BYTES,
+                                reads.replyBytesMax() - replyBytes.used())) {
+                    return reads.refuse(
+                            request.connection(), request.xid(), request.op(), size, out);
+                }
+            }
+            scratch.pieces.setInlineMax(
+                    Math.min(reserved + UNRESERVED_BYTES_MAX, SharedPieces.PIECE_BYTES));
+            return reads.execute(
+                    request.connection(),
+                    request.xid(),
+                    request.op(),
+                    in,
+                    request.identities(),
+                    scratch,
+                    out);
+        } catch (RuntimeException | Error e) {
+            scratch.pieces.discard();
+            out.truncate(mark);
+            events.connectionFailed(request.connection().remoteAddress(), e);
+            return false;
+        }
+    }
+
+    private void complete(ClientRequest request, OutputBatch.Kind kind) {
+        OutputBatch batch = request.connection().batch();
+        batch.mark(
+                request.connection(),
+                kind,
+                request.bodyLength(),
+                (int) ((nowMicros - request.receivedMicros()) / 1000),
+                scratch.pieces.take());
+        batchFull |= batch.isFull();
+    }
+
+    /**
+     * Gives the lanes what was written so far, also outside of {@link #run}. Returns whether there
+     * was anything.
+     */
+    boolean postOutput() {
+        boolean any = false;
+        for (Mailbox lane : lanes) {
+            lane.post();
+            any |= lane.wake();
+        }
+        return any;
+    }
+
+    @Override
+    public String toString() {
+        return "applied "
+                + Zxid.toString(tree.lastZxid())
+                + ", history up to "
+                + Zxid.toString(deliverable)
+                + ", logged after it "
+                + logged.size()
+                + ", pending "
+                + pending.size();
+    }
+}

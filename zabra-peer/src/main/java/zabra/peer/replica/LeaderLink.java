@@ -1,0 +1,8 @@
+package zabra.peer.replica;
+
+import zabra.protocol.quorum.QuorumMessage;
+
+/** Sends to the leader. If the leader is gone, the messages are lost. Replica thread only. */
+interface LeaderLink {
+    void toLeader(QuorumMessage message);
+}

@@ -1,0 +1,55 @@
+package zabra.peer.replica;
+
+import java.util.ArrayDeque;
+import zabra.consensus.Consensus;
+import zabra.consensus.zab.Link;
+import zabra.peer.exchange.ClientRequest;
+import zabra.protocol.quorum.QuorumMessage;
+
+/** Syncs of clients and learners that wait for a barrier, in order. Replica thread only. */
+final class PendingSyncs {
+    /** A client of this server that waits, or a learner that waits for one of its clients. */
+    private sealed interface Waiting {
+        /**
+         * @param proposed the last transaction that was proposed before it
+         */
+        record Client(ClientRequest sync, long proposed) implements Waiting {}
+
+        record Learner(Link link) implements Waiting {}
+    }
+
+    private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
+    private long reached;
+
+    /**
+     * @param proposed the last transaction that is proposed now
+     */
+    void add(ClientRequest sync, long proposed, Consensus consensus) {
+        ask(new Waiting.Client(sync, proposed), consensus);
+    }
+
+    void add(Link learner, Consensus consensus) {
+        ask(new Waiting.Learner(learner), consensus);
+    }
+
+    private void ask(Waiting who, Consensus consensus) {
+        waiting.add(who);
+        consensus.barrier(reached + waiting.size());
+    }
+
+    void reached(long token) {
+        while (reached < token) {
+            reached++;
+            switch (waiting.remove()) {
+                case Waiting.Client(ClientRequest sync, long proposed) -> sync.reach(proposed);
+                case Waiting.Learner(Link link) -> link.send(new QuorumMessage.Sync());
+            }
+        }
+    }
+
+    /** This server does not lead any more: nobody gets an answer. */
+    void abandon() {
+        reached += waiting.size();
+        waiting.clear();
+    }
+}

@@ -1,0 +1,476 @@
+package zabra.peer.replica;
+
+import java.util.Queue;
+import org.jctools.queues.MpscUnboundedArrayQueue;
+import zabra.consensus.Alone;
+import zabra.consensus.Consensus;
+import zabra.consensus.Effects;
+import zabra.consensus.quorum.MembershipRequest;
+import zabra.consensus.zab.Census;
+import zabra.peer.durable.DurableStep;
+import zabra.peer.durable.StepResult;
+import zabra.peer.ensemble.Ensemble;
+import zabra.peer.ensemble.MemberOptions;
+import zabra.peer.exchange.ClientHandle;
+import zabra.peer.exchange.ClientRequest;
+import zabra.peer.exchange.Mailbox;
+import zabra.peer.exchange.ReplicaInbox;
+import zabra.peer.exchange.ReplicaMessage;
+import zabra.peer.exchange.SharedState;
+import zabra.peer.exchange.TreeLock;
+import zabra.peer.port.Clock;
+import zabra.peer.port.Journal;
+import zabra.peer.port.PeerEvents;
+import zabra.peer.port.PeerPorts;
+import zabra.peer.stats.DigestHistory;
+import zabra.peer.stats.ReplicaStats;
+import zabra.protocol.quorum.QuorumMessage;
+import zabra.tree.DataTree;
+import zabra.tree.prepare.MembershipChanges;
+import zabra.tree.prepare.PrepareOptions;
+import zabra.tree.prepare.Preparer;
+import zabra.tree.watch.Watches;
+
+/**
+ * The ordered part of a server. It takes requests from its inbox, makes transactions of them or
+ * forwards them to the leader, logs the transactions, applies those that are committed, in order,
+ * and answers.
+ *
+ * <p>One thread, the replica thread, calls {@link #work}. Other threads only call {@link #submit},
+ * {@link #durable}, {@link #performed}, {@link #execute} and {@link #lastZxid}. While the replica
+ * thread sleeps, a thread with new messages may run its work ({@link #help}). Each call of {@code
+ * work} does each kind of output once: one flush to the other servers, one log batch, one turn
+ * under the write side of the tree lock, one wake-up per lane. So the cost per request falls as the
+ * load grows.
+ */
+public final class Replica implements ReplicaInbox {
+    /**
+     * Messages taken in one turn. The log thread writes their transactions while the next messages
+     * are prepared.
+     */
+    private static final int INBOX_BATCH_MAX = 256;
+
+    /** With more messages than this, it is better to wake the replica thread. */
+    private static final int HELP_MAX = 4;
+
+    /** A helping thread returns to its own work after this many turns. */
+    private static final int HELP_TURNS = 4;
+
+    private final DataTree tree;
+    private final TreeLock treeLock;
+    private final Watches watches;
+    private final Consensus consensus;
+    private final Journal journal;
+    private final Clock clock;
+    private final ReplicaOptions options;
+    private final PeerEvents events;
+    private final Sessions sessions;
+    private final SnapshotSchedule snapshots;
+    private final ContainerReaper reaper;
+    private final Applier applier;
+    private final PendingSyncs barriers = new PendingSyncs();
+    private final ReplicaStats stats;
+    private final RequestProcessor requests;
+    private final ReplicaMemory memory;
+
+    /** Null for a single server. */
+    private final ZabAdapter member;
+
+    private final Queue<ReplicaMessage> inbox = new MpscUnboundedArrayQueue<>(4096);
+    private final ReplicaLock turn = new ReplicaLock();
+    private long nextTickMillis;
+
+    /** The time until which the replica thread sleeps, if it does. */
+    private long sleepsUntilMillis;
+
+    /** The monotonic clock, read once per batch. */
+    private long nowMillis;
+
+    private long nowMicros;
+
+    /** The last transaction on this server's disk. Only the log thread. */
+    private long lastDurable;
+
+    private ReplicaHost host = ReplicaHost.NONE;
+
+    /** Null in a member of an ensemble. */
+    private final SnapshotRestore restoration;
+
+    /**
+     * @param serverId the high byte of session ids
+     * @param ensemble null for a single server
+     */
+    public Replica(
+            SharedState shared,
+            PeerPorts ports,
+            ReplicaStats stats,
+            ReplicaOptions options,
+            PrepareOptions prepareOptions,
+            int serverId,
+            Ensemble ensemble) {
+        this.options = options;
+        this.stats = stats;
+        tree = shared.tree();
+        treeLock = shared.treeLock();
+        watches = shared.watches();
+        journal = ports.journal();
+        clock = ports.clock();
+        events = ports.events();
+        boolean alone = ensemble == null;
+        MemberOptions clients = alone ? MemberOptions.DEFAULT : ensemble.clients();
+        snapshots = new SnapshotSchedule(ports.snapshots(), options, ports.random());
+        sessions = new Sessions(tree, ports, clients, options.tickMillis(), serverId);
+        reaper = new ContainerReaper(tree, options.containers(), clock.monotonicMillis());
+        Preparer preparer =
+                new Preparer(
+                        tree,
+                        sessions,
+                        shared.acls(),
+                        prepareOptions,
+                        events::sequenceNearEnd,
+                        alone ? MembershipChanges.NONE : this::changeMembership);
+        memory =
+                new ReplicaMemory(
+                        shared, preparer, sessions, ports, alone ? null : ensemble.port());
+        applier = new Applier(shared, ports, preparer, sessions, stats, memory);
+        ReplicaParts parts =
+                new ReplicaParts(tree, ports, preparer, sessions, applier, barriers, memory, stats);
+        member = alone ? null : new ZabAdapter(this, parts, ensemble);
+        consensus = alone ? new Alone(tree.lastZxid(), new Execution()) : member.zab();
+        requests = new RequestProcessor(parts, options, consensus, member, clients);
+        restoration = alone ? new SnapshotRestore(this, (Alone) consensus, requests, parts) : null;
+        if (!alone) {
+            member.connect(requests);
+        }
+    }
+
+    private MembershipChanges.Decision changeMembership(
+            String joining, String leaving, String members, long version, long zxid) {
+        return member.changeMembership(
+                new MembershipRequest(joining, leaving, members), version, zxid);
+    }
+
+    // ---- any thread
+
+    @Override
+    public void submit(ReplicaMessage message) {
+        enqueue(message);
+        wake();
+    }
+
+    /**
+     * Queues a message, and {@linkplain #help helps} if there is little work. The calling thread
+     * must hold no lock and have nothing else for the replica.
+     *
+     * @param amount how many requests, transactions or messages it stands for
+     */
+    void enqueue(ReplicaMessage message, long amount) {
+        enqueue(message);
+        if (amount <= HELP_MAX) {
+            help();
+        } else {
+            wake();
+        }
+    }
+
+    @Override
+    public void enqueue(ReplicaMessage message) {
+        inbox.offer(message);
+    }
+
+    private void wake() {
+        if (turn.isFree()) {
+            host.wakeUp();
+        }
+    }
+
+    @Override
+    public void help() {
+        if (inbox.isEmpty()) {
+            return;
+        }
+        if (inbox.size() > HELP_MAX || !host.mayHelp()) {
+            wake();
+            return;
+        }
+        // A thread that has the turn looks into the inbox again when it ends the turn.
+        if (turn.take()) {
+            try {
+                boolean more = true;
+                for (int i = 0; more && i < HELP_TURNS; i++) {
+                    more = work();
+                }
+                host.helped();
+                boolean sooner = clock.monotonicMillis() + untilNextMillis() < sleepsUntilMillis;
+                turn.end();
+                if (more || sooner || !inbox.isEmpty()) {
+                    host.wakeUp();
+                }
+            } catch (RuntimeException | Error e) {
+                host.failed(e);
+                throw e;
+            }
+        }
+    }
+
+    /** All transactions up to {@code zxid} are on disk. Log thread. */
+    public void durable(long zxid) {
+        long count = zxid - lastDurable;
+        lastDurable = zxid;
+        enqueue(new ReplicaMessage.Durable(zxid), count);
+    }
+
+    /** A durable step is done. Log thread. */
+    public void performed(DurableStep step, StepResult outcome) {
+        execute(() -> {
+            if (member != null) {
+                member.performed(step, outcome);
+            } else {
+                // What was proposed before is on disk by now, and may have to be applied first.
+                settle();
+                restoration.performed((DurableStep.Install) step);
+            }
+        });
+    }
+
+    /** Restores snapshots; null in a member of an ensemble. */
+    public SnapshotRestore restoration() {
+        return restoration;
+    }
+
+    /** Runs {@code action} on the replica thread, between two batches. */
+    public void execute(Runnable action) {
+        submit(new ReplicaMessage.Task(action));
+    }
+
+    /** Whether the heap is nearly full, whatever the memory budget says. Any thread. */
+    public void setHeapFull(boolean full) {
+        memory.setHeapFull(full);
+    }
+
+    /**
+     * Whether the server has too little memory. If it leads or is a single server, it then refuses
+     * writes that would enlarge the tree. Any thread.
+     */
+    public boolean isFull() {
+        return memory.isFull();
+    }
+
+    @Override
+    public long lastZxid() {
+        return applier.lastZxid();
+    }
+
+    /** The approximate number of messages in the inbox. */
+    public int inboxSize() {
+        return inbox.size();
+    }
+
+    /** What the server does with requests at the moment. */
+    public ServingMode mode() {
+        return requests.mode();
+    }
+
+    /** The part that belongs to the ensemble; null for a single server. */
+    public ZabAdapter member() {
+        return member;
+    }
+
+    // ---- replica thread
+
+    /** Once, before the first message. */
+    public void runBy(ReplicaHost host) {
+        this.host = host;
+    }
+
+    /**
+     * Must be called before the replica thread sleeps; {@link #awake} must follow the sleep.
+     *
+     * @return how many milliseconds the thread may sleep if no message comes: until the next tick.
+     *     0 if it must not sleep, because a message has come in the meantime
+     */
+    public long maySleep() {
+        long millis = untilNextMillis();
+        sleepsUntilMillis = clock.monotonicMillis() + millis;
+        turn.end();
+        return !inbox.isEmpty() && turn.take() ? 0 : millis;
+    }
+
+    /**
+     * Takes the turn again.
+     *
+     * @return false if another thread is helping. The replica thread must then not work yet, and
+     *     try again soon
+     */
+    public boolean awake() {
+        return turn.take();
+    }
+
+    private long untilNextMillis() {
+        long next = Math.min(Math.min(nextTickMillis, reaper.nextMillis()), memory.nextMillis());
+        if (requests.isPrimary()) {
+            next = Math.min(next, sessions.expired().nextMillis());
+        }
+        if (member != null) {
+            next = Math.min(next, member.nextMillis());
+        }
+        return Math.max(1, next - clock.monotonicMillis());
+    }
+
+    /** Adds a lane whose connections this replica answers. */
+    public void addLane(Mailbox lane) {
+        applier.addLane(lane);
+    }
+
+    /**
+     * Processes what waits.
+     *
+     * @return whether there was anything to do
+     */
+    public boolean work() {
+        nowMillis = clock.monotonicMillis();
+        boolean tick = nowMillis >= nextTickMillis;
+        if (tick) {
+            nextTickMillis = nowMillis + Math.min(options.tickMillis(), 1000);
+            events.tick(member == null ? Census.NONE : member.zab().census());
+        }
+        nowMicros = clock.monotonicMicros();
+        requests.time(nowMillis, nowMicros);
+        if (member != null) {
+            member.time(nowMillis);
+        }
+        memory.measure(nowMillis);
+        requests.processWaiting(INBOX_BATCH_MAX);
+        int taken = 0;
+        ReplicaMessage message;
+        while (taken < INBOX_BATCH_MAX && (message = inbox.poll()) != null) {
+            taken++;
+            handle(message);
+        }
+        if (taken > 0) {
+            stats.taken(taken);
+        }
+        boolean primary = requests.isPrimary();
+        if (tick) {
+            sessions.expireLocal(nowMillis);
+            if (primary) {
+                sessions.expire(nowMillis);
+            }
+        }
+        if (primary) {
+            sessions.expired().close(nowMillis, requests::closeSession);
+            reaper.run(nowMillis, clock.wallMillis(), requests::deleteContainer);
+        } else {
+            reaper.pass(nowMillis);
+        }
+        if (member != null) {
+            // Proposals are sent before they are on this server's own disk.
+            member.flush();
+        }
+        journal.flush();
+        settle(primary || requests.mode() == ServingMode.LEARNER);
+        memory.reclaim(nowMillis, applier.lanes());
+        if (member != null) {
+            member.readOn();
+        }
+        boolean output = applier.postOutput();
+        return taken > 0 || output || requests.canContinue();
+    }
+
+    /** Applies and answers everything that is due. */
+    void settle() {
+        settle(false);
+    }
+
+    private void settle(boolean mayWait) {
+        applier.run(nowMillis, mayWait);
+        if (requests.mode() != ServingMode.IDLE) {
+            // A snapshot may only have committed transactions. Without a quorum, delivered
+            // transactions may still be removed.
+            snapshots.consider(tree, journal, nowMillis);
+        }
+    }
+
+    /** Logs a transaction, and remembers it until it is applied. */
+    void append(QuorumMessage.Proposal proposal) {
+        journal.append(proposal);
+        snapshots.logged(proposal.txn().length());
+        applier.append(proposal, nowMicros);
+    }
+
+    private void handle(ReplicaMessage message) {
+        switch (message) {
+            case ClientRequest request -> requests.request(request);
+            case ReplicaMessage.Durable(long zxid) -> {
+                consensus.durable(zxid);
+                if (member != null) {
+                    member.synced(nowMillis);
+                }
+            }
+            case ReplicaMessage.OpenSession open -> requests.open(open);
+            case ReplicaMessage.Disconnected(ClientHandle connection) -> onDisconnected(connection);
+            case ReplicaMessage.Task(Runnable action) -> action.run();
+        }
+    }
+
+    private void onDisconnected(ClientHandle connection) {
+        connection.setGone();
+        sessions.detach(connection);
+        long stamp = treeLock.readLock();
+        try {
+            watches.removeAll(connection);
+        } finally {
+            treeLock.unlockRead(stamp);
+        }
+    }
+
+    /** Deletes the ephemerals of sessions that the recovered state does not know. */
+    public void closeOrphans() {
+        requests.closeOrphans();
+    }
+
+    /**
+     * If this server leads, proposes to change who belongs to the ensemble, as a request of {@code
+     * reconfig} does. The reason of a refusal is an event.
+     *
+     * @param joining the lines of servers that join or change; null for none
+     * @param leaving the numbers of servers that leave; null for none
+     * @param version the version of the membership that is changed
+     */
+    public void changeMembers(String joining, String leaving, long version) {
+        requests.changeMembers(joining, leaving, version);
+    }
+
+    /** What is measured. */
+    public ReplicaStats stats() {
+        return stats;
+    }
+
+    /** The digests kept for operators. */
+    public DigestHistory digests() {
+        return applier.digests();
+    }
+
+    /** The sessions, for operators. Replica thread only. */
+    public Sessions sessions() {
+        return sessions;
+    }
+
+    /** Does what consensus asks for in a single server. */
+    private final class Execution implements Effects {
+        @Override
+        public void append(QuorumMessage.Proposal proposal) {
+            Replica.this.append(proposal);
+        }
+
+        @Override
+        public void deliver(long zxid) {
+            applier.deliver(zxid);
+        }
+
+        @Override
+        public void reached(long token) {
+            barriers.reached(token);
+        }
+    }
+}

@@ -1,0 +1,281 @@
+package zabra.peer.replica;
+
+import java.util.List;
+import zabra.peer.ensemble.EnsemblePort;
+import zabra.peer.exchange.ClientHandle;
+import zabra.peer.exchange.Mailbox;
+import zabra.peer.exchange.SharedState;
+import zabra.peer.exchange.TreeLock;
+import zabra.peer.limits.Account;
+import zabra.peer.limits.Limit;
+import zabra.peer.limits.MemoryBudget;
+import zabra.peer.limits.MemoryKind;
+import zabra.peer.limits.MemoryLimits;
+import zabra.peer.limits.WatchLimit;
+import zabra.peer.port.PeerPorts;
+import zabra.protocol.quorum.QuorumMessage;
+import zabra.tree.DataTree;
+import zabra.tree.prepare.Preparer;
+import zabra.tree.watch.Watches;
+
+/**
+ * Charges what the replica keeps to the memory budget, and decides when the replica has to wait.
+ *
+ * <p>Waiting passes from stage to stage, back to the clients. If watch events or a snapshot take
+ * too much, no transaction is applied. If too many transactions wait to be applied or written, a
+ * leader proposes none, and a learner reads none. Requests then stay in flight, and the lanes stop
+ * reading sockets.
+ *
+ * <p>Replica thread only, unless a method says otherwise.
+ */
+public final class ReplicaMemory {
+    /** How often the replica looks again while it waits. */
+    private static final int RETRY_MILLIS = 2;
+
+    /** How often lanes check their slow clients. */
+    private static final int CHECK_MILLIS = 100;
+
+    /** Watchers may delay all writes of the server for this long at a time. */
+    public static final int EVENTS_WAIT_MILLIS = 1_000;
+
+    /** In that time they must read events that take this much memory. */
+    private static final int CATCH_UP_BYTES = 2 << 20;
+
+    /** The tree may grow again below this part of the limit. */
+    private static final int ROOM_PERCENT = 97;
+
+    private static final int SESSION_BYTES = 192;
+
+    /** A decoded transaction, and its places in queues. */
+    private static final int DECODED_BYTES = 160;
+
+    /** About a millisecond of work. */
+    private static final int COMPACT_STEPS = 64;
+
+    private final MemoryBudget budget;
+    private final MemoryLimits limits;
+    private final DataTree tree;
+    private final TreeLock treeLock;
+    private final Watches watches;
+    private final WatchLimit watchLimit;
+    private final Preparer preparer;
+    private final Sessions sessions;
+    private final PeerPorts ports;
+    private final Account log;
+    private final Account events;
+    private final long proposedBytesMax;
+
+    /** Null for a single server. */
+    private final EnsemblePort links;
+
+    private long unappliedBytes;
+    private long windowBytes;
+    private boolean congested;
+    private boolean hasImage;
+
+    /** {@link DataTree#retiredBytes} when no image was in use. */
+    private long retiredBefore;
+
+    private long measuredChunkBytes;
+    private long appliedSinceMeasured;
+    private long measuredMillis = Long.MIN_VALUE;
+    private long nextCheckMillis;
+    private boolean checking;
+    private boolean compacting;
+    private boolean snapshotTooLarge;
+
+    /** Nothing is applied until events take no more than this; the largest number if they fit. */
+    private long eventsTarget = Long.MAX_VALUE;
+
+    private long eventsDeadlineMillis;
+    private volatile boolean storeFull;
+    private volatile boolean heapFull;
+
+    ReplicaMemory(
+            SharedState shared,
+            Preparer preparer,
+            Sessions sessions,
+            PeerPorts ports,
+            EnsemblePort links) {
+        this.budget = shared.budget();
+        this.limits = budget.limits();
+        this.tree = shared.tree();
+        this.treeLock = shared.treeLock();
+        this.watches = shared.watches();
+        this.watchLimit = new WatchLimit(watches, budget);
+        this.preparer = preparer;
+        this.sessions = sessions;
+        this.ports = ports;
+        this.links = links;
+        this.log = budget.of(MemoryKind.LOG);
+        this.events = budget.of(MemoryKind.EVENTS);
+        this.proposedBytesMax = limits.proposedBytesMax();
+    }
+
+    MemoryBudget budget() {
+        return budget;
+    }
+
+    /** A transaction waits to be applied. */
+    void add(QuorumMessage.Proposal proposal) {
+        unappliedBytes += DECODED_BYTES + proposal.heapBytes();
+    }
+
+    /** It is applied, or will never be. */
+    void remove(QuorumMessage.Proposal proposal) {
+        long bytes = DECODED_BYTES + proposal.heapBytes();
+        unappliedBytes -= bytes;
+        appliedSinceMeasured += bytes;
+    }
+
+    /** The transactions that consensus keeps, whether they wait for something or not. */
+    void setWindowBytes(long bytes) {
+        windowBytes = bytes;
+    }
+
+    /** The heap is full of something that the budget does not know. Any thread. */
+    void setHeapFull(boolean full) {
+        heapFull = full;
+    }
+
+    /** Whether the tree must not grow. Any thread. */
+    boolean isFull() {
+        return storeFull || heapFull;
+    }
+
+    /** Whether a tree of the largest size fits beside this one. */
+    boolean hasRoomForAnotherTree() {
+        return tree.heapBytes() <= limits.workingBytes() / 2;
+    }
+
+    boolean mayPropose() {
+        long proposed = unappliedBytes + preparer.heapBytes();
+        return (proposed == 0 || proposed < proposedBytesMax)
+                && !isDiskBehind()
+                && !congested
+                && !preparer.isBlocked();
+    }
+
+    boolean isDiskBehind() {
+        return ports.journal().queuedBytes() >= log.max();
+    }
+
+    /**
+     * Whether a learner may read more from its leader. Transactions that wait for their commits are
+     * no reason to stop, because the commits have to be read.
+     */
+    boolean mayReceive() {
+        return !isDiskBehind() && (mayApply() || unappliedBytes < log.max());
+    }
+
+    boolean mayApply() {
+        return !snapshotTooLarge && eventsTarget == Long.MAX_VALUE;
+    }
+
+    /** Whether so much was applied that {@link #measure} must come before more. */
+    boolean isStale() {
+        return appliedSinceMeasured > limits.workingBytes() / 64
+                || (hasImage && tree.chunkBytes() != measuredChunkBytes);
+    }
+
+    /** Updates the accounts and the decisions, if time has passed or much has happened. */
+    void measure(long nowMillis) {
+        if (nowMillis < measuredMillis + RETRY_MILLIS && !isStale()) {
+            return;
+        }
+        measuredMillis = nowMillis;
+        measuredChunkBytes = tree.chunkBytes();
+        appliedSinceMeasured = 0;
+        long waiting = Math.max(unappliedBytes, ports.journal().queuedBytes());
+        log.set(waiting + preparer.heapBytes());
+        budget.of(MemoryKind.WINDOW).set(Math.max(0, windowBytes - waiting));
+        budget.of(MemoryKind.TREE).set(tree.heapBytes());
+        budget.of(MemoryKind.WATCHES).set(watches.heapBytes());
+        budget.of(MemoryKind.SESSIONS)
+                .set((long) SESSION_BYTES * (sessions.tracker().count() + sessions.localCount()));
+        if (links != null) {
+            budget.of(MemoryKind.LINKS).set(links.queuedBytes());
+            congested = links.isCongested();
+        }
+        hasImage = ports.snapshots().isBusy() || (links != null && links.isSendingState());
+        if (!hasImage || tree.retiredBytes() < retiredBefore) {
+            retiredBefore = tree.retiredBytes();
+        }
+        Account snapshot = budget.of(MemoryKind.SNAPSHOT);
+        snapshot.set(tree.retiredBytes() - retiredBefore);
+        budget.divide();
+
+        // Requests, replies and the log still grow to their limits after this.
+        boolean exceeded = budget.freeBytes() < limits.workingBytes() / 4;
+        snapshotTooLarge = exceeded && snapshot.isFull();
+        decideOnEvents(exceeded, nowMillis);
+        if (!tree.isUnloaded()) {
+            decideOnGrowth();
+        }
+    }
+
+    /**
+     * Watchers must catch up by a real amount, or the slowest would set the pace for all clients.
+     */
+    private void decideOnEvents(boolean exceeded, long nowMillis) {
+        if (events.used() <= eventsTarget) {
+            eventsTarget = Long.MAX_VALUE;
+        }
+        if (eventsTarget == Long.MAX_VALUE && exceeded && events.isFull()) {
+            eventsTarget = events.used() - Math.min(limits.workingBytes() / 16, CATCH_UP_BYTES);
+            eventsDeadlineMillis = nowMillis + EVENTS_WAIT_MILLIS;
+        }
+    }
+
+    private void decideOnGrowth() {
+        long stored = budget.storedBytes();
+        long max = limits.storedBytesMax();
+        boolean full = stored >= (storeFull ? max / 100 * ROOM_PERCENT : max);
+        if (full != storeFull) {
+            storeFull = full;
+            ports.events().storeFull(full, stored, max);
+        }
+    }
+
+    /**
+     * Frees what can be freed: the space of deleted znodes, and what stalled or greedy clients
+     * keep.
+     */
+    void reclaim(long nowMillis, List<Mailbox> lanes) {
+        compacting = storeFull && !hasImage && compact();
+        if (nowMillis < nextCheckMillis) {
+            return;
+        }
+        nextCheckMillis = nowMillis + CHECK_MILLIS;
+        watches.shrink();
+        if (watchLimit.toDisconnect() instanceof ClientHandle greedy) {
+            greedy.disconnect(Limit.WATCHER);
+        }
+        long eventBytesMax = nowMillis >= eventsDeadlineMillis ? eventsTarget : Long.MAX_VALUE;
+        checking = false;
+        for (Mailbox lane : lanes) {
+            checking |= lane.checkSlowClients(eventBytesMax, lanes.size());
+        }
+    }
+
+    private boolean compact() {
+        long stamp = treeLock.writeLock();
+        try {
+            boolean more = true;
+            for (int i = 0; more && i < COMPACT_STEPS; i++) {
+                more = tree.compact();
+            }
+            return more;
+        } finally {
+            treeLock.unlockWrite(stamp);
+        }
+    }
+
+    /** When the replica must look again although no message has come. */
+    long nextMillis() {
+        if (compacting || congested || !mayApply()) {
+            return measuredMillis + RETRY_MILLIS;
+        }
+        return checking || storeFull ? nextCheckMillis : Long.MAX_VALUE;
+    }
+}

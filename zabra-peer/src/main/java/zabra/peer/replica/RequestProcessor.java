@@ -1,0 +1,522 @@
+package zabra.peer.replica;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import zabra.consensus.Consensus;
+import zabra.consensus.zab.Link;
+import zabra.peer.ensemble.MemberOptions;
+import zabra.peer.ensemble.PeerLink;
+import zabra.peer.ensemble.RareBranch;
+import zabra.peer.exchange.ClientRequest;
+import zabra.peer.exchange.ReplicaMessage;
+import zabra.peer.exchange.Route;
+import zabra.peer.limits.Limit;
+import zabra.peer.limits.MemoryKind;
+import zabra.peer.limits.MemoryLimits;
+import zabra.peer.port.Clock;
+import zabra.peer.port.PeerEvents;
+import zabra.peer.stats.ReplicaStats;
+import zabra.protocol.ErrorCode;
+import zabra.protocol.HeapBytes;
+import zabra.protocol.Id;
+import zabra.protocol.JuteWriter;
+import zabra.protocol.OpCode;
+import zabra.protocol.Slice;
+import zabra.protocol.quorum.QuorumMessage;
+import zabra.protocol.txn.LoggedTxn;
+import zabra.protocol.txn.RequestRecord;
+import zabra.protocol.txn.Txn;
+import zabra.protocol.txn.TxnEncoder;
+import zabra.tree.DataTree;
+import zabra.tree.prepare.EphemeralWish;
+import zabra.tree.prepare.Prepared;
+import zabra.tree.prepare.Preparer;
+import zabra.tree.prepare.WriteRequest;
+
+/**
+ * Accepts requests: makes transactions of them if this server is primary, or forwards them to the
+ * leader. Replica thread only.
+ */
+final class RequestProcessor {
+    private static final List<Id> SERVER_ITSELF = List.of(new Id("super", ""));
+    private static final RequestRecord NO_BODY = RequestRecord.copyOf(new byte[0]);
+    private static final int READ_ONLY_AFTER_MILLIS_MIN = 2000;
+
+    private final DataTree tree;
+    private final Preparer preparer;
+    private final Consensus consensus;
+    private final Sessions sessions;
+    private final Applier applier;
+    private final PendingSyncs barriers;
+    private final LeaderLink uplink;
+    private final MemberOptions clients;
+    private final Clock clock;
+    private final ReplicaOptions options;
+    private final ReplicaStats stats;
+    private final ReplicaMemory memory;
+    private final PeerEvents events;
+    private final WaitingRequests waiting;
+    private final TxnEncoder encoder = new TxnEncoder();
+
+    /** Clients that connected while nobody was served. They wait a little for a leader. */
+    private final ArrayDeque<ReplicaMessage.OpenSession> early = new ArrayDeque<>();
+
+    private final ArrayDeque<Long> earlyUntil = new ArrayDeque<>();
+
+    /** When clients may read though there is no quorum. */
+    private long readOnlyAtMillis = Long.MAX_VALUE;
+
+    /** Changed by the replica thread, read by any. */
+    private volatile ServingMode mode;
+
+    private long nowMillis;
+    private long nowMicros;
+
+    /**
+     * @param uplink null for a single server
+     * @param clients how a member of an ensemble treats clients
+     */
+    RequestProcessor(
+            ReplicaParts parts,
+            ReplicaOptions options,
+            Consensus consensus,
+            LeaderLink uplink,
+            MemberOptions clients) {
+        this.tree = parts.tree();
+        this.preparer = parts.preparer();
+        this.consensus = consensus;
+        this.sessions = parts.sessions();
+        this.applier = parts.applier();
+        this.barriers = parts.barriers();
+        this.uplink = uplink;
+        this.clients = clients;
+        this.clock = parts.ports().clock();
+        this.options = options;
+        this.stats = parts.stats();
+        this.memory = parts.memory();
+        this.events = parts.ports().events();
+        this.waiting = new WaitingRequests(memory.budget().of(MemoryKind.FORWARDED));
+        this.mode = uplink == null ? ServingMode.PRIMARY : ServingMode.IDLE;
+    }
+
+    ServingMode mode() {
+        return mode;
+    }
+
+    /** Whether this server makes transactions. */
+    boolean isPrimary() {
+        return mode == ServingMode.PRIMARY && consensus.isPrimary();
+    }
+
+    /** Sets the monotonic time of the turn that begins. */
+    void time(long now, long micros) {
+        nowMillis = now;
+        nowMicros = micros;
+        if (mode == ServingMode.IDLE && now >= readOnlyAtMillis) {
+            mode = ServingMode.READ_ONLY;
+            admitEarly();
+        }
+        while (!early.isEmpty() && earlyUntil.getFirst() <= now) {
+            earlyUntil.removeFirst();
+            sessions.reject(early.removeFirst());
+        }
+    }
+
+    /** From now on this server is part of an established epoch, as leader or learner. */
+    void serve(ServingMode serving) {
+        if (mode == ServingMode.READ_ONLY) {
+            events.took(RareBranch.READ_ONLY_UNTIL_ESTABLISHED);
+            // These clients had read-only sessions of this server. They reconnect for real ones.
+            stopServing();
+        }
+        boolean held = mode == ServingMode.HOLDING;
+        mode = serving;
+        if (serving == ServingMode.PRIMARY) {
+            preparer.reset();
+            sessions.becomeLeader();
+            closeOrphans();
+        }
+        readOnlyAtMillis = Long.MAX_VALUE;
+        if (held) {
+            resumeHeld();
+        }
+        admitEarly();
+    }
+
+    /** Processes the requests that were held, in their order, as if they came now. */
+    private void resumeHeld() {
+        sessions.pending().creating().forEach(this::createInOrder);
+        sessions.pending().takeRevalidating().forEach(this::open);
+        for (ClientRequest held : applier.takePending()) {
+            if (held.refusal() != null) {
+                inOrder(() -> applier.add(held));
+            } else {
+                request(held);
+            }
+        }
+    }
+
+    private void admitEarly() {
+        earlyUntil.clear();
+        for (int left = early.size(); left > 0; left--) {
+            open(early.removeFirst());
+        }
+    }
+
+    /**
+     * Another leader takes over. Requests that have not become transactions by now have reached
+     * nobody. They wait, and so do new ones.
+     */
+    void hold() {
+        mode = ServingMode.HOLDING;
+        processWaiting(Integer.MAX_VALUE);
+        barriers.abandon();
+    }
+
+    /** Accepts no more requests. Accepted ones are still answered. */
+    void leave() {
+        mode = ServingMode.LEAVING;
+    }
+
+    /** Disconnects all clients. None learns what happened to its open requests. */
+    void stopServing() {
+        mode = ServingMode.IDLE;
+        processWaiting(Integer.MAX_VALUE);
+        preparer.reset();
+        readOnlyAtMillis = Long.MAX_VALUE;
+        barriers.abandon();
+        applier.abandon();
+        sessions.disconnectAll();
+    }
+
+    /** There is no leader any more. After a while clients may read, if this is allowed. */
+    void lookForLeader() {
+        if (clients.readOnly()) {
+            readOnlyAtMillis =
+                    nowMillis + Math.max(READ_ONLY_AFTER_MILLIS_MIN, options.tickMillis());
+        }
+    }
+
+    // ---- waiting for memory
+
+    private boolean isBlocked() {
+        return isPrimary() && !memory.mayPropose();
+    }
+
+    private boolean mustWait() {
+        return !waiting.isEmpty() || isBlocked();
+    }
+
+    private void inOrder(Runnable process) {
+        if (mustWait()) {
+            waiting.add(process);
+        } else {
+            process.run();
+        }
+    }
+
+    /** Whether {@link #processWaiting} has something to do. */
+    boolean canContinue() {
+        return !waiting.isEmpty() && !isBlocked();
+    }
+
+    /** Processes requests that had to wait, while there is room, but no more than {@code max}. */
+    void processWaiting(int max) {
+        for (int i = 0; i < max && canContinue(); i++) {
+            waiting.processFirst();
+        }
+    }
+
+    // ---- clients
+
+    void request(ClientRequest request) {
+        if (mustWait()) {
+            waiting.add(() -> process(request));
+        } else {
+            process(request);
+        }
+    }
+
+    private void process(ClientRequest request) {
+        Route route = Route.of(request.op());
+        stats.waited(nowMicros - request.receivedMicros());
+        if (mode == ServingMode.IDLE || mode == ServingMode.LEAVING) {
+            applier.add(request.refused(ErrorCode.SESSIONMOVED));
+        } else if (request.op() == OpCode.CLOSE_SESSION && sessions.isLocal(request.sessionId())) {
+            sessions.closedLocal(request.sessionId());
+            applier.add(request.refused(ErrorCode.OK));
+        } else if (mode == ServingMode.READ_ONLY && route != Route.READ && route != Route.UNKNOWN) {
+            applier.add(request.refused(ErrorCode.NOTREADONLY));
+        } else if (options.throttledOpWaitMillis() > 0
+                && request.op() != OpCode.CLOSE_SESSION
+                && nowMicros - request.receivedMicros() > options.throttledOpWaitMillis() * 1000L) {
+            stats.throttled();
+            applier.add(request.refused(ErrorCode.THROTTLEDOP));
+        } else if (route == Route.UNKNOWN) {
+            applier.add(request.refused(ErrorCode.UNIMPLEMENTED));
+        } else if (request.op() == OpCode.SYNC) {
+            sync(request);
+        } else if (route == Route.READ) {
+            applier.add(request.reading());
+        } else if (isRefusedLocal(request)) {
+            applier.add(request.refused(ErrorCode.EPHEMERALONLOCALSESSION));
+        } else if (isPrimary()) {
+            stats.wrote(request, tree);
+            write(request);
+        } else {
+            stats.wrote(request, tree);
+            // While the leader hands over, the request is only held.
+            applier.add(request.forwarded());
+            if (mode == ServingMode.LEARNER) {
+                forward(request);
+            }
+        }
+    }
+
+    /**
+     * A local session cannot own an ephemeral, so it must become a global one first.
+     *
+     * @return whether this is not allowed. A multi is left to the leader, which refuses its parts
+     */
+    private boolean isRefusedLocal(ClientRequest request) {
+        if (!sessions.isLocal(request.sessionId())
+                || !EphemeralWish.isIn(request.op(), request.body())) {
+            return false;
+        }
+        if (!clients.upgrading()) {
+            return request.op() != OpCode.MULTI;
+        }
+        create(request.sessionId(), sessions.upgrade(request.sessionId(), request.connection()));
+        return false;
+    }
+
+    private void sync(ClientRequest request) {
+        applier.add(request.synchronizing());
+        if (mode == ServingMode.LEARNER) {
+            forward(request);
+        } else if (isPrimary()) {
+            barriers.add(request, applier.appended(), consensus);
+        }
+    }
+
+    private void forward(ClientRequest request) {
+        request.body().share();
+        uplink.toLeader(
+                new QuorumMessage.Request(
+                        request.sessionId(),
+                        request.xid(),
+                        request.op().code(),
+                        request.body(),
+                        request.identities()));
+    }
+
+    private void write(ClientRequest request) {
+        Prepared made = prepare(request);
+        if (made.txn() == null) {
+            applier.add(request.refused(made.refusal()));
+            return;
+        }
+        Slice encoded;
+        if (applier.needsBody(request)) {
+            encoded = encoder.encode(made.txn());
+        } else {
+            encoded = encoder.encode(made.txn(), request.body());
+            request.forgetBody();
+        }
+        applier.add(request.proposed(made.txn().zxid()));
+        consensus.propose(new QuorumMessage.Proposal(made.txn(), encoded));
+    }
+
+    private Prepared prepare(WriteRequest request) {
+        preparer.setFull(memory.isFull());
+        Prepared made = preparer.prepare(request, consensus.nextZxid(), clock.wallMillis());
+        if (made.txn() != null
+                && made.txn().txn() instanceof Txn.Failed(int error)
+                && error == ErrorCode.QUOTAEXCEEDED.code()) {
+            stats.exceededQuota(request, tree);
+        }
+        return made;
+    }
+
+    private void propose(LoggedTxn txn) {
+        consensus.propose(new QuorumMessage.Proposal(txn, encoder.encode(txn)));
+    }
+
+    void open(ReplicaMessage.OpenSession open) {
+        if (mode == ServingMode.IDLE
+                || mode == ServingMode.LEAVING
+                || mode == ServingMode.HOLDING) {
+            early.add(open);
+            earlyUntil.add(nowMillis + options.tickMillis());
+            return;
+        }
+        if (open.sessionId() == 0 && memory.budget().of(MemoryKind.SESSIONS).isFull()) {
+            events.limitReached(Limit.SESSIONS, open.connection().remoteAddress());
+            sessions.reject(open);
+            return;
+        }
+        switch (sessions.open(open, mode)) {
+            case CREATE -> createInOrder(open.connection().sessionId(), open.timeoutMillis());
+            case VALIDATE ->
+                    uplink.toLeader(
+                            new QuorumMessage.Revalidate(open.sessionId(), open.timeoutMillis()));
+            case ANSWERED -> {}
+        }
+    }
+
+    private void createInOrder(long sessionId, int timeoutMillis) {
+        inOrder(() -> create(sessionId, timeoutMillis));
+    }
+
+    private void create(long sessionId, int timeoutMillis) {
+        // If another leader takes over before the session is created, it is requested again.
+        sessions.pending().creating(sessionId, timeoutMillis);
+        RequestRecord body = record(new JuteWriter(4).writeInt(timeoutMillis));
+        if (mode == ServingMode.LEARNER) {
+            uplink.toLeader(
+                    new QuorumMessage.Request(
+                            sessionId, 0, OpCode.CREATE_SESSION.code(), body, null));
+        } else if (mode == ServingMode.PRIMARY) {
+            proposeOwn(sessionId, OpCode.CREATE_SESSION, body);
+        }
+    }
+
+    // ---- learners
+
+    /** A request that a learner forwarded. Each one except a sync becomes a transaction. */
+    void forwarded(PeerLink learner, QuorumMessage.Request request) {
+        if (!mustWait()) {
+            process(learner, request);
+            return;
+        }
+        long cost =
+                ClientRequest.cost(
+                        request.body().length(),
+                        request.authInfo() == null
+                                ? 0
+                                : HeapBytes.ofIdentities(request.authInfo()));
+        if (cost <= MemoryLimits.SMALL_BYTES || !waiting.isFull()) {
+            waiting.add(learner, cost, () -> process(learner, request));
+            return;
+        }
+        long sessionId = request.sessionId();
+        int xid = request.cxid();
+        int op = request.opCode();
+        if (op == OpCode.SYNC.code() || op == OpCode.CLOSE_SESSION.code()) {
+            // These cannot fail, and need neither a body nor identities.
+            QuorumMessage.Request bare =
+                    new QuorumMessage.Request(sessionId, xid, op, NO_BODY, List.of());
+            waiting.add(learner, ClientRequest.cost(0, 0), () -> process(learner, bare));
+        } else {
+            events.limitReached(Limit.FORWARDED, learner.remoteAddress());
+            waiting.add(
+                    learner,
+                    ClientRequest.cost(0, 0),
+                    () -> fail(sessionId, xid, ErrorCode.SYSTEMERROR));
+        }
+    }
+
+    void learnerLost(Link learner) {
+        waiting.removeAll(learner);
+    }
+
+    private void process(Link learner, QuorumMessage.Request request) {
+        OpCode op = OpCode.of(request.opCode());
+        if (!isPrimary()) {
+            return;
+        }
+        if (op == OpCode.SYNC) {
+            barriers.add(learner, consensus);
+            return;
+        }
+        if (op == OpCode.CREATE_SESSION) {
+            sessions.openedElsewhere(request, learner);
+        }
+        ErrorCode refusal = ErrorCode.UNIMPLEMENTED;
+        if (Route.of(op) == Route.ORDERED || op == OpCode.CREATE_SESSION) {
+            Prepared made =
+                    prepare(
+                            new WriteRequest.Indirect(
+                                    request.sessionId(),
+                                    learner,
+                                    request.cxid(),
+                                    op,
+                                    request.body(),
+                                    request.authInfo() == null
+                                            ? SERVER_ITSELF
+                                            : request.authInfo()));
+            if (made.txn() != null) {
+                consensus.propose(
+                        new QuorumMessage.Proposal(
+                                made.txn(), encoder.encode(made.txn(), request.body())));
+                return;
+            }
+            refusal = made.refusal();
+        }
+        fail(request.sessionId(), request.cxid(), refusal);
+    }
+
+    private void fail(long sessionId, int xid, ErrorCode error) {
+        if (isPrimary()) {
+            propose(
+                    new LoggedTxn(
+                            sessionId,
+                            xid,
+                            consensus.nextZxid(),
+                            clock.wallMillis(),
+                            Txn.Failed.of(error)));
+        }
+    }
+
+    // ---- the server's own
+
+    void closeSession(long sessionId) {
+        inOrder(() -> proposeOwn(sessionId, OpCode.CLOSE_SESSION, NO_BODY));
+    }
+
+    void deleteContainer(String path) {
+        inOrder(() ->
+                proposeOwn(0, OpCode.DELETE_CONTAINER, record(new JuteWriter().writeString(path))));
+    }
+
+    void changeMembers(String joining, String leaving, long version) {
+        JuteWriter body =
+                new JuteWriter()
+                        .writeString(joining)
+                        .writeString(leaving)
+                        .writeString(null)
+                        .writeLong(version);
+        inOrder(() -> proposeOwn(0, OpCode.RECONFIG, record(body)));
+    }
+
+    private static RequestRecord record(JuteWriter body) {
+        return RequestRecord.copyOf(body.array(), 0, body.position());
+    }
+
+    private void proposeOwn(long sessionId, OpCode op, RequestRecord body) {
+        if (!isPrimary()) {
+            return;
+        }
+        Prepared made =
+                prepare(new WriteRequest.Indirect(sessionId, null, 0, op, body, SERVER_ITSELF));
+        if (made.txn() != null) {
+            propose(made.txn());
+        }
+    }
+
+    /**
+     * Deletes ephemerals without a session, which some snapshots of other servers have. It uses
+     * ordinary transactions, and never edits the tree directly.
+     */
+    void closeOrphans() {
+        List<Long> orphans = new ArrayList<>();
+        tree.forEachEphemeralOwner((sessionId, _) -> {
+            if (!tree.sessions().containsKey(sessionId)) {
+                orphans.add(sessionId);
+            }
+        });
+        orphans.sort(null);
+        orphans.forEach(this::closeSession);
+    }
+}

@@ -1,0 +1,17 @@
+package zabra.peer.replica;
+
+/** What a server does with requests. */
+public enum ServingMode {
+    /** It makes transactions of them: it is a single server, or leads. */
+    PRIMARY,
+    /** It forwards them to the leader. */
+    LEARNER,
+    /** It finishes the accepted requests, and accepts no more. */
+    LEAVING,
+    /** The leader is handing over to another one: requests wait for the new leader. */
+    HOLDING,
+    /** It has no quorum: clients that accept this may read. */
+    READ_ONLY,
+    /** It has no quorum: no client is served. */
+    IDLE
+}

@@ -1,0 +1,453 @@
+package zabra.peer.replica;
+
+import java.util.ArrayList;
+import java.util.List;
+import zabra.consensus.zab.Link;
+import zabra.peer.ensemble.MemberOptions;
+import zabra.peer.exchange.ClientHandle;
+import zabra.peer.exchange.OpenStep;
+import zabra.peer.exchange.OutputBatch;
+import zabra.peer.exchange.ReplicaMessage;
+import zabra.peer.port.Clock;
+import zabra.peer.port.PeerEvents;
+import zabra.peer.port.PeerPorts;
+import zabra.protocol.ConnectResponse;
+import zabra.protocol.ErrorCode;
+import zabra.protocol.JuteReader;
+import zabra.protocol.JuteWriter;
+import zabra.protocol.quorum.QuorumMessage;
+import zabra.protocol.quorum.SessionTouch;
+import zabra.tree.DataTree;
+import zabra.tree.prepare.SessionCheck;
+import zabra.tree.session.LongMap;
+import zabra.tree.session.SessionIds;
+import zabra.tree.session.SessionPassword;
+import zabra.tree.session.SessionTracker;
+
+/**
+ * Opens, moves, expires and closes sessions. It has the tracker, and the connections of the
+ * sessions. Replica thread only.
+ */
+public final class Sessions implements SessionCheck {
+    /** What the replica must do to open a session. */
+    enum Opening {
+        /** Propose createSession for the id of the connection. */
+        CREATE,
+        /** Ask the leader whether the session is alive. */
+        VALIDATE,
+        /** Nothing: the client has its answer. */
+        ANSWERED
+    }
+
+    private static final String UNKNOWN = "it is unknown, expired or closed";
+
+    private final DataTree tree;
+    private final SessionTracker tracker;
+    private final SessionIds ids;
+    private final Clock clock;
+    private final PeerEvents events;
+
+    private final PendingSessions pending = new PendingSessions();
+
+    /** Sessions that are marked as closing, but not closed by a transaction yet. */
+    private final ExpiredSessions expired = new ExpiredSessions();
+
+    /** Sessions whose clients are connected to this server. */
+    private final LongMap<ClientHandle> attachedHere = new LongMap<>();
+
+    /** The time at which the leader was last told about active sessions. */
+    private long toldMillis;
+
+    /** Sessions that only this server knows. */
+    private final SessionTracker local;
+
+    private final MemberOptions options;
+
+    Sessions(DataTree tree, PeerPorts ports, MemberOptions options, int tickMillis, int serverId) {
+        this.tree = tree;
+        this.options = options;
+        this.clock = ports.clock();
+        this.events = ports.events();
+        this.tracker = new SessionTracker(tickMillis);
+        this.local = new SessionTracker(tickMillis);
+        this.ids = new SessionIds(serverId, clock.wallMillis());
+        long now = clock.monotonicMillis();
+        // After a start every session has its full timeout.
+        tree.sessions().forEach((id, timeoutMillis) -> tracker.add(id, timeoutMillis, now));
+    }
+
+    public SessionTracker tracker() {
+        return tracker;
+    }
+
+    /**
+     * {@inheritDoc}
+     *
+     * <p>With local sessions, a session that this server does not know belongs to another server,
+     * which has checked it.
+     */
+    @Override
+    public ErrorCode check(long sessionId, Object attachment) {
+        ErrorCode refusal = tracker.check(sessionId, attachment);
+        return refusal != ErrorCode.OK && options.localSessions() && tracker.get(sessionId) == null
+                ? ErrorCode.OK
+                : refusal;
+    }
+
+    @Override
+    public ErrorCode checkOwner(long sessionId, Object attachment) {
+        return local.get(sessionId) != null
+                ? ErrorCode.EPHEMERALONLOCALSESSION
+                : tracker.check(sessionId, attachment);
+    }
+
+    @Override
+    public void setClosing(long sessionId) {
+        tracker.setClosing(sessionId);
+    }
+
+    Opening open(ReplicaMessage.OpenSession open, ServingMode mode) {
+        ClientHandle connection = open.connection();
+        if (open.lastZxidSeen() > tree.lastZxid()) {
+            events.clientAhead(connection.remoteAddress(), open.lastZxidSeen(), tree.lastZxid());
+            connection.abort();
+            return Opening.ANSWERED;
+        }
+        if (mode == ServingMode.READ_ONLY) {
+            openForReading(open);
+            return Opening.ANSWERED;
+        }
+        if (open.sessionId() == 0) {
+            long sessionId = ids.next();
+            if (options.localSessions()) {
+                openLocal(sessionId, open, false);
+                return Opening.ANSWERED;
+            }
+            attach(tracker, track(tracker, sessionId, open), open);
+            pending.open(sessionId, open);
+            return Opening.CREATE;
+        }
+        return reopen(open, mode);
+    }
+
+    private SessionTracker.Session track(
+            SessionTracker by, long sessionId, ReplicaMessage.OpenSession open) {
+        return by.add(sessionId, open.timeoutMillis(), clock.monotonicMillis());
+    }
+
+    private void openLocal(long sessionId, ReplicaMessage.OpenSession open, boolean readOnly) {
+        attach(local, track(local, sessionId, open), open);
+        answer(open, sessionId, readOnly);
+    }
+
+    /** Meanwhile a session of the ensemble could expire without this server knowing. */
+    private void openForReading(ReplicaMessage.OpenSession open) {
+        if (!open.readOnly()) {
+            reject(open);
+        } else if (open.sessionId() == 0) {
+            openLocal(ids.next(), open, true);
+        } else if (local.get(open.sessionId()) != null && isPasswordRight(open)) {
+            openLocal(open.sessionId(), open, true);
+        } else {
+            reject(open);
+        }
+    }
+
+    private static boolean isPasswordRight(ReplicaMessage.OpenSession open) {
+        return SessionPassword.matches(open.sessionId(), open.password());
+    }
+
+    private Opening reopen(ReplicaMessage.OpenSession open, ServingMode mode) {
+        SessionTracker.Session session = tracker.get(open.sessionId());
+        boolean known =
+                session != null && !session.isClosing() && !pending.isOpening(open.sessionId());
+        if (!isPasswordRight(open)) {
+            // The present connection stays, because a wrong password must not disconnect it.
+            refuse(open, known ? "the password is wrong" : UNKNOWN);
+        } else if (open.step() == OpenStep.BEFORE_LOGIN && (known || isLocal(open.sessionId()))) {
+            answer(open, open.sessionId(), false);
+        } else if (local.get(open.sessionId()) != null) {
+            move(local, local.get(open.sessionId()), open);
+        } else if (mode == ServingMode.LEARNER) {
+            // Only the leader knows, because this server's state may be behind.
+            pending.revalidate(open);
+            return Opening.VALIDATE;
+        } else if (known) {
+            move(tracker, session, open);
+        } else {
+            refuse(open, UNKNOWN);
+        }
+        return Opening.ANSWERED;
+    }
+
+    /** The leader's answer for the oldest request. */
+    void revalidated(long sessionId, boolean valid) {
+        ReplicaMessage.OpenSession open = pending.revalidated(sessionId);
+        if (valid) {
+            move(tracker, track(tracker, sessionId, open), open);
+        } else {
+            refuse(open, UNKNOWN);
+        }
+    }
+
+    private void move(
+            SessionTracker by, SessionTracker.Session session, ReplicaMessage.OpenSession open) {
+        if (session.attachment() instanceof ClientHandle old && old != open.connection()) {
+            old.abort();
+        }
+        attach(by, session, open);
+        answer(open, open.sessionId(), false);
+    }
+
+    private void attach(
+            SessionTracker by, SessionTracker.Session session, ReplicaMessage.OpenSession open) {
+        ClientHandle connection = open.connection();
+        by.attach(session.id(), connection, open.timeoutMillis(), clock.monotonicMillis());
+        connection.attached(session);
+        if (!connection.isGone()) {
+            attachedHere.put(session.id(), connection);
+        }
+    }
+
+    private void refuse(ReplicaMessage.OpenSession open, String why) {
+        events.sessionRefused(open.sessionId(), why);
+        if (open.step() == OpenStep.AFTER_LOGIN) {
+            // The client has its ConnectResponse. It gets the refusal when it connects again.
+            reject(open);
+            return;
+        }
+        OutputBatch batch = open.connection().batch();
+        JuteWriter out = batch.frames;
+        int frame = out.beginFrame();
+        ConnectResponse.refused(open.hasReadOnly()).write(out);
+        out.endFrame(frame);
+        batch.mark(open.connection(), OutputBatch.Kind.CLOSE);
+    }
+
+    private void answer(ReplicaMessage.OpenSession open, long sessionId, boolean readOnly) {
+        OutputBatch batch = open.connection().batch();
+        if (open.step() == OpenStep.AFTER_LOGIN) {
+            batch.mark(open.connection(), OutputBatch.Kind.OPENED);
+            return;
+        }
+        events.sessionOpened(sessionId, open.timeoutMillis());
+        JuteWriter out = batch.frames;
+        int frame = out.beginFrame();
+        new ConnectResponse(
+                        0,
+                        open.timeoutMillis(),
+                        sessionId,
+                        SessionPassword.of(sessionId),
+                        open.hasReadOnly(),
+                        readOnly)
+                .write(out);
+        out.endFrame(frame);
+        batch.mark(open.connection(), OutputBatch.Kind.OPENED);
+    }
+
+    /** A createSession was applied. If its client is connected here, it gets its answer. */
+    void created(long sessionId, int timeoutMillis) {
+        tracker.add(sessionId, timeoutMillis, clock.monotonicMillis());
+        ReplicaMessage.OpenSession open = pending.created(sessionId);
+        if (open != null) {
+            answer(open, sessionId, false);
+        }
+    }
+
+    /** A connection is closed. Its session lives until it expires. */
+    void detach(ClientHandle connection) {
+        if (connection.sessionId() != 0) {
+            tracker.detach(connection.sessionId(), connection);
+            local.detach(connection.sessionId(), connection);
+            if (attachedHere.get(connection.sessionId()) == connection) {
+                attachedHere.remove(connection.sessionId());
+            }
+        }
+    }
+
+    /** Whether only this server knows the session. */
+    boolean isLocal(long sessionId) {
+        return local.get(sessionId) != null;
+    }
+
+    /**
+     * The local session becomes a global one: its createSession must be proposed.
+     *
+     * @return its timeout
+     */
+    int upgrade(long sessionId, ClientHandle connection) {
+        int timeoutMillis = local.get(sessionId).timeoutMillis();
+        local.remove(sessionId);
+        long now = clock.monotonicMillis();
+        SessionTracker.Session global = tracker.add(sessionId, timeoutMillis, now);
+        tracker.attach(sessionId, connection, timeoutMillis, now);
+        connection.attached(global);
+        return timeoutMillis;
+    }
+
+    /** The client has closed its local session. */
+    void closedLocal(long sessionId) {
+        events.sessionClosed(sessionId);
+        local.remove(sessionId);
+        attachedHere.remove(sessionId);
+    }
+
+    /** The number of local sessions. */
+    public int localCount() {
+        return local.count();
+    }
+
+    /** Ends the local sessions that have expired. */
+    void expireLocal(long nowMillis) {
+        local.expire(
+                nowMillis,
+                sessionId -> {
+                    SessionTracker.Session session = local.get(sessionId);
+                    events.sessionExpired(sessionId, session.timeoutMillis());
+                    if (session.attachment() instanceof ClientHandle connection) {
+                        connection.abort();
+                    }
+                    closedLocal(sessionId);
+                });
+    }
+
+    /** Whether the session's client is connected to this server. */
+    boolean isAttachedHere(long sessionId) {
+        return attachedHere.containsKey(sessionId);
+    }
+
+    /** Disconnects the client without an answer, because nobody is served here at the moment. */
+    void reject(ReplicaMessage.OpenSession open) {
+        open.connection().abort();
+    }
+
+    /** Nobody is served here from now on. */
+    void disconnectAll() {
+        attachedHere.forEach(ClientHandle::abort);
+        attachedHere.clear();
+        pending.takeAll().forEach(this::reject);
+    }
+
+    /** Clients whose sessions are not open yet. */
+    PendingSessions pending() {
+        return pending;
+    }
+
+    // ---- the leader
+
+    /**
+     * This server leads from now on. Every session gets its full timeout. Where the clients are
+     * connected is not known, because they may have moved under other leaders.
+     */
+    void becomeLeader() {
+        matchState();
+        List<Long> elsewhere = new ArrayList<>();
+        tracker.forEach(session -> {
+            if (!attachedHere.containsKey(session.id())) {
+                elsewhere.add(session.id());
+            }
+        });
+        elsewhere.forEach(tracker::disown);
+        expired.clear();
+        tracker.restart(clock.monotonicMillis());
+    }
+
+    /** The state was replaced: the tracker gets exactly its sessions. */
+    void matchState() {
+        long now = clock.monotonicMillis();
+        List<Long> gone = new ArrayList<>();
+        tracker.forEach(session -> {
+            if (!tree.sessions().containsKey(session.id()) && !pending.isCreating(session.id())) {
+                gone.add(session.id());
+            }
+        });
+        gone.forEach(tracker::remove);
+        tree.sessions().forEach((id, timeoutMillis) -> tracker.add(id, timeoutMillis, now));
+    }
+
+    /** A client of a learner asks for a new session. */
+    void openedElsewhere(QuorumMessage.Request request, Link learner) {
+        int timeoutMillis =
+                request.body().length() >= Integer.BYTES
+                        ? new JuteReader(request.body().bytes()).readInt()
+                        : 0;
+        long now = clock.monotonicMillis();
+        tracker.add(request.sessionId(), timeoutMillis, now);
+        tracker.attach(request.sessionId(), learner, timeoutMillis, now);
+    }
+
+    /**
+     * A client connected to a learner with its session. If the session is alive, it moves there.
+     */
+    boolean revalidate(QuorumMessage.Revalidate ask, Link learner) {
+        SessionTracker.Session session = tracker.get(ask.sessionId());
+        if (session == null || session.isClosing()) {
+            return false;
+        }
+        if (session.attachment() instanceof ClientHandle old) {
+            old.abort();
+            attachedHere.remove(ask.sessionId());
+        }
+        tracker.attach(ask.sessionId(), learner, ask.timeoutMillis(), clock.monotonicMillis());
+        return true;
+    }
+
+    /** A learner has heard from these sessions. */
+    void touched(List<SessionTouch> touches) {
+        long now = clock.monotonicMillis();
+        for (SessionTouch touch : touches) {
+            SessionTracker.Session session = tracker.get(touch.sessionId());
+            if (session != null) {
+                session.touch(now);
+            }
+        }
+    }
+
+    // ---- the learner
+
+    /** The sessions of this server's clients that were heard since the last call. */
+    List<SessionTouch> touches() {
+        long since = toldMillis;
+        toldMillis = clock.monotonicMillis();
+        List<SessionTouch> touches = new ArrayList<>();
+        for (long sessionId : attachedHere.keys()) {
+            SessionTracker.Session session = tracker.get(sessionId);
+            if (session != null && session.isHeardSince(since)) {
+                touches.add(new SessionTouch(sessionId, session.timeoutMillis()));
+            }
+        }
+        return touches;
+    }
+
+    void expire(long nowMillis) {
+        tracker.expire(
+                nowMillis,
+                sessionId -> {
+                    SessionTracker.Session session = tracker.get(sessionId);
+                    events.sessionExpired(sessionId, session == null ? 0 : session.timeoutMillis());
+                    expired.add(sessionId);
+                });
+    }
+
+    /** Sessions that have expired and must be closed. */
+    ExpiredSessions expired() {
+        return expired;
+    }
+
+    /**
+     * A closeSession was applied.
+     *
+     * @param tellByClosing whether the client gets no reply, because its connection is closed
+     */
+    void closed(long sessionId, boolean tellByClosing) {
+        events.sessionClosed(sessionId);
+        SessionTracker.Session session = tracker.get(sessionId);
+        if (session != null) {
+            if (tellByClosing && session.attachment() instanceof ClientHandle connection) {
+                connection.abort();
+            }
+            tracker.remove(sessionId);
+            attachedHere.remove(sessionId);
+        }
+    }
+}

@@ -1,0 +1,91 @@
+package zabra.peer.replica;
+
+import java.util.random.RandomGenerator;
+import zabra.peer.port.Journal;
+import zabra.peer.port.SnapshotPort;
+import zabra.tree.DataTree;
+
+/**
+ * Decides when a snapshot is due: after half to all of {@code snapCount} transactions, or of the
+ * limit on the size of the log. The number is random, so that the servers of an ensemble do not all
+ * write at the same time.
+ *
+ * <p>A large tree that changes fast would be written all the time, which takes a core from the
+ * clients, and memory for the old state. So after a snapshot that took long there is a pause in
+ * proportion. The log may then have more than {@code snapCount} transactions, but not exceed its
+ * limit of size; a restart reads a million transactions a second. Replica thread.
+ */
+public final class SnapshotSchedule {
+    /**
+     * With this factor snapshots take at most a fifth of the time, because the writer already
+     * pauses for half of the time of a snapshot.
+     */
+    private static final double REST_FACTOR = 1.5;
+
+    private static final long SHORT_MILLIS = 100;
+    private static final long REST_MAX_MILLIS = 60_000;
+
+    private final SnapshotPort port;
+    private final RandomGenerator random;
+    private final int snapCount;
+    private final long snapSizeBytes;
+    private long count;
+    private long bytes;
+    private long countLimit;
+    private long bytesLimit;
+
+    /** The start of the snapshot that is being written; -1 if there is none. */
+    private long begunMillis = -1;
+
+    private long restUntilMillis = Long.MIN_VALUE;
+
+    public SnapshotSchedule(SnapshotPort port, ReplicaOptions options, RandomGenerator random) {
+        this.port = port;
+        this.random = random;
+        this.snapCount = Math.max(2, options.snapCount());
+        this.snapSizeBytes = options.snapSizeBytes();
+        draw();
+    }
+
+    private void draw() {
+        count = 0;
+        bytes = 0;
+        countLimit = (long) snapCount / 2 + random.nextInt(snapCount / 2);
+        bytesLimit =
+                snapSizeBytes > 1
+                        ? snapSizeBytes / 2 + random.nextLong(snapSizeBytes / 2)
+                        : Long.MAX_VALUE;
+    }
+
+    void logged(int txnBytes) {
+        count++;
+        bytes += txnBytes;
+    }
+
+    /**
+     * Starts a snapshot and a new log file, if one is due and none is being written.
+     *
+     * @param nowMillis the monotonic clock
+     */
+    void consider(DataTree tree, Journal journal, long nowMillis) {
+        if (begunMillis != -1 && !port.isBusy()) {
+            rest(nowMillis);
+        }
+        boolean due = bytes > bytesLimit || (count > countLimit && nowMillis >= restUntilMillis);
+        if (due && !port.isBusy()) {
+            draw();
+            journal.roll();
+            begunMillis = nowMillis;
+            port.save(tree.image());
+        }
+    }
+
+    private void rest(long nowMillis) {
+        long tookMillis = nowMillis - begunMillis;
+        begunMillis = -1;
+        if (tookMillis > SHORT_MILLIS) {
+            long rest = Math.min((long) (REST_FACTOR * tookMillis), REST_MAX_MILLIS);
+            restUntilMillis = nowMillis + rest;
+        }
+    }
+}

@@ -1,0 +1,165 @@
+package zabra.peer.replica;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.function.Consumer;
+import zabra.protocol.Zxid;
+import zabra.protocol.snapshot.EmptyVisitor;
+import zabra.protocol.snapshot.ZnodeRecord;
+import zabra.tree.DataTree;
+import zabra.tree.ZnodeView;
+
+/**
+ * Compares this server's tree with the state that a leader sent to replace it.
+ *
+ * <p>Zxids alone do not show that both come from one history, because an ensemble that has lost its
+ * data uses them again. But each znode has the zxid and the time of its creation and of its last
+ * change. Up to the last transaction that both histories must share, these have to agree. Replica
+ * thread only.
+ */
+final class StateComparison {
+    private static final byte[] SYSTEM = "/zookeeper/".getBytes(StandardCharsets.UTF_8);
+
+    private final ZnodeView view = new ZnodeView();
+    private final long lastLogged;
+    private final boolean exact;
+    private final boolean sameZnodes;
+
+    /** Both histories must be the same up to here. */
+    private final long shared;
+
+    /** The last transaction of this server's last epoch that the received state shows. */
+    private long reach;
+
+    /** Whether both trees show the same transaction of that epoch, so that it had one leader. */
+    private boolean sameEpoch;
+
+    private String difference;
+
+    /**
+     * @param committed this server's history is known to be committed up to here
+     * @param lastLogged the end of that history; the tree may be behind it
+     * @param exact false for a fuzzy state
+     * @param localSessions whether a client can write before any transaction is committed
+     */
+    StateComparison(
+            DataTree own,
+            DataTree received,
+            long committed,
+            long lastLogged,
+            boolean exact,
+            boolean localSessions) {
+        this.lastLogged = lastLogged;
+        this.exact = exact;
+        sameZnodes =
+                own.lastZxid() == lastLogged
+                        && own.digest() != 0
+                        && own.digest() == received.digest();
+        // A leader proposes only after the history before its epoch is committed.
+        reach = Zxid.of(Zxid.epoch(lastLogged), 0);
+        reached(received.lastZxid());
+        forEachZnode(
+                received,
+                znode -> {
+                    reached(znode.mzxid);
+                    reached(znode.czxid);
+                    reached(znode.pzxid);
+                });
+        shared = Math.min(own.lastZxid(), Math.max(committed, reach));
+        if (received.lastZxid() == 0
+                && !localSessions
+                && own.znodeCount() > received.znodeCount()) {
+            // At least the session that created the znodes was committed.
+            difference = "it has no transactions";
+            return;
+        }
+        forEachZnode(own, znode -> compare(znode, received));
+        // An unloaded tree has only a sample of its znodes.
+        if (!own.isUnloaded()) {
+            forEachZnode(received, znode -> compare(znode, own));
+        }
+    }
+
+    /** What shows that the leader lacks committed transactions of this server, if anything does. */
+    Optional<String> difference() {
+        return Optional.ofNullable(difference);
+    }
+
+    /**
+     * Whether the received state is known to follow from all changes that this server has logged.
+     */
+    boolean containsOwn() {
+        return difference == null && (sameZnodes || (sameEpoch && reach >= lastLogged));
+    }
+
+    private void reached(long zxid) {
+        if (isOfLastEpoch(zxid)) {
+            reach = Math.max(reach, zxid);
+        }
+    }
+
+    private boolean isOfLastEpoch(long zxid) {
+        return zxid > 0 && Zxid.epoch(zxid) == Zxid.epoch(lastLogged);
+    }
+
+    private void compare(ZnodeRecord znode, DataTree other) {
+        if (difference != null || znode.czxid > shared) {
+            return;
+        }
+        boolean found = other.find(znode.pathBytes, znode.pathOffset, znode.pathLength, view);
+        boolean agrees;
+        if (found && view.czxid() <= shared) {
+            boolean sameChange = view.mzxid() == znode.mzxid && view.mtime() == znode.mtime;
+            agrees =
+                    view.czxid() == znode.czxid
+                            && view.ctime() == znode.ctime
+                            && (sameChange || Math.max(view.mzxid(), znode.mzxid) > shared);
+            sameEpoch |= isOfLastEpoch(znode.czxid) || (sameChange && isOfLastEpoch(znode.mzxid));
+        } else {
+            agrees = mayBeDeleted(znode.path(), other);
+        }
+        if (!agrees) {
+            difference =
+                    "the two servers disagree about the znode "
+                            + (znode.pathLength == 0 ? "/" : znode.path());
+        }
+    }
+
+    /** Whether a transaction after the shared ones may have deleted this znode from that tree. */
+    private boolean mayBeDeleted(String path, DataTree tree) {
+        int slash = path.lastIndexOf('/');
+        boolean top = slash <= 0;
+        // A fuzzy state can lack a child whose deletion the parent does not show yet. At the top
+        // that is rare, and the next attempt succeeds.
+        if (!exact && !top) {
+            return true;
+        }
+        if (!tree.find(top ? "/" : path.substring(0, slash), view) || view.czxid() > shared) {
+            // The parent is gone, too, and has its own comparison.
+            return true;
+        }
+        // The stored cversion counts creates, but not that of /zookeeper.
+        boolean lostChildren = view.storedCversion() + (top ? 1 : 0) != view.childCount();
+        return lostChildren && view.pzxid() > shared;
+    }
+
+    /** Leaves out the znodes below /zookeeper, which servers change without transactions. */
+    private static void forEachZnode(DataTree tree, Consumer<ZnodeRecord> action) {
+        tree.accept(
+                new EmptyVisitor() {
+
+                    @Override
+                    public void znode(ZnodeRecord znode) {
+                        if (!isSystem(znode)) {
+                            action.accept(znode);
+                        }
+                    }
+                });
+    }
+
+    private static boolean isSystem(ZnodeRecord znode) {
+        int end = znode.pathOffset + Math.min(znode.pathLength, SYSTEM.length);
+        return Arrays.equals(znode.pathBytes, znode.pathOffset, end, SYSTEM, 0, SYSTEM.length);
+    }
+}

@@ -1,0 +1,582 @@
+package zabra.peer.replica;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import zabra.consensus.election.Election;
+import zabra.consensus.quorum.InvalidMembershipException;
+import zabra.consensus.quorum.Membership;
+import zabra.consensus.quorum.MembershipRequest;
+import zabra.consensus.quorum.Memberships;
+import zabra.consensus.zab.EnsembleEffects;
+import zabra.consensus.zab.Link;
+import zabra.consensus.zab.LostLearner;
+import zabra.consensus.zab.MembershipRefusedException;
+import zabra.consensus.zab.Role;
+import zabra.consensus.zab.Zab;
+import zabra.consensus.zab.ZabOptions;
+import zabra.peer.durable.DurableStep;
+import zabra.peer.durable.StepResult;
+import zabra.peer.ensemble.Ensemble;
+import zabra.peer.ensemble.EnsembleInbox;
+import zabra.peer.ensemble.EnsemblePort;
+import zabra.peer.ensemble.MemberView;
+import zabra.peer.ensemble.PeerLink;
+import zabra.peer.ensemble.RareBranch;
+import zabra.peer.exchange.ReplicaMessage;
+import zabra.peer.port.Journal;
+import zabra.peer.port.PeerEvents;
+import zabra.protocol.ErrorCode;
+import zabra.protocol.quorum.Notification;
+import zabra.protocol.quorum.QuorumMessage;
+import zabra.protocol.quorum.SessionTouch;
+import zabra.protocol.txn.LoggedTxn;
+import zabra.protocol.txn.Txn;
+import zabra.tree.DataTree;
+import zabra.tree.prepare.DigestForecast;
+import zabra.tree.prepare.MembershipChanges;
+
+/**
+ * Connects the Zab machine with the rest of a server: it passes on what comes from the other
+ * servers and from the disk, and does what the machine asks for. Replica thread only, except for
+ * {@link #inbox} and {@link #view}.
+ */
+public final class ZabAdapter implements EnsembleEffects, LeaderLink {
+    private final Replica replica;
+    private final DataTree tree;
+    private final Journal journal;
+    private final Sessions sessions;
+    private final Applier applier;
+    private final PendingSyncs barriers;
+    private final EnsemblePort port;
+    private final PeerEvents events;
+    private final Zab zab;
+    private final long sid;
+    private final boolean localSessions;
+
+    private final ReplicaMemory memory;
+    private final LeaderInput input;
+    private final long syncMillis;
+
+    /** When the disk last finished a sync, or had nothing to write. */
+    private long diskKeptUpMillis;
+
+    /** States that were received on links and are not installed yet. */
+    private final Map<Link, DataTree> received = new LinkedHashMap<>();
+
+    private final CompletableFuture<Void> resigned = new CompletableFuture<>();
+    private final CompletableFuture<Void> left = new CompletableFuture<>();
+    private RequestProcessor requests;
+    private Membership inForce;
+    private boolean started;
+
+    /** Whether the state that was just received is known to contain this server's history. */
+    private boolean receivedContainsOwn;
+
+    private volatile MemberView view = MemberView.LOOKING;
+
+    ZabAdapter(Replica replica, ReplicaParts parts, Ensemble ensemble) {
+        ZabOptions options = ensemble.options();
+
+        this.replica = replica;
+        this.tree = parts.tree();
+        this.journal = parts.ports().journal();
+        this.sessions = parts.sessions();
+        this.applier = parts.applier();
+        this.barriers = parts.barriers();
+        this.port = ensemble.port();
+        this.memory = parts.memory();
+        this.syncMillis = (long) options.timing().tickMillis() * options.timing().syncLimit();
+        this.events = parts.ports().events();
+        this.sid = options.sid();
+        this.localSessions = ensemble.clients().localSessions();
+        this.inForce = options.membership();
+        this.zab = new Zab(options, ensemble.state(), this);
+        this.input = new LeaderInput(zab, memory);
+    }
+
+    public Zab zab() {
+        return zab;
+    }
+
+    void connect(RequestProcessor to) {
+        requests = to;
+    }
+
+    /** The role of this member at the moment. Any thread. */
+    public MemberView view() {
+        return view;
+    }
+
+    // ---- the replica's turn
+
+    void time(long nowMillis) {
+        zab.time(nowMillis);
+        if (!started) {
+            started = true;
+            zab.start();
+        }
+        memory.setWindowBytes(zab.windowBytes());
+        if (journal.queuedBytes() == 0) {
+            diskKeptUpMillis = nowMillis;
+        } else if (nowMillis - diskKeptUpMillis > syncMillis
+                && memory.isDiskBehind()
+                && zab.isPrimary()
+                && inForce.voters().size() > 2) {
+            // All writes wait for this disk now. The other voters can continue without it.
+            zab.abandonRole(
+                    "the disk of this leader has written nothing for syncLimit, and the queue of"
+                            + " its log is full");
+        }
+    }
+
+    /** The disk has finished a sync. */
+    void synced(long nowMillis) {
+        diskKeptUpMillis = nowMillis;
+    }
+
+    /** See {@link LeaderInput#readOn}. */
+    void readOn() {
+        input.readOn();
+    }
+
+    long nextMillis() {
+        return zab.nextMillis();
+    }
+
+    /** The turn is over. */
+    void flush() {
+        port.flush();
+    }
+
+    /** Completes when leadership is handed over, or if it cannot be. Any thread. */
+    public CompletableFuture<Void> resign() {
+        replica.execute(zab::resign);
+        return resigned;
+    }
+
+    /** Completes when this server may stop. Any thread. */
+    public CompletableFuture<Void> leave() {
+        replica.execute(() -> {
+            if (requests.mode() != ServingMode.IDLE) {
+                requests.leave();
+            }
+            zab.leave();
+        });
+        return left;
+    }
+
+    @Override
+    public void toLeader(QuorumMessage message) {
+        zab.toLeader(message);
+    }
+
+    void performed(DurableStep step, StepResult outcome) {
+        switch (step) {
+            case DurableStep.AcceptedEpoch(long epoch) -> zab.onAcceptedEpochStored(epoch);
+            case DurableStep.CurrentEpoch(long epoch) -> zab.onCurrentEpochStored(epoch);
+            case DurableStep.Truncate(long zxid, _) -> {
+                if (outcome.done()) {
+                    applier.truncate(zxid);
+                }
+                if (outcome.reloaded() != null) {
+                    replaceTree(outcome.reloaded());
+                }
+                zab.onTruncated(outcome.done());
+            }
+            case DurableStep.Install(long zxid, DataTree installed, _, _) -> {
+                replaceTree(installed);
+                zab.onSnapshotInstalled(zxid);
+            }
+            case DurableStep.Reload _ -> {
+                replaceTree(outcome.reloaded());
+                requests.lookForLeader();
+                zab.onReloaded();
+            }
+            case DurableStep.Admit _ -> zab.onAdmitted();
+            case DurableStep.Belongs _ -> {
+                // Nothing waits for it.
+            }
+        }
+    }
+
+    private void replaceTree(DataTree other) {
+        if (requests.mode() == ServingMode.HOLDING) {
+            events.took(RareBranch.TREE_REPLACED_DURING_HANDOVER);
+        }
+        // Watches do not see the changes between the two states, so the clients must reconnect and
+        // ask again.
+        disconnectHeldClients();
+        applier.replace(other);
+        sessions.matchState();
+    }
+
+    /**
+     * The state may change in a way that clients must not see while they are kept between two
+     * leaders.
+     */
+    private void disconnectHeldClients() {
+        if (requests.mode() == ServingMode.HOLDING) {
+            requests.stopServing();
+        }
+    }
+
+    // ---- what the machine asks for
+
+    @Override
+    public void admit() {
+        journal.perform(new DurableStep.Admit());
+    }
+
+    @Override
+    public void membershipChanged(Memberships now) {
+        journal.perform(new DurableStep.Belongs(now));
+        if (now.current().version() != inForce.version()) {
+            inForce = now.current();
+            // The transaction that made the change has to be applied first.
+            replica.settle();
+            applier.describeEnsemble(inForce);
+        }
+        events.membershipChanged(now);
+    }
+
+    /** Decides on a client's request, if this server leads. */
+    MembershipChanges.Decision changeMembership(
+            MembershipRequest request, long version, long zxid) {
+        try {
+            return MembershipChanges.Decision.accepted(zab.change(request, version, zxid).text());
+        } catch (MembershipRefusedException e) {
+            events.membershipRefused(e.getMessage());
+            return MembershipChanges.Decision.refused(
+                    switch (e.reason()) {
+                        case IN_PROGRESS -> ErrorCode.RECONFIGINPROGRESS;
+                        case OTHER_VERSION -> ErrorCode.BADVERSION;
+                        case INVALID -> ErrorCode.BADARGUMENTS;
+                        case NO_QUORUM -> ErrorCode.NEWCONFIGNOQUORUM;
+                    });
+        }
+    }
+
+    @Override
+    public void append(QuorumMessage.Proposal proposal) {
+        replica.append(proposal);
+        if (requests.mode() == ServingMode.PRIMARY) {
+            events.proposed(proposal.txn().length());
+        }
+    }
+
+    @Override
+    public void deliver(long zxid) {
+        applier.deliver(zxid);
+    }
+
+    @Override
+    public void deliverEarly(long zxid) {
+        // A leader that hands over has nothing to send. So this is the result of an election, and
+        // the clients cannot be kept.
+        disconnectHeldClients();
+        applier.deliver(zxid);
+    }
+
+    @Override
+    public void reached(long token) {
+        barriers.reached(token);
+    }
+
+    @Override
+    public void vote(long to, Notification notification) {
+        port.sendVote(to, notification);
+    }
+
+    @Override
+    public void dialVoters() {
+        port.dialVoters();
+    }
+
+    @Override
+    public void dialLeader(long leader) {
+        port.dialLeader(leader);
+    }
+
+    @Override
+    public long sendSnapshot(Link link) {
+        // The newest possible state, so that fewer transactions have to follow it.
+        replica.settle();
+        replica.stats().sentState();
+        ((PeerLink) link).sendSnapshot(tree.image());
+        return tree.lastZxid();
+    }
+
+    @Override
+    public void historySent() {
+        replica.stats().sentHistory();
+    }
+
+    @Override
+    public void nextEpochReserved() {
+        events.took(RareBranch.NEXT_EPOCH_RESERVED);
+    }
+
+    @Override
+    public void locate(Link link, long zxid) {
+        port.locate((PeerLink) link, zxid);
+    }
+
+    @Override
+    public Fit fit(QuorumMessage.Proposal next) {
+        LoggedTxn txn = next.decoded();
+        if (txn.txn() instanceof Txn.Failed) {
+            return Fit.UNKNOWN;
+        }
+        replica.settle();
+        boolean comparable =
+                txn.hasDigest() && tree.digest() != 0 && txn.zxid() > applier.comparableAfter();
+        return !comparable || DigestForecast.matches(tree, txn) ? Fit.YES : Fit.NO;
+    }
+
+    @Override
+    public Optional<String> compareSnapshot(
+            Link link, long committed, long lastLogged, boolean exact) {
+        StateComparison comparison =
+                new StateComparison(
+                        tree, received.get(link), committed, lastLogged, exact, localSessions);
+        receivedContainsOwn = comparison.containsOwn();
+        return comparison.difference();
+    }
+
+    @Override
+    public void leaderRefused(long leader, String why) {
+        events.leaderRefused(leader, why);
+    }
+
+    @Override
+    public void storeAcceptedEpoch(long epoch) {
+        journal.perform(new DurableStep.AcceptedEpoch(epoch));
+    }
+
+    @Override
+    public void storeCurrentEpoch(long epoch) {
+        journal.perform(new DurableStep.CurrentEpoch(epoch));
+    }
+
+    @Override
+    public void truncate(long zxid) {
+        boolean reload = tree.lastZxid() > zxid || tree.isUnloaded();
+        if (reload) {
+            expectState();
+        }
+        journal.perform(new DurableStep.Truncate(zxid, reload));
+    }
+
+    @Override
+    public void expectState() {
+        if (memory.hasRoomForAnotherTree() || tree.isUnloaded() || tree.lastZxid() <= 0) {
+            return;
+        }
+        requests.stopServing();
+        replica.settle();
+        applier.unload();
+    }
+
+    @Override
+    public boolean isUnloaded() {
+        return tree.isUnloaded();
+    }
+
+    @Override
+    public void reload(long lastLogged) {
+        journal.perform(new DurableStep.Reload(lastLogged));
+    }
+
+    @Override
+    public void installSnapshot(Link link, long zxid) {
+        DataTree installed = received.remove(link);
+        if (installed == null) {
+            throw new IllegalStateException("no state was received on " + link);
+        }
+        boolean exact = applier.comparableAfter() <= zxid;
+        journal.perform(new DurableStep.Install(zxid, installed, exact, receivedContainsOwn));
+    }
+
+    @Override
+    public void comparableAfter(long zxid) {
+        applier.comparableAfter(zxid);
+    }
+
+    @Override
+    public void role(Role role) {
+        boolean holds = requests.mode() == ServingMode.HOLDING && role != Role.LOOKING;
+        if (requests.mode() != ServingMode.IDLE && !holds) {
+            requests.stopServing();
+        }
+        if (role == Role.LOOKING && !tree.isUnloaded()) {
+            requests.lookForLeader();
+        }
+        show(new MemberView(role, false, zab.leader(), zab.currentEpoch()));
+    }
+
+    @Override
+    public void serve(long leader, long epoch) {
+        // The leader checks new requests against the tree, so the tree must have all its
+        // transactions.
+        replica.settle();
+        requests.serve(leader == sid ? ServingMode.PRIMARY : ServingMode.LEARNER);
+        show(new MemberView(zab.role(), true, leader, epoch));
+    }
+
+    private void show(MemberView changed) {
+        view = changed;
+        events.memberChanged(changed, zab.lookingBecause());
+    }
+
+    @Override
+    public void fromLearner(Link link, long from, QuorumMessage message) {
+        switch (message) {
+            case QuorumMessage.Request request -> {
+                ((PeerLink) link).stats().countRequest();
+                requests.forwarded((PeerLink) link, request);
+            }
+            case QuorumMessage.Revalidate ask -> {
+                replica.stats().revalidated();
+                link.send(
+                        new QuorumMessage.Revalidated(
+                                ask.sessionId(), sessions.revalidate(ask, link)));
+            }
+            default -> throw new IllegalStateException(message + " from learner " + from);
+        }
+    }
+
+    @Override
+    public void touched(Link link, List<SessionTouch> touches) {
+        sessions.touched(touches);
+    }
+
+    /** The sessions of this learner live until another learner reports them, or they expire. */
+    @Override
+    public void learnerLost(Link link, LostLearner lost) {
+        requests.learnerLost(link);
+        events.learnerLost(lost, ((PeerLink) link).remoteAddress());
+    }
+
+    @Override
+    public void fromLeader(QuorumMessage message) {
+        switch (message) {
+            case QuorumMessage.Revalidated(long sessionId, boolean valid) ->
+                    sessions.revalidated(sessionId, valid);
+            case QuorumMessage.Sync _ -> applier.syncReached();
+            default -> throw new IllegalStateException(message + " from the leader");
+        }
+    }
+
+    @Override
+    public List<SessionTouch> touches() {
+        return sessions.touches();
+    }
+
+    @Override
+    public void hold() {
+        // Requests that are still open after this were never proposed.
+        replica.settle();
+        applier.giveUpSyncs();
+        requests.hold();
+    }
+
+    @Override
+    public void resigned() {
+        resigned.complete(null);
+    }
+
+    @Override
+    public void left() {
+        requests.stopServing();
+        left.complete(null);
+    }
+
+    /** The membership in a state of another server; empty if the ensemble never agreed on one. */
+    private static Optional<Membership> membershipIn(DataTree state) {
+        String text = state.ensemble();
+        if (text.isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(Membership.parse(text));
+        } catch (InvalidMembershipException e) {
+            // The super user can write anything there, without effect.
+            return Optional.empty();
+        }
+    }
+
+    /** Receives what the port to the other servers reports. */
+    public EnsembleInbox inbox() {
+        return new Inbox();
+    }
+
+    /** Passes what the port reports to the replica thread. */
+    private final class Inbox implements EnsembleInbox {
+        @Override
+        public void vote(long from, Notification notification) {
+            events.voted(from, notification.zxid() != Election.NO_DATABASE);
+            replica.execute(() -> zab.onVote(from, notification));
+        }
+
+        @Override
+        public void reachable(long server, boolean reachable) {
+            replica.execute(() -> zab.onReachable(server, reachable));
+        }
+
+        @Override
+        public void accepted(PeerLink link) {
+            replica.execute(() -> zab.onAccepted(link));
+        }
+
+        @Override
+        public void dialed(long leader, PeerLink link) {
+            replica.execute(() -> zab.onDialed(leader, link));
+        }
+
+        @Override
+        public void dialFailed(long leader) {
+            replica.execute(() -> zab.onDialFailed(leader));
+        }
+
+        @Override
+        public void messages(PeerLink link, List<QuorumMessage> messages) {
+            Runnable turn =
+                    () -> {
+                        for (int i = 0; i < messages.size(); i++) {
+                            zab.onMessage(link, messages.get(i));
+                        }
+                        input.processed(link);
+                    };
+            replica.enqueue(new ReplicaMessage.Task(turn), messages.size());
+        }
+
+        @Override
+        public void progress(PeerLink link) {
+            replica.execute(() -> zab.onProgress(link));
+        }
+
+        @Override
+        public void snapshotReceived(PeerLink link, DataTree state) {
+            replica.execute(() -> {
+                received.put(link, state);
+                receivedContainsOwn = false;
+                zab.onSnapshotReceived(link, membershipIn(state));
+                // If the machine wanted the state, it has taken it.
+                received.remove(link);
+            });
+        }
+
+        @Override
+        public void closed(PeerLink link) {
+            replica.execute(() -> zab.onClosed(link));
+        }
+
+        @Override
+        public void located(PeerLink link, long found) {
+            replica.execute(() -> zab.onLocated(link, found));
+        }
+    }
+}

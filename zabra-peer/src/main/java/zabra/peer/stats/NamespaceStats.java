@@ -1,0 +1,157 @@
+package zabra.peer.stats;
+
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.TreeMap;
+import zabra.protocol.MultiHeader;
+import zabra.protocol.OpCode;
+import zabra.tree.DataTree;
+import zabra.tree.ZnodeView;
+
+/**
+ * Counts the bytes that were read or written below each child of the root: {@code app} for {@code
+ * /app/config}. It keeps at most a hundred short names of existing znodes, so clients cannot fill
+ * the memory or the table. Under load it samples, because counting every read would slow reads
+ * down. One thread adds, and any thread reads.
+ */
+public final class NamespaceStats {
+    private static final VarHandle INT =
+            MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
+
+    private static final int NAMES_MAX = 100;
+    public static final int NAME_BYTES_MAX = 255;
+
+    /** So many requests are all looked at, */
+    private static final int EXACT = 10_000;
+
+    /** and then one in so many: a prime, because clients repeat themselves in round numbers. */
+    private static final int SAMPLE = 17;
+
+    /** A power of two, so large that few names meet. */
+    private static final int PLACES = 256;
+
+    private static final byte[] OTHERS = "others".getBytes(StandardCharsets.US_ASCII);
+
+    private record Namespace(byte[] name, Distribution bytes) {
+        boolean isNamed(byte[] text, int from, int to) {
+            return Arrays.equals(name, 0, name.length, text, from, to);
+        }
+    }
+
+    private final Namespace[] places = new Namespace[PLACES];
+    private final Namespace others = new Namespace(OTHERS, new Distribution());
+
+    /** Most requests are about the same as the one before. */
+    private Namespace last = others;
+
+    private int names;
+    private int seen;
+
+    /** For how many requests the next that is looked at counts, */
+    private int share = 1;
+
+    /** and how many there are until then. */
+    private int left = 1;
+
+    /**
+     * One request.
+     *
+     * @param record what it asks for, from {@code offset} on; it may be anything
+     * @param bytes that were read or written
+     * @param tree the caller may read it
+     */
+    public void add(OpCode op, byte[] record, int offset, int bytes, DataTree tree) {
+        if (--left == 0) {
+            add(op, record, offset, bytes, share, tree);
+            if (share == 1 && ++seen == EXACT) {
+                share = SAMPLE;
+            }
+            left = share;
+        }
+    }
+
+    private void add(OpCode op, byte[] record, int offset, int bytes, int times, DataTree tree) {
+        int path = offset + before(op);
+        if (path < offset || path + Integer.BYTES > record.length) {
+            return;
+        }
+        int length = (int) INT.get(record, path);
+        int start = path + Integer.BYTES + 1;
+        if (length < 2 || length > record.length - path - Integer.BYTES) {
+            return;
+        }
+        int limit = start + length - 1;
+        int end = start;
+        while (end < limit && record[end] != '/') {
+            end++;
+        }
+        if (!last.isNamed(record, start, end)) {
+            last =
+                    end - start > NAME_BYTES_MAX
+                            ? others
+                            : find(record, start, end, end == limit && mayCreate(op), tree);
+        }
+        last.bytes().add(bytes, times);
+    }
+
+    /** What stands before the first path; negative where there is none. */
+    private static int before(OpCode op) {
+        return switch (op) {
+            case CREATE, CREATE2, CREATE_CONTAINER, CREATE_TTL, DELETE, SET_DATA, SET_ACL -> 0;
+            case GET_DATA, EXISTS, GET_CHILDREN, GET_CHILDREN2, GET_ACL -> 0;
+            case MULTI, MULTI_READ -> MultiHeader.LENGTH;
+            default -> -1;
+        };
+    }
+
+    private static boolean mayCreate(OpCode op) {
+        return switch (op) {
+            case CREATE, CREATE2, CREATE_CONTAINER, CREATE_TTL, MULTI -> true;
+            default -> false;
+        };
+    }
+
+    private Namespace find(byte[] text, int from, int to, boolean created, DataTree tree) {
+        int hash = 0;
+        for (int i = from; i < to; i++) {
+            hash = 31 * hash + text[i];
+        }
+        int place = (hash ^ hash >>> 16) & PLACES - 1;
+        while (places[place] != null) {
+            if (places[place].isNamed(text, from, to)) {
+                return places[place];
+            }
+            place = place + 1 & PLACES - 1;
+        }
+        if (names == NAMES_MAX
+                || !(created || tree.find(text, from - 1, to - from + 1, new ZnodeView()))) {
+            return others;
+        }
+        names++;
+        places[place] = new Namespace(Arrays.copyOfRange(text, from, to), new Distribution());
+        return places[place];
+    }
+
+    /** By name; {@code others} has the rest. */
+    public Map<String, Distribution> all() {
+        Map<String, Distribution> all = new TreeMap<>();
+        if (others.bytes().count() > 0) {
+            all.put(new String(OTHERS, StandardCharsets.UTF_8), others.bytes());
+        }
+        for (Namespace each : places) {
+            if (each != null) {
+                all.put(new String(each.name(), StandardCharsets.UTF_8), each.bytes());
+            }
+        }
+        return all;
+    }
+
+    /** Sets all counters to zero. Any thread. */
+    public void requestReset() {
+        all().values().forEach(Distribution::requestReset);
+    }
+}

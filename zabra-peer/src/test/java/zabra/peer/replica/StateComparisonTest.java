@@ -1,0 +1,106 @@
+package zabra.peer.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import zabra.protocol.Acl;
+import zabra.protocol.OpCode;
+import zabra.protocol.Zxid;
+import zabra.protocol.txn.LoggedTxn;
+import zabra.protocol.txn.Txn;
+import zabra.tree.DataTree;
+import zabra.tree.TreeListener;
+import zabra.tree.TreeOptions;
+
+class StateComparisonTest {
+    /** A history. Two that begin at the same time are the same as far as they do the same. */
+    private static final class Writes {
+        final DataTree tree = new DataTree(TreeOptions.DEFAULT);
+        private long zxid = Zxid.of(1, 0);
+        private long millis;
+
+        Writes(long millis) {
+            this.millis = millis;
+        }
+
+        Writes epoch(long epoch) {
+            zxid = Zxid.of(epoch, 0);
+            return this;
+        }
+
+        Writes create(String... paths) {
+            for (String path : paths) {
+                apply(new Txn.Create(OpCode.CREATE, path, null, Acl.OPEN, false, -1));
+            }
+            return this;
+        }
+
+        Writes delete(String path) {
+            return apply(new Txn.Delete(OpCode.DELETE, path));
+        }
+
+        Writes set(String path) {
+            return apply(new Txn.SetData(OpCode.SET_DATA, path, null, 1));
+        }
+
+        private Writes apply(Txn txn) {
+            tree.apply(new LoggedTxn(7, 1, ++zxid, ++millis, txn), TreeListener.NONE);
+            return this;
+        }
+    }
+
+    private static Writes common() {
+        return new Writes(0).create("/a", "/a/b", "/c");
+    }
+
+    private static String verdict(Writes own, Writes leader) {
+        StateComparison comparison =
+                new StateComparison(own.tree, leader.tree, 0, own.zxid, true, false);
+        return comparison.difference().orElse(comparison.containsOwn() ? "contained" : "unknown");
+    }
+
+    @Test
+    void aLaterStateOfTheSameHistoryContainsTheOwn() {
+        assertThat(verdict(common(), common().delete("/a/b").delete("/a").create("/a").set("/c")))
+                .isEqualTo("contained");
+        assertThat(verdict(common(), common().epoch(2).set("/a"))).isEqualTo("contained");
+    }
+
+    @Test
+    void aTailThatMayBeUncommittedProvesNothing() {
+        assertThat(
+                        verdict(
+                                common().delete("/c").create("/d").set("/a"),
+                                common().epoch(2).create("/d")))
+                .isEqualTo("unknown");
+    }
+
+    @Test
+    void changesOfAnEarlierEpochWereCommitted() {
+        Writes leader = common().epoch(3).create("/e");
+        assertThat(verdict(common().create("/a/d").epoch(2).set("/c"), leader))
+                .endsWith("znode /a/d");
+        assertThat(verdict(common().delete("/a/b").epoch(2).set("/c"), leader))
+                .endsWith("znode /a/b");
+        assertThat(verdict(common().set("/a").epoch(2).set("/c"), leader)).endsWith("znode /a");
+    }
+
+    @Test
+    void equalZxidsOfAnotherHistoryAreFound() {
+        assertThat(verdict(common(), new Writes(500).create("/a", "/a/b", "/c", "/d")))
+                .contains("disagree");
+        assertThat(verdict(common(), new Writes(500).create("/x").epoch(2).create("/y")))
+                .contains("disagree");
+    }
+
+    @Test
+    void anEmptyLeaderIsFound() {
+        assertThat(verdict(common(), new Writes(500))).isEqualTo("it has no transactions");
+    }
+
+    @Test
+    void anotherHistoryWithOnlyLaterEpochsIsNotTakenForTheOwn() {
+        assertThat(verdict(common(), new Writes(500).epoch(5).create("/a", "/a/b", "/c")))
+                .isEqualTo("unknown");
+    }
+}
