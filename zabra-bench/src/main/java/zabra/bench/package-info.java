@@ -1,2 +1,2 @@
-/** Channels that do not block, by plain text or TLS, for those who drive many sessions. */
+/** The connections of all benchmarks: non-blocking sockets, TLS, logins and request frames. */
 package zabra.bench;

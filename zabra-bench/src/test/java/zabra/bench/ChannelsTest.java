@@ -119,7 +119,8 @@ class ChannelsTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aSocketThatTakesLittleAtOnceGetsAllInTheEnd(boolean tls) throws IOException {
-        Channels channels = Channels.of(tls ? Optional.of(identity.context()) : Optional.empty());
+        Channels channels =
+                new Channels(tls ? Optional.of(identity.context()) : Optional.empty(), true);
         End client = connect(channels, tls, "localhost", 0);
         byte[] text = new byte[3 << 20];
         new Random(1).nextBytes(text);
@@ -131,7 +132,7 @@ class ChannelsTest {
 
     @Test
     void onlyTheSameClientTakesUpItsTlsSession() throws IOException {
-        Channels channels = Channels.of(Optional.of(identity.context()));
+        Channels channels = new Channels(Optional.of(identity.context()), true);
         byte[] hello = {1, 2, 3};
         int before = identity.looks();
         converse(connect(channels, true, "localhost", 7), hello);
@@ -143,7 +144,7 @@ class ChannelsTest {
 
     @Test
     void aServerWithAnotherNameIsNotBelievedAndHearsOfIt() throws IOException {
-        Channels channels = Channels.of(Optional.of(identity.context()));
+        Channels channels = new Channels(Optional.of(identity.context()), true);
         End client = connect(channels, true, "elsewhere", 0);
         assertThatThrownBy(() -> converse(client, new byte[1]))
                 .isInstanceOf(SSLHandshakeException.class)

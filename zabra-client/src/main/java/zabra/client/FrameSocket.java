@@ -12,7 +12,9 @@ import java.util.function.Consumer;
 import zabra.protocol.JuteReader;
 import zabra.protocol.JuteWriter;
 
-/** One connection. A thread reads; writers take turns. */
+/**
+ * A blocking socket that reads and writes frames. It allows one reader and one writer at a time.
+ */
 final class FrameSocket implements Closeable {
     private static final int BUFFER = 64 << 10;
 
@@ -60,7 +62,7 @@ final class FrameSocket implements Closeable {
         }
     }
 
-    /** So long nothing may come before {@link #read} gives up. */
+    /** Sets how long {@link #read} waits. */
     void readTimeout(int millis) throws IOException {
         socket.setSoTimeout(millis);
     }

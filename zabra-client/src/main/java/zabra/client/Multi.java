@@ -91,7 +91,7 @@ final class Multi {
         MultiHeader.END.write(out);
     }
 
-    /** The znodes in their order; null for one that is not there or must not be read. */
+    /** The znodes in their order; null for one that is not there. */
     static List<Znode> readReads(JuteReader in) {
         List<Znode> znodes = new ArrayList<>();
         for (MultiHeader header = MultiHeader.read(in);

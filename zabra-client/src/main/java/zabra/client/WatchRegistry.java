@@ -13,8 +13,8 @@ import zabra.protocol.Paths;
 import zabra.protocol.SetWatches;
 
 /**
- * Who watches what. Servers forget the watches of a connection with it, so this is what the next
- * one is told. Thread-safe; paths are those of the client.
+ * The watchers of a client, by the client's paths. A server forgets watches with their connection,
+ * so the client sets these again when it reconnects. Thread-safe.
  */
 final class WatchRegistry {
     /** So many characters of paths go into one request: the servers limit its length. */

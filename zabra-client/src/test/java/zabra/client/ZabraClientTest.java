@@ -104,6 +104,23 @@ final class ZabraClientTest {
     }
 
     @Test
+    void onlyALostReplyIsUncertain() throws Exception {
+        try (FakeServer server = new FakeServer(this::answer);
+                ZabraClient client = ZabraClient.to(server.address()).connect()) {
+            assertThatThrownBy(client.get("/missing")::await)
+                    .isInstanceOfSatisfying(
+                            ClientException.class, e -> assertThat(e.isUncertain()).isFalse());
+            seen.clear();
+            Reply<?> unanswered = client.delete("/there", 0);
+            assertThat(next()).isEqualTo("DELETE");
+            server.line().cut();
+            assertThatThrownBy(unanswered::await)
+                    .isInstanceOfSatisfying(
+                            ClientException.class, e -> assertThat(e.isUncertain()).isTrue());
+        }
+    }
+
+    @Test
     void theNextConnectionKeepsSessionIdentitiesAndWatches() throws Exception {
         BlockingQueue<WatchEvent> events = new LinkedBlockingQueue<>();
         try (FakeServer server = new FakeServer(this::answer);

@@ -71,6 +71,8 @@ final class ModulesTest {
                             "bench",
                             List.of(
                                     "zabra.protocol",
+                                    "zabra.client",
+                                    "javax.security.sasl",
                                     "zabra.json",
                                     "org.HdrHistogram",
                                     "javax.net.ssl")),

@@ -69,8 +69,6 @@ public final class TxnLog implements Closeable {
     private long forgottenTo;
 
     private long lastZxid = Long.MIN_VALUE;
-    private long recordsSinceRoll;
-    private long bytesSinceRoll;
     private Throwable failure;
 
     /** Appends continue in a new file, named by the first zxid appended. */
@@ -120,8 +118,6 @@ public final class TxnLog implements Closeable {
         buffered += LogFormat.PREFIX_LENGTH + length;
         buffer[buffered++] = LogFormat.END_OF_RECORD;
         lastZxid = zxid;
-        recordsSinceRoll++;
-        bytesSinceRoll += length + LogFormat.FRAME_LENGTH;
     }
 
     private void checkRecord(long zxid, Slice payload) {
@@ -200,8 +196,6 @@ public final class TxnLog implements Closeable {
     /** The next append opens a new file. */
     public void roll() {
         rollDue = true;
-        recordsSinceRoll = 0;
-        bytesSinceRoll = 0;
     }
 
     /**
@@ -217,8 +211,6 @@ public final class TxnLog implements Closeable {
             failure = e;
             throw e;
         }
-        recordsSinceRoll = 0;
-        bytesSinceRoll = 0;
     }
 
     /** At rest: the history was changed and ends at {@code zxid} now; appends continue there. */
@@ -227,15 +219,6 @@ public final class TxnLog implements Closeable {
             throw new IllegalStateException(this + " is open");
         }
         lastZxid = zxid;
-    }
-
-    /** Records and file bytes since the last roll: what decides when a snapshot is due. */
-    public long recordsSinceRoll() {
-        return recordsSinceRoll;
-    }
-
-    public long bytesSinceRoll() {
-        return bytesSinceRoll;
     }
 
     /** Syncs and closes; after a failure only closes. */
@@ -279,7 +262,6 @@ public final class TxnLog implements Closeable {
         file.write(0, header, 0, header.length);
         position = header.length;
         batchStart = position;
-        bytesSinceRoll += header.length;
         force();
         if (options.forceSync()) {
             disk.syncDirectory();

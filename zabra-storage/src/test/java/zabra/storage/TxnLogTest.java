@@ -127,12 +127,7 @@ class TxnLogTest {
         try (TxnLog log = new TxnLog(disk, SMALL)) {
             Histories.append(log, 1, 20);
             Histories.append(log, 2, 20);
-            assertThat(log.recordsSinceRoll()).isEqualTo(2);
-            assertThat(log.bytesSinceRoll())
-                    .isEqualTo(16 + 2 * (13 + Histories.payload(1, 20).length));
             log.roll();
-            assertThat(log.recordsSinceRoll()).isZero();
-            assertThat(log.bytesSinceRoll()).isZero();
             Histories.append(log, 3, 20);
             log.sync();
         }

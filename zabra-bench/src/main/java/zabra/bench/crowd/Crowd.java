@@ -12,7 +12,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import zabra.bench.BenchException;
+import zabra.bench.BenchTarget;
 import zabra.bench.Channels;
+import zabra.bench.RequestFrames;
+import zabra.bench.SessionHandshake;
+import zabra.bench.StreamChannel;
+import zabra.protocol.ConnectResponse;
 import zabra.protocol.OpCode;
 import zabra.protocol.ReplyHeader;
 import zabra.protocol.RequestHeader;
@@ -31,10 +37,10 @@ final class Crowd implements AutoCloseable {
     private final List<InetSocketAddress> servers;
     private final Channels channels;
     private final LongSupplier clock;
-    private final int timeoutMillis;
+    private final BenchTarget target;
     private final List<CrowdSession> sessions = new ArrayList<>();
     private final ByteBuffer in = ByteBuffer.allocateDirect(BUFFER_LENGTH);
-    private final byte[] ping = CrowdRequests.bare(OpCode.PING);
+    private final byte[] ping = RequestFrames.bare(OpCode.PING);
     private Listener listener = new Listener() {};
     private long lookedAfterNanos;
     private int connections;
@@ -65,21 +71,20 @@ final class Crowd implements AutoCloseable {
 
     /**
      * @param clock nanoseconds, as {@link System#nanoTime}
-     * @param timeout what the sessions ask for
      */
-    Crowd(
-            List<InetSocketAddress> servers,
-            Channels channels,
-            LongSupplier clock,
-            Duration timeout) {
-        this.servers = List.copyOf(servers);
-        this.channels = channels;
+    Crowd(BenchTarget target, LongSupplier clock) {
+        this.target = target;
+        this.channels = new Channels(target.tls(), target.verifiesHostName());
+        this.servers =
+                target.servers().stream()
+                        .map(each -> new InetSocketAddress(each.getHostString(), each.getPort()))
+                        .toList();
         this.clock = clock;
-        this.timeoutMillis = (int) timeout.toMillis();
+
         try {
             selector = Selector.open();
         } catch (IOException e) {
-            throw new CrowdException("cannot wait for sockets: " + e.getMessage(), e);
+            throw new BenchException("cannot wait for sockets: " + e.getMessage(), e);
         }
     }
 
@@ -160,7 +165,7 @@ final class Crowd implements AutoCloseable {
         if (session.hasChannel()) {
             throw new IllegalStateException("session " + session.index() + " has a connection");
         }
-        if (connections - attached >= channels.beginnings()) {
+        if (connections - attached >= channels.handshakesMax()) {
             return;
         }
         try {
@@ -177,7 +182,7 @@ final class Crowd implements AutoCloseable {
             }
         } catch (IOException e) {
             if (servers.size() == 1 && !session.hasChannel()) {
-                throw new CrowdException("cannot open a socket: " + e.getMessage(), e);
+                throw new BenchException("cannot open a socket: " + e.getMessage(), e);
             }
             tryAgain(session, e.toString());
         }
@@ -185,10 +190,9 @@ final class Crowd implements AutoCloseable {
 
     private void onConnected(CrowdSession session, SelectionKey key) throws IOException {
         key.interestOps(SelectionKey.OP_READ);
-        String host = servers.get(session.server()).getHostString();
-        session.onConnected(channels.on(key, host, session.index()));
-        session.write(
-                CrowdRequests.session(timeoutMillis, session.id(), session.password()), now());
+        InetSocketAddress server = servers.get(session.server());
+        StreamChannel channel = channels.on(key, server.getHostString(), session.index());
+        session.onConnected(channel, new SessionHandshake(target, server, channel));
     }
 
     private void tryAgain(CrowdSession session, String why) {
@@ -210,14 +214,14 @@ final class Crowd implements AutoCloseable {
     /**
      * Sends requests on one session and waits for the answers.
      *
-     * @throws CrowdException where one is refused
+     * @throws BenchException where one is refused
      */
     void demand(CrowdSession session, List<byte[]> requests, Duration timeout) {
         int before = errors;
         requests.forEach(request -> send(session, request));
         await("answers", () -> session.unanswered() == 0 || errors > before, timeout);
         if (errors > before) {
-            throw new CrowdException("a request was refused with error " + lastError);
+            throw new BenchException("a request was refused with error " + lastError);
         }
     }
 
@@ -234,14 +238,14 @@ final class Crowd implements AutoCloseable {
     /**
      * Drives all sessions until {@code done}.
      *
-     * @throws CrowdException where it takes longer than {@code timeout}
+     * @throws BenchException where it takes longer than {@code timeout}
      */
     void await(String what, BooleanSupplier done, Duration timeout) {
         long begun = now();
         while (!done.getAsBoolean()) {
             pump(1);
             if (now() - begun > timeout.toNanos()) {
-                throw new CrowdException(
+                throw new BenchException(
                         "no %s within %d s: %d of %d sessions attached, %d refused, %d retries: %s"
                                 .formatted(
                                         what,
@@ -280,7 +284,7 @@ final class Crowd implements AutoCloseable {
                 selector.select(this::onReady, millis);
             }
         } catch (IOException e) {
-            throw new CrowdException("cannot wait for sockets: " + e.getMessage(), e);
+            throw new BenchException("cannot wait for sockets: " + e.getMessage(), e);
         }
         long now = now();
         if (now - lookedAfterNanos > LOOK_AFTER_NANOS) {
@@ -297,7 +301,7 @@ final class Crowd implements AutoCloseable {
         long silence = now - session.sentNanos();
         if (session.isAttached()
                 && !session.isSilent()
-                && silence > timeoutMillis * 1_000_000L / 3) {
+                && silence > target.sessionTimeoutMillis() * 1_000_000L / 3) {
             try {
                 session.ping(ping, now);
             } catch (IOException e) {
@@ -340,7 +344,7 @@ final class Crowd implements AutoCloseable {
         while (end - in.position() >= 4 && session.hasChannel()) {
             int length = in.getInt(in.position());
             if (length < 0 || length > BUFFER_LENGTH / 2) {
-                throw new CrowdException("a frame of " + length + " bytes came");
+                throw new BenchException("a frame of " + length + " bytes came");
             }
             int next = in.position() + 4 + length;
             if (next > end) {
@@ -353,11 +357,15 @@ final class Crowd implements AutoCloseable {
         session.keep(in);
     }
 
-    private void onFrame(CrowdSession session, long now) {
+    private void onFrame(CrowdSession session, long now) throws IOException {
         if (!session.isAttached()) {
             byte[] frame = new byte[in.remaining()];
             in.get(frame);
-            if (session.attach(frame, now)) {
+            ConnectResponse response = session.handshake().onFrame(frame);
+            if (response == null) {
+                return;
+            }
+            if (session.attach(response, now)) {
                 attached++;
             } else {
                 refused++;
@@ -367,7 +375,7 @@ final class Crowd implements AutoCloseable {
             return;
         }
         if (in.remaining() < ReplyHeader.LENGTH) {
-            throw new CrowdException("a reply of only " + in.remaining() + " bytes came");
+            throw new BenchException("a reply of only " + in.remaining() + " bytes came");
         }
         int xid = in.getInt();
         in.getLong();
@@ -391,7 +399,7 @@ final class Crowd implements AutoCloseable {
         try {
             selector.close();
         } catch (IOException e) {
-            throw new CrowdException("cannot end: " + e.getMessage(), e);
+            throw new BenchException("cannot end: " + e.getMessage(), e);
         }
     }
 }

@@ -3,27 +3,15 @@ package zabra.bench.crowd;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
-import zabra.bench.Channels;
 
-/** The benchmarks with many sessions. Users type the names in lower case. */
+/** The benchmarks with many sessions. The command's help describes each one. */
 public enum CrowdScenario {
-    FANOUT("one znode is watched by all sessions, and changed"),
-    WATCHES("each session watches --each znodes, which all are changed"),
-    STORM("all connect at once, are cut off at once, and come back at once"),
-    EXPIRY("all have --each ephemerals and expire together, while others write"),
-    IDLE("all do nothing"),
-    GAP("one writer per server, and the longest time without an acknowledged write");
-
-    private final String description;
-
-    CrowdScenario(String description) {
-        this.description = description;
-    }
-
-    /** One line for a person. */
-    public String description() {
-        return description;
-    }
+    FANOUT,
+    WATCHES,
+    STORM,
+    EXPIRY,
+    IDLE,
+    GAP;
 
     /** The scenario with this name, ignoring case. */
     public static Optional<CrowdScenario> of(String word) {
@@ -38,14 +26,11 @@ public enum CrowdScenario {
     /**
      * Runs the scenario on the calling thread.
      *
-     * @throws CrowdException where it cannot come to its end
+     * @throws BenchException where it cannot come to its end
      */
     public Measurements run(CrowdOptions options, Cue cue) {
-        Channels channels = Channels.of(options.tls());
 
-        try (Crowd crowd =
-                new Crowd(
-                        options.servers(), channels, System::nanoTime, options.sessionTimeout())) {
+        try (Crowd crowd = new Crowd(options.target(), System::nanoTime)) {
             Measurements measurements =
                     switch (this) {
                         case FANOUT -> new FanOut(crowd, options).run(cue);

@@ -3,19 +3,23 @@ package zabra.bench.crowd;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
+import zabra.bench.BenchException;
+import zabra.bench.PartialFrame;
+import zabra.bench.SessionHandshake;
 import zabra.bench.StreamChannel;
 import zabra.protocol.ConnectResponse;
-import zabra.protocol.JuteReader;
 import zabra.protocol.RequestHeader;
 
 /** One session of a crowd, and the connection it has at present. Belongs to the crowd's thread. */
 final class CrowdSession {
-    private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
+
     private static final int XID_OFFSET = 4;
 
     private final int index;
     private SelectionKey key;
     private StreamChannel channel;
+    private SessionHandshake handshake;
+    private PartialFrame partial;
     private long id;
     private byte[] password = new byte[ConnectResponse.PASSWORD_LENGTH];
     private boolean attached;
@@ -25,9 +29,6 @@ final class CrowdSession {
     private int unanswered;
     private long sentNanos;
 
-    /** The start of a frame whose end has not arrived; ready to be read from. */
-    private ByteBuffer partial = NOTHING;
-
     CrowdSession(int index, int server) {
         this.index = index;
         this.server = server;
@@ -35,14 +36,6 @@ final class CrowdSession {
 
     int index() {
         return index;
-    }
-
-    long id() {
-        return id;
-    }
-
-    byte[] password() {
-        return password;
     }
 
     /** Whether the server has said that the session is there, on this connection. */
@@ -91,16 +84,21 @@ final class CrowdSession {
         key = registered;
         attached = false;
         unanswered = 0;
-        partial = NOTHING;
+        partial = new PartialFrame();
     }
 
-    void onConnected(StreamChannel connected) {
+    void onConnected(StreamChannel connected, SessionHandshake opening) throws IOException {
         channel = connected;
+        handshake = opening;
+        handshake.start(id, password);
+    }
+
+    SessionHandshake handshake() {
+        return handshake;
     }
 
     /** The answer to the request for a session has come. Whether there is one. */
-    boolean attach(byte[] frame, long now) {
-        ConnectResponse response = ConnectResponse.read(new JuteReader(frame));
+    boolean attach(ConnectResponse response, long now) {
         sentNanos = now;
         if (response.isRefused()) {
             return false;
@@ -115,37 +113,31 @@ final class CrowdSession {
         unanswered--;
     }
 
-    /** Sends a request of {@link CrowdRequests}; it is copied. */
+    /** Sends a request of {@code RequestFrames}; it is copied. */
     void send(byte[] request, long now) throws IOException {
-        ByteBuffer frame = ByteBuffer.wrap(request.clone());
         xid = xid == Integer.MAX_VALUE ? 1 : xid + 1;
-        frame.putInt(XID_OFFSET, xid);
         unanswered++;
-        write(frame, now);
+        write(request, xid, now);
     }
 
     void ping(byte[] request, long now) throws IOException {
-        ByteBuffer frame = ByteBuffer.wrap(request.clone());
-        frame.putInt(XID_OFFSET, RequestHeader.PING_XID);
-        write(frame, now);
+        write(request, RequestHeader.PING_XID, now);
     }
 
-    /** Sends what is no request: the very first frame. */
-    void write(ByteBuffer frame, long now) throws IOException {
+    private void write(byte[] request, int requestXid, long now) throws IOException {
         sentNanos = now;
-        channel.write(frame);
+        channel.write(ByteBuffer.wrap(request.clone()).putInt(XID_OFFSET, requestXid));
     }
 
     /** Appends what has arrived, behind what was kept; whether the connection is still there. */
     boolean read(ByteBuffer in) throws IOException {
-        in.put(partial);
-        partial = NOTHING;
+        partial.restore(in);
         return channel.read(in) >= 0;
     }
 
     /** Keeps the start of a frame. */
     void keep(ByteBuffer in) {
-        partial = in.hasRemaining() ? ByteBuffer.allocate(in.remaining()).put(in).flip() : NOTHING;
+        partial.keep(in);
     }
 
     StreamChannel channel() {
@@ -161,7 +153,7 @@ final class CrowdSession {
         try {
             key.channel().close();
         } catch (IOException e) {
-            throw new CrowdException("cannot close a socket: " + e.getMessage(), e);
+            throw new BenchException("cannot close a socket: " + e.getMessage(), e);
         } finally {
             key = null;
             channel = null;

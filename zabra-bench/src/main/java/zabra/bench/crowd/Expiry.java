@@ -7,7 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import zabra.bench.BenchException;
 import zabra.bench.FreshPath;
+import zabra.bench.RequestFrames;
 
 /**
  * Many sessions with ephemerals fall silent together, while others write at a steady rate. How long
@@ -73,10 +75,10 @@ final class Expiry implements Crowd.Listener {
             dues.add(new ArrayDues());
         }
         List<byte[]> places = new ArrayList<>();
-        places.add(CrowdRequests.create(root, new byte[0], false));
-        places.add(CrowdRequests.create(root + "/all", new byte[0], false));
+        places.add(RequestFrames.create(root, new byte[0], false));
+        places.add(RequestFrames.create(root + "/all", new byte[0], false));
         for (int i = 1; i <= ONLOOKERS; i++) {
-            places.add(CrowdRequests.create(root + "/" + i, new byte[100], false));
+            places.add(RequestFrames.create(root + "/" + i, new byte[100], false));
         }
         crowd.demand(watchman, places, timeout);
         crowd.join(options.sessions(), timeout);
@@ -85,7 +87,7 @@ final class Expiry implements Crowd.Listener {
         for (CrowdSession session : doomed) {
             for (int i = 0; i < options.each(); i++) {
                 String path = root + "/all/" + session.index() + "-" + i;
-                crowd.send(session, CrowdRequests.create(path, new byte[10], true));
+                crowd.send(session, RequestFrames.create(path, new byte[10], true));
             }
             crowd.pump(0);
         }
@@ -153,15 +155,15 @@ final class Expiry implements Crowd.Listener {
                     dues.get(index).add(due);
                     crowd.send(
                             crowd.sessions().get(index),
-                            CrowdRequests.setData(root + "/" + index, new byte[100]));
+                            RequestFrames.setData(root + "/" + index, new byte[100]));
                 }
                 if (now - lookedNanos > LOOK_NANOS && watchman.unanswered() == 0) {
                     lookedNanos = now;
-                    crowd.send(watchman, CrowdRequests.exists(root + "/all"));
+                    crowd.send(watchman, RequestFrames.exists(root + "/all"));
                 }
                 crowd.pump(0);
                 if (now - start > timeout.toNanos()) {
-                    throw new CrowdException(
+                    throw new BenchException(
                             "timed out: %d of %d ephemerals are left".formatted(children, all));
                 }
                 LockSupport.parkNanos(50_000);

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import zabra.bench.FreshPath;
+import zabra.bench.RequestFrames;
 
 /** All sessions watch one znode. How long after it was changed has the last one heard of it? */
 final class FanOut {
@@ -22,11 +23,11 @@ final class FanOut {
         Duration timeout = options.timeout();
         CrowdSession writer = crowd.join();
         crowd.await("session", writer::isAttached, timeout);
-        crowd.demand(writer, List.of(CrowdRequests.create(path, new byte[100], false)), timeout);
+        crowd.demand(writer, List.of(RequestFrames.create(path, new byte[100], false)), timeout);
         crowd.join(options.sessions(), timeout);
         crowd.await(cue, "ready");
-        byte[] watch = CrowdRequests.getData(path, true);
-        byte[] change = CrowdRequests.setData(path, new byte[100]);
+        byte[] watch = RequestFrames.getData(path, true);
+        byte[] change = RequestFrames.setData(path, new byte[100]);
         double[] millis = new double[options.rounds()];
         for (int round = 0; round < options.rounds(); round++) {
             List<CrowdSession> watchers = crowd.sessions().subList(1, crowd.sessions().size());
@@ -43,7 +44,7 @@ final class FanOut {
             millis[round] = (events.lastNanos() - begun) / 1e6;
         }
         crowd.await(cue, "fired");
-        crowd.demand(writer, List.of(CrowdRequests.delete(path)), timeout);
+        crowd.demand(writer, List.of(RequestFrames.delete(path)), timeout);
         Measurements measurements = new Measurements();
         // The first rounds are warm-up.
         double[] warm = Arrays.copyOfRange(millis, millis.length / 3, millis.length);

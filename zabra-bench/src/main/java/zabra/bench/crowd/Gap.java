@@ -6,7 +6,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import zabra.bench.BenchException;
 import zabra.bench.FreshPath;
+import zabra.bench.RequestFrames;
 
 /**
  * A writer at each server, one write at a time and a millisecond between them; one whose server
@@ -27,7 +29,7 @@ final class Gap implements Crowd.Listener {
     Gap(Crowd crowd, CrowdOptions options) {
         this.crowd = crowd;
         this.options = options;
-        this.nextNanos = new long[options.servers().size()];
+        this.nextNanos = new long[options.target().servers().size()];
         crowd.listen(this);
     }
 
@@ -40,20 +42,20 @@ final class Gap implements Crowd.Listener {
 
     @Override
     public void onLost(CrowdSession session, long now) {
-        session.goTo((session.server() + 1) % options.servers().size());
+        session.goTo((session.server() + 1) % options.target().servers().size());
         nextNanos[session.index()] = now;
     }
 
     Measurements run(Cue cue) {
         Duration timeout = options.timeout();
-        int writers = options.servers().size();
+        int writers = options.target().servers().size();
         crowd.join(writers, timeout);
         CrowdSession first = crowd.sessions().getFirst();
-        crowd.demand(first, List.of(CrowdRequests.create(root, new byte[0], false)), timeout);
+        crowd.demand(first, List.of(RequestFrames.create(root, new byte[0], false)), timeout);
         for (int i = 0; i < writers; i++) {
             acknowledged.add(new ArrayList<>());
             String path = root + "/" + i;
-            crowd.demand(first, List.of(CrowdRequests.create(path, new byte[100], false)), timeout);
+            crowd.demand(first, List.of(RequestFrames.create(path, new byte[100], false)), timeout);
         }
         writing = true;
         writeUntilAllHave(crowd.now(), timeout);
@@ -88,7 +90,7 @@ final class Gap implements Crowd.Listener {
                         times.size() < ENOUGH || times.get(times.size() - ENOUGH) < since)) {
             write();
             if (crowd.now() - since > timeout.toNanos()) {
-                throw new CrowdException(
+                throw new BenchException(
                         "not all write again: "
                                 + Arrays.toString(nextNanos)
                                 + ", attached "
@@ -106,7 +108,7 @@ final class Gap implements Crowd.Listener {
             }
             if (session.isAttached() && session.unanswered() == 0) {
                 nextNanos[index] = now + PAUSE_NANOS;
-                crowd.send(session, CrowdRequests.setData(root + "/" + index, new byte[100]));
+                crowd.send(session, RequestFrames.setData(root + "/" + index, new byte[100]));
             } else if (!session.hasChannel()) {
                 nextNanos[index] = now + PAUSE_NANOS;
                 crowd.connect(session);

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import zabra.bench.FreshPath;
+import zabra.bench.RequestFrames;
 
 /**
  * Every session watches the same many znodes: what do so many watches occupy, and how fast do they
@@ -30,12 +31,12 @@ final class WatchMass {
         List<byte[]> creates = new ArrayList<>();
         List<byte[]> changes = new ArrayList<>();
         List<byte[]> watches = new ArrayList<>();
-        creates.add(CrowdRequests.create(root, new byte[0], false));
+        creates.add(RequestFrames.create(root, new byte[0], false));
         for (int i = 0; i < options.each(); i++) {
             String path = root + "/" + i;
-            creates.add(CrowdRequests.create(path, new byte[100], false));
-            changes.add(CrowdRequests.setData(path, new byte[100]));
-            watches.add(CrowdRequests.getData(path, true));
+            creates.add(RequestFrames.create(path, new byte[100], false));
+            changes.add(RequestFrames.setData(path, new byte[100]));
+            watches.add(RequestFrames.getData(path, true));
         }
         crowd.demand(writer, creates, timeout);
         crowd.join(options.sessions(), timeout);
@@ -62,7 +63,7 @@ final class WatchMass {
     private void readAll(int count, boolean watch) {
         List<byte[]> reads = new ArrayList<>();
         for (int i = 0; i < count - 1; i++) {
-            reads.add(CrowdRequests.getData(root + "/" + i, watch));
+            reads.add(RequestFrames.getData(root + "/" + i, watch));
         }
         setAll(reads);
     }

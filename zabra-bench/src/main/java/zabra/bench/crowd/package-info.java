@@ -4,7 +4,7 @@
  * sessions from one thread, {@link zabra.bench.crowd.CrowdScenario} is what happens to them, and
  * {@link zabra.bench.crowd.Measurements} what was seen.
  *
- * <p>Where somebody else must act in between, measure the server's memory or kill it, the occasion
+ * <p>Where somebody else must act in between, measure the server's memory or kill it, the scenario
  * stops at a {@link zabra.bench.crowd.Cue} and keeps its sessions alive meanwhile.
  */
 package zabra.bench.crowd;

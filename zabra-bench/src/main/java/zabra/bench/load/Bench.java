@@ -14,7 +14,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import org.HdrHistogram.Histogram;
-import zabra.bench.Channels;
+import zabra.bench.BenchException;
 import zabra.bench.FreshPath;
 import zabra.protocol.ErrorCode;
 
@@ -55,7 +55,7 @@ public final class Bench {
     public BenchResult run() {
         ExecutorService executor =
                 Executors.newFixedThreadPool(
-                        options.threads(), Thread.ofPlatform().name("load-", 0).factory());
+                        options.load().threads(), Thread.ofPlatform().name("load-", 0).factory());
         try {
             connect();
             return runConnected(executor);
@@ -69,42 +69,40 @@ public final class Bench {
     }
 
     private void connect() {
-        for (int i = 0; i < options.threads(); i++) {
+        for (int i = 0; i < options.load().threads(); i++) {
             threads.add(
                     new LoadThread(
-                            Channels.of(options.tls()),
-                            System::nanoTime,
-                            options.outstanding(),
-                            options.sessionTimeout()));
+                            options.target(), System::nanoTime, options.load().outstanding()));
         }
-        for (int i = 0; i < options.connections(); i++) {
-            InetSocketAddress server = options.servers().get(i % options.servers().size());
-            threads.get(i % threads.size()).connect(i, options.connections(), server);
+        for (int i = 0; i < options.load().connections(); i++) {
+            InetSocketAddress server =
+                    options.target().servers().get(i % options.target().servers().size());
+            threads.get(i % threads.size()).connect(i, options.load().connections(), server);
         }
         threads.forEach(LoadThread::awaitSessions);
     }
 
     private BenchResult runConnected(ExecutorService executor) {
         ZnodeLayout layout = new ZnodeLayout(root, options);
-        layout.prepare((script, limit) -> chore(executor, "prepare", script, limit));
+        layout.prepare((source, limit) -> chore(executor, "prepare", source, limit));
         BenchResult result = measure(executor, layout);
         if (!options.keep()) {
             threads.forEach(LoadThread::allowPhases);
-            layout.cleanUp((script, limit) -> chore(executor, "clean up", script, limit));
+            layout.cleanUp((source, limit) -> chore(executor, "clean up", source, limit));
         }
         return result;
     }
 
     /** Runs a phase on all threads, to its limit. */
     private void chore(
-            ExecutorService executor, String name, IntFunction<RequestSource> scripts, long limit) {
-        int forgiven =
+            ExecutorService executor, String name, IntFunction<RequestSource> sources, long limit) {
+        int ignoredError =
                 name.equals("prepare") ? ErrorCode.NODEEXISTS.code() : ErrorCode.NONODE.code();
         long start = System.nanoTime();
         List<Future<?>> work = new ArrayList<>();
         for (int i = 0; i < threads.size(); i++) {
             LoadThread thread = threads.get(i);
-            LoadPhase phase = LoadPhase.chore(scripts.apply(i), limit, forgiven);
+            LoadPhase phase = LoadPhase.chore(sources.apply(i), limit, ignoredError);
             work.add(executor.submit(() -> thread.run(phase)));
         }
         for (Future<?> each : work) {
@@ -126,17 +124,19 @@ public final class Bench {
             LoadThread thread = threads.get(i);
             LoadPhase phase =
                     new LoadPhase(
-                            layout.script(i),
-                            options.operations() == 0 ? Long.MAX_VALUE : options.operations(),
-                            paceOf(i, start),
+                            layout.source(i),
+                            options.length().operations() == 0
+                                    ? Long.MAX_VALUE
+                                    : options.length().operations(),
+                            scheduleOf(i, start),
                             0,
                             false);
             work.add(executor.submit(() -> thread.measure(phase)));
         }
         Sampler sampler = new Sampler(options, threads);
-        observe(work, "warm-up", options.warmup().toNanos(), sampler);
+        observe(work, "warm-up", options.length().warmup().toNanos(), sampler);
         sampler.begin();
-        boolean finished = observe(work, "run", options.duration().toNanos(), sampler);
+        boolean finished = observe(work, "run", options.length().duration().toNanos(), sampler);
         BenchResult result = sampler.result();
         running = false;
         if (!finished) {
@@ -152,13 +152,15 @@ public final class Bench {
     }
 
     /** The thread's share of the rate, shifted so that threads alternate. */
-    private SendSchedule paceOf(int thread, long start) {
-        if (options.rate() == 0) {
+    private SendSchedule scheduleOf(int thread, long start) {
+        if (options.load().rate() == 0) {
             return null;
         }
-        double share = options.rate() / threads.size();
+        double share = options.load().rate() / threads.size();
         return new SendSchedule(
-                start + (long) (1e9 / options.rate() * thread), share, options.burst());
+                start + (long) (1e9 / options.load().rate() * thread),
+                share,
+                options.load().burst());
     }
 
     /** Samples about every second; answers whether the work ended by itself. */

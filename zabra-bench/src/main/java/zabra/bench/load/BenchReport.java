@@ -15,12 +15,12 @@ public final class BenchReport {
         Formatter out = new Formatter(Locale.ROOT);
         out.format(
                 "%s: %d connections x %d outstanding, %d bytes, %s, %.1f s\n",
-                options.workload().word(),
-                options.connections(),
-                options.outstanding(),
-                options.dataSize(),
-                options.rate() > 0
-                        ? String.format(Locale.ROOT, "%,.0f op/s asked", options.rate())
+                options.requests().workload().word(),
+                options.load().connections(),
+                options.load().outstanding(),
+                options.requests().dataSize(),
+                options.load().rate() > 0
+                        ? String.format(Locale.ROOT, "%,.0f op/s asked", options.load().rate())
                         : "closed loop",
                 result.seconds());
         out.format(
@@ -42,8 +42,8 @@ public final class BenchReport {
         out.format(
                 "  generator   %.2f cores of %d thread%s, %.1f MB/s received\n",
                 result.generatorCores(),
-                options.threads(),
-                options.threads() == 1 ? "" : "s",
+                options.load().threads(),
+                options.load().threads() == 1 ? "" : "s",
                 result.bytesPerSecond() / 1e6);
         for (Map.Entry<Integer, Long> error : result.errors().entrySet()) {
             out.format(
@@ -95,18 +95,19 @@ public final class BenchReport {
     public static String json(BenchResult result) {
         BenchOptions options = result.options();
         JsonObject out = new JsonObject();
-        out.put("workload", options.workload().word());
+        out.put("workload", options.requests().workload().word());
         out.put(
                 "servers",
-                options.servers().stream().map(s -> s.getHostString() + ":" + s.getPort()));
-        out.put("connections", options.connections());
-        out.put("outstanding", options.outstanding());
-        out.put("threads", options.threads());
-        out.put("size", options.dataSize());
-        out.put("znodes", options.znodes());
-        out.put("reads", options.readPercent());
-        out.put("rate", options.rate());
-        out.put("burst", options.burst());
+                options.target().servers().stream()
+                        .map(s -> s.getHostString() + ":" + s.getPort()));
+        out.put("connections", options.load().connections());
+        out.put("outstanding", options.load().outstanding());
+        out.put("threads", options.load().threads());
+        out.put("size", options.requests().dataSize());
+        out.put("znodes", options.requests().znodes());
+        out.put("reads", options.requests().readPercent());
+        out.put("rate", options.load().rate());
+        out.put("burst", options.load().burst());
         out.put("seconds", result.seconds());
         out.put("operations", result.all().operations());
         out.put("operationsPerSecond", result.operationsPerSecond());

@@ -11,6 +11,8 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import zabra.bench.BenchException;
+import zabra.bench.PartialFrame;
 import zabra.protocol.MarshallingException;
 import zabra.protocol.OpCode;
 
@@ -45,7 +47,7 @@ public final class CannedServer implements Runnable, AutoCloseable {
         final SelectionKey key;
         boolean connected;
         boolean ending;
-        ByteBuffer partial = ByteBuffer.allocate(0);
+        final PartialFrame partial = new PartialFrame();
         ByteBuffer out = ByteBuffer.allocateDirect(16 << 10);
 
         Client(SocketChannel channel, SelectionKey key) {
@@ -63,12 +65,6 @@ public final class CannedServer implements Runnable, AutoCloseable {
         this.selector = selector;
         this.replies = replies;
         this.log = log;
-    }
-
-    /** As {@link #open(InetSocketAddress, int, int, Path)} with ten children. */
-    public static CannedServer open(InetSocketAddress address, int dataSize, Path log)
-            throws IOException {
-        return open(address, dataSize, 10, log);
     }
 
     /**
@@ -188,7 +184,7 @@ public final class CannedServer implements Runnable, AutoCloseable {
 
     private void read(Client client) throws IOException {
         in.clear();
-        in.put(client.partial);
+        client.partial.restore(in);
         if (client.channel.read(in) < 0) {
             drop(client);
             return;
@@ -207,14 +203,7 @@ public final class CannedServer implements Runnable, AutoCloseable {
             onFrame(client, start, length);
             in.position(start + length);
         }
-        keep(client);
-    }
-
-    private void keep(Client client) {
-        if (client.partial.capacity() < in.remaining()) {
-            client.partial = ByteBuffer.allocate(in.remaining() * 2);
-        }
-        client.partial.clear().put(in).flip();
+        client.partial.keep(in);
     }
 
     private void onFrame(Client client, int start, int length) throws IOException {

@@ -1,20 +1,25 @@
 package zabra.bench.load;
 
+import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.ByteBuffer;
+import zabra.bench.PartialFrame;
+import zabra.bench.SessionHandshake;
 import zabra.bench.StreamChannel;
+import zabra.protocol.ConnectResponse;
+import zabra.protocol.MarshallingException;
 
 /**
  * One session of the generator: its socket, and what is in flight on it, oldest first. Belongs to
  * one load thread.
  */
 final class LoadConnection {
-    private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
     private final int index;
     private final int connections;
     private final InetSocketAddress server;
     private final StreamChannel channel;
+    private final SessionHandshake handshake;
+    private final PartialFrame partial = new PartialFrame();
 
     // What is in flight: a ring, slot = count & mask.
     private final long[] dueNanos;
@@ -30,9 +35,6 @@ final class LoadConnection {
     private int controlsInFlight;
     private long lastSentNanos;
 
-    /** The start of a frame whose end has not arrived; ready to be read from. */
-    private ByteBuffer partial = NOTHING;
-
     /**
      * @param index of this connection among all {@code connections} of all threads
      */
@@ -41,7 +43,9 @@ final class LoadConnection {
             int connections,
             int outstanding,
             InetSocketAddress server,
-            StreamChannel channel) {
+            StreamChannel channel,
+            SessionHandshake handshake) {
+        this.handshake = handshake;
         this.index = index;
         this.connections = connections;
         this.server = server;
@@ -69,8 +73,17 @@ final class LoadConnection {
         return ready;
     }
 
-    void becomeReady() {
-        ready = true;
+    /** Handles a frame that arrives before the session is ready. */
+    void onHandshakeFrame(byte[] frame) throws IOException {
+        try {
+            ConnectResponse response = handshake.onFrame(frame);
+            if (response != null && response.isRefused()) {
+                throw LoadErrors.sessionRefused(this);
+            }
+            ready = response != null;
+        } catch (MarshallingException e) {
+            throw LoadErrors.notTheProtocol(this, e);
+        }
     }
 
     /** Forgets the last phase's count. */
@@ -148,26 +161,7 @@ final class LoadConnection {
         answered++;
     }
 
-    /** Moves the kept start of a frame into {@code in}. */
-    void restore(ByteBuffer in) {
-        if (partial.hasRemaining()) {
-            in.put(partial);
-        }
-        partial.clear().limit(0);
-    }
-
-    int partialLength() {
-        return partial.remaining();
-    }
-
-    /** Keeps the start of a frame. */
-    void keep(ByteBuffer in) {
-        if (!in.hasRemaining()) {
-            return;
-        }
-        if (partial.capacity() < in.remaining()) {
-            partial = ByteBuffer.allocate(Math.max(4096, in.remaining() * 2));
-        }
-        partial.clear().put(in).flip();
+    PartialFrame partial() {
+        return partial;
     }
 }

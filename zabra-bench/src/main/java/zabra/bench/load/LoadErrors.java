@@ -1,13 +1,23 @@
 package zabra.bench.load;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.time.Duration;
+import zabra.bench.BenchException;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.MarshallingException;
 
 /** The error messages for a server that fails during a benchmark. */
 final class LoadErrors {
     private LoadErrors() {}
+
+    static BenchException cannotConnect(InetSocketAddress server, IOException e) {
+        return e instanceof UnknownHostException
+                ? new BenchException("unknown host " + server.getHostString(), e)
+                : new BenchException(
+                        "cannot connect to " + nameOf(server) + ": " + e.getMessage(), e);
+    }
 
     static BenchException noSession(LoadConnection connection, Duration timeout) {
         return of(
@@ -21,7 +31,7 @@ final class LoadErrors {
 
     static BenchException lost(LoadConnection connection, IOException e) {
         return new BenchException(
-                "lost a connection to " + nameOf(connection) + ": " + e.getMessage(), e);
+                "lost a connection to " + nameOf(connection.server()) + ": " + e.getMessage(), e);
     }
 
     static BenchException closed(LoadConnection connection) {
@@ -37,7 +47,7 @@ final class LoadErrors {
 
     static BenchException notTheProtocol(LoadConnection connection, MarshallingException e) {
         return new BenchException(
-                nameOf(connection) + " does not speak the protocol: " + e.getMessage(), e);
+                nameOf(connection.server()) + " does not speak the protocol: " + e.getMessage(), e);
     }
 
     static BenchException frameLength(LoadConnection connection, int length) {
@@ -75,10 +85,10 @@ final class LoadErrors {
     }
 
     private static BenchException of(LoadConnection connection, String what) {
-        return new BenchException(nameOf(connection) + what);
+        return new BenchException(nameOf(connection.server()) + what);
     }
 
-    private static String nameOf(LoadConnection connection) {
-        return connection.server().getHostString() + ":" + connection.server().getPort();
+    private static String nameOf(InetSocketAddress server) {
+        return server.getHostString() + ":" + server.getPort();
     }
 }

@@ -2,6 +2,7 @@ package zabra.bench.load;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
@@ -13,8 +14,13 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
+import zabra.bench.BenchException;
+import zabra.bench.BenchTarget;
 import zabra.bench.Channels;
+import zabra.bench.RequestFrames;
+import zabra.bench.SessionHandshake;
 import zabra.bench.StreamChannel;
+import zabra.protocol.ConnectResponse;
 import zabra.protocol.OpCode;
 import zabra.protocol.ReplyHeader;
 import zabra.protocol.RequestHeader;
@@ -35,11 +41,12 @@ final class LoadThread implements AutoCloseable {
     private final Channels channels;
     private final LongSupplier clock;
     private final int outstanding;
-    private final int sessionTimeoutMillis;
+    private final BenchTarget target;
     private final List<LoadConnection> connections = new ArrayList<>();
     private final Latencies latencies = new Latencies();
-    private final RequestTemplate ping = RequestTemplate.bare(OpCode.PING);
-    private final RequestTemplate closeSession = RequestTemplate.bare(OpCode.CLOSE_SESSION);
+    private final RequestTemplate ping = new RequestTemplate(RequestFrames.bare(OpCode.PING), 0);
+    private final RequestTemplate closeSession =
+            new RequestTemplate(RequestFrames.bare(OpCode.CLOSE_SESSION), 0);
 
     private ByteBuffer in = ByteBuffer.allocateDirect(BUFFER_LENGTH);
     private ByteBuffer out = ByteBuffer.allocateDirect(BUFFER_LENGTH);
@@ -59,11 +66,12 @@ final class LoadThread implements AutoCloseable {
     /**
      * @param clock nanoseconds, as {@link System#nanoTime}
      */
-    LoadThread(Channels channels, LongSupplier clock, int outstanding, Duration sessionTimeout) {
-        this.channels = channels;
+    LoadThread(BenchTarget target, LongSupplier clock, int outstanding) {
+        this.target = target;
+        this.channels = new Channels(target.tls(), target.verifiesHostName());
         this.clock = clock;
         this.outstanding = outstanding;
-        this.sessionTimeoutMillis = (int) Math.min(sessionTimeout.toMillis(), Integer.MAX_VALUE);
+
         try {
             selector = Selector.open();
         } catch (IOException e) {
@@ -100,17 +108,25 @@ final class LoadThread implements AutoCloseable {
 
     /** Connects; the session comes with {@link #awaitSessions}. */
     void connect(int index, int connectionCount, InetSocketAddress server) {
-        SocketChannel socket = Opening.connect(server, (int) HANDSHAKE_TIMEOUT.toMillis());
         try {
+            InetAddress host = InetAddress.getByName(server.getHostString());
+            InetSocketAddress address = new InetSocketAddress(host, server.getPort());
+            SocketChannel socket = SocketChannel.open();
+            socket.socket().setTcpNoDelay(true);
+            // A failed connect closes the socket.
+            socket.socket().connect(address, (int) HANDSHAKE_TIMEOUT.toMillis());
+            socket.configureBlocking(false);
             SelectionKey key = socket.register(selector, SelectionKey.OP_READ);
             StreamChannel channel = channels.on(key, server.getHostString(), index);
+            SessionHandshake handshake = new SessionHandshake(target, server, channel);
             LoadConnection connection =
-                    new LoadConnection(index, connectionCount, outstanding, server, channel);
+                    new LoadConnection(
+                            index, connectionCount, outstanding, server, channel, handshake);
             key.attach(connection);
             connections.add(connection);
-            channel.write(Opening.request(sessionTimeoutMillis));
+            handshake.start(0, new byte[ConnectResponse.PASSWORD_LENGTH]);
         } catch (IOException e) {
-            throw Opening.failed(server, e);
+            throw LoadErrors.cannotConnect(server, e);
         }
     }
 
@@ -155,13 +171,13 @@ final class LoadThread implements AutoCloseable {
         nextPaced = 0;
         inFlight = 0;
         heardNanos = clock.getAsLong();
-        int room = Math.max(BUFFER_LENGTH, phase.script().longestRequest());
+        int room = Math.max(BUFFER_LENGTH, phase.source().longestRequest());
         if (out.capacity() < room) {
             out = ByteBuffer.allocateDirect(room);
         }
         for (LoadConnection connection : connections) {
             connection.beginPhase();
-            if (phase.pace() == null && !stopping) {
+            if (phase.schedule() == null && !stopping) {
                 sendClosedLoop(connection);
             }
         }
@@ -170,7 +186,7 @@ final class LoadThread implements AutoCloseable {
             if (abandoned || (!more && inFlight == 0)) {
                 return;
             }
-            if (phase.pace() == null || !more) {
+            if (phase.schedule() == null || !more) {
                 select(100);
             } else {
                 sendPaced();
@@ -213,7 +229,7 @@ final class LoadThread implements AutoCloseable {
             if (key.isReadable()) {
                 read(connection);
             }
-            if (phase != null && phase.pace() == null && !stopping) {
+            if (phase != null && phase.schedule() == null && !stopping) {
                 sendClosedLoop(connection);
             }
         } catch (IOException e) {
@@ -231,10 +247,12 @@ final class LoadThread implements AutoCloseable {
         }
     }
 
-    /** Sends up to {@code count} requests, due now in the closed loop and by pace in the open. */
+    /**
+     * Sends up to {@code count} requests, due now in the closed loop and by schedule in the open.
+     */
     private void send(LoadConnection connection, int count, long now) {
-        RequestSource script = phase.script();
-        int longest = script.longestRequest();
+        RequestSource source = phase.source();
+        int longest = source.longestRequest();
         out.clear();
         int sent = 0;
         while (sent < count
@@ -244,8 +262,8 @@ final class LoadThread implements AutoCloseable {
                 write(connection);
                 continue;
             }
-            long due = phase.pace() == null ? now : phase.pace().intendedNanos(paced++);
-            int kind = script.next(connection, out, connection.nextXid());
+            long due = phase.schedule() == null ? now : phase.schedule().intendedNanos(paced++);
+            int kind = source.encoder().next(connection, out, connection.nextXid());
             connection.onSent(kind, due, now);
             sent++;
         }
@@ -271,9 +289,9 @@ final class LoadThread implements AutoCloseable {
      */
     private void sendPaced() {
         long now = clock.getAsLong();
-        long backlog = phase.pace().due(now) - paced;
+        long backlog = phase.schedule().due(now) - paced;
         long even = Math.min(backlog / connections.size(), outstanding);
-        int share = (int) Math.max(phase.pace().burst(), even);
+        int share = (int) Math.max(phase.schedule().burst(), even);
         for (int tried = 0; backlog > 0 && tried < connections.size(); tried++) {
             LoadConnection connection = connections.get(nextPaced);
             nextPaced = nextPaced + 1 == connections.size() ? 0 : nextPaced + 1;
@@ -286,7 +304,7 @@ final class LoadThread implements AutoCloseable {
 
     /** A selector waits whole milliseconds, too coarse for a timetable: naps instead. */
     private void napUntilDue() {
-        long wait = phase.pace().intendedNanos(paced) - clock.getAsLong();
+        long wait = phase.schedule().intendedNanos(paced) - clock.getAsLong();
         if (wait > 2_000_000) {
             select(wait / 1_000_000 - 1);
             return;
@@ -304,7 +322,7 @@ final class LoadThread implements AutoCloseable {
             return;
         }
         lookedAfterNanos = now;
-        long timeout = sessionTimeoutMillis * 1_000_000L;
+        long timeout = target.sessionTimeoutMillis() * 1_000_000L;
         if (inFlight == 0) {
             heardNanos = now;
         } else if (now - heardNanos > timeout) {
@@ -326,10 +344,10 @@ final class LoadThread implements AutoCloseable {
 
     private void read(LoadConnection connection) throws IOException {
         in.clear();
-        if (in.capacity() - connection.partialLength() < BUFFER_LENGTH / 2) {
+        if (in.capacity() - connection.partial().length() < BUFFER_LENGTH / 2) {
             in = ByteBuffer.allocateDirect(in.capacity() * 2);
         }
-        connection.restore(in);
+        connection.partial().restore(in);
         int count = connection.channel().read(in);
         if (count < 0) {
             throw LoadErrors.closed(connection);
@@ -351,12 +369,15 @@ final class LoadThread implements AutoCloseable {
             in.position(start + length);
         }
         latencies.flush();
-        connection.keep(in);
+        connection.partial().keep(in);
     }
 
-    private void onFrame(LoadConnection connection, int start, int length, long now) {
+    private void onFrame(LoadConnection connection, int start, int length, long now)
+            throws IOException {
         if (!connection.isReady()) {
-            onConnectResponse(connection, start, length);
+            byte[] frame = new byte[length];
+            in.get(start, frame);
+            connection.onHandshakeFrame(frame);
             return;
         }
         if (length < ReplyHeader.LENGTH) {
@@ -380,27 +401,20 @@ final class LoadThread implements AutoCloseable {
 
     private void onReply(LoadConnection connection, int error, int length, long now) {
         int kind = connection.oldestKind();
-        if (error != 0 && error != phase.forgiven()) {
+        if (error != 0 && error != phase.ignoredError()) {
             if (phase.strict()) {
                 throw LoadErrors.refused(connection, error);
             }
             latencies.recordError(error);
             return;
         }
-        int expected = phase.script().replyLength(kind);
+        int expected = phase.source().replyLength(kind);
         if (error == 0 && expected >= 0 && length != expected) {
             throw LoadErrors.replyLength(connection, length, expected);
         }
         if (measuring) {
             latencies.record(kind, now - connection.oldestDueNanos());
         }
-    }
-
-    private void onConnectResponse(LoadConnection connection, int start, int length) {
-        byte[] frame = new byte[length];
-        in.get(start, frame);
-        Opening.check(connection, frame);
-        connection.becomeReady();
     }
 
     /** Ends the sessions, politely if that takes not long. */

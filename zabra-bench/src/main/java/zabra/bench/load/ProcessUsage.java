@@ -3,6 +3,7 @@ package zabra.bench.load;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import zabra.bench.BenchException;
 
 /**
  * What the kernel says of a process.

@@ -1,11 +1,13 @@
 package zabra.bench.load;
 
-import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
+import java.util.function.Function;
 import java.util.function.IntFunction;
+import zabra.bench.RequestFrames;
 
 /**
- * The znodes a benchmark creates under its root, and the scripts that use them:
+ * The znodes a benchmark creates under its root, and the sources that use them:
  *
  * <pre>
  * /bench-ID/n/0000000000 …            for all workloads but create
@@ -16,7 +18,7 @@ import java.util.function.IntFunction;
  */
 final class ZnodeLayout {
     private static final int PARENT_DIGITS = 5;
-    private static final int DIGITS = BenchOptions.DIGITS;
+    private static final int DIGITS = 10;
 
     private final String root;
     private final BenchOptions options;
@@ -24,18 +26,19 @@ final class ZnodeLayout {
     private final boolean creates;
     private long[] created = new long[0];
 
-    /** Runs a phase: a script for each load thread, and how many requests to send in all. */
+    /** Runs a phase: a source for each load thread, and how many requests to send in all. */
     interface Runner {
-        void run(IntFunction<RequestSource> scripts, long limit);
+        void run(IntFunction<RequestSource> sources, long limit);
     }
 
     ZnodeLayout(String root, BenchOptions options) {
         this.root = root;
         this.options = options;
-        this.data = new byte[options.dataSize()];
+        this.data = new byte[options.requests().dataSize()];
         Arrays.fill(data, (byte) 'z');
         this.creates =
-                options.workload() == Workload.CREATE || options.workload() == Workload.EPHEMERAL;
+                options.requests().workload() == Workload.CREATE
+                        || options.requests().workload() == Workload.EPHEMERAL;
     }
 
     private String nodes() {
@@ -49,49 +52,66 @@ final class ZnodeLayout {
     private String parentOf(int connection) {
         String number = Integer.toString(connection);
         String parent = parents() + "0".repeat(PARENT_DIGITS - number.length()) + number + "/";
-        return parent + "n".repeat(Math.max(0, options.pathLength() - parent.length() - DIGITS));
+        return parent
+                + "n"
+                        .repeat(
+                                Math.max(
+                                        0,
+                                        options.requests().pathLength()
+                                                - parent.length()
+                                                - DIGITS));
     }
 
     /** Creates what the workload needs. */
     void prepare(Runner runner) {
         runner.run(create(root, 0, new byte[0]), 1);
         if (creates) {
-            runner.run(create(parents(), PARENT_DIGITS, new byte[0]), options.connections());
+            runner.run(create(parents(), PARENT_DIGITS, new byte[0]), options.load().connections());
         } else {
             runner.run(create(nodes(), 0, new byte[0]), 1);
-            runner.run(create(nodes() + "/", DIGITS, data), options.znodes());
+            runner.run(create(nodes() + "/", DIGITS, data), options.requests().znodes());
         }
     }
 
     private static IntFunction<RequestSource> create(String prefix, int digits, byte[] data) {
         return thread ->
-                RequestSources.numbered(
-                        RequestTemplate.create(prefix, digits, data), RequestSources.VARIES);
+                RequestSource.numbered(
+                        RequestTemplate.of(
+                                prefix, digits, path -> RequestFrames.create(path, data, false)),
+                        RequestSource.WRITE);
     }
 
     private static IntFunction<RequestSource> delete(String prefix, int digits) {
         return thread ->
-                RequestSources.numbered(
-                        RequestTemplate.delete(prefix, digits), RequestSources.VARIES);
+                RequestSource.numbered(
+                        RequestTemplate.of(prefix, digits, RequestFrames::delete),
+                        RequestSource.WRITE);
     }
 
     /** The workload itself, for one load thread. */
-    RequestSource script(int thread) {
-        RequestTemplate write = RequestTemplate.setData(nodes() + "/", DIGITS, data);
-        RequestTemplate read = RequestTemplate.getData(nodes() + "/", DIGITS);
-        int dataReply = RequestSources.dataReply(options.dataSize());
-        return switch (options.workload()) {
+    RequestSource source(int thread) {
+        RequestTemplate write =
+                RequestTemplate.of(
+                        nodes() + "/", DIGITS, path -> RequestFrames.setData(path, data));
+        RequestTemplate read =
+                RequestTemplate.of(
+                        nodes() + "/", DIGITS, path -> RequestFrames.getData(path, false));
+        int dataReply = RequestSource.STAT_REPLY + 4 + data.length;
+        return switch (options.requests().workload()) {
             case READ -> random(thread, read, dataReply, write, 100);
             case EXISTS ->
                     random(
                             thread,
-                            RequestTemplate.exists(nodes() + "/", DIGITS),
-                            RequestSources.STAT_REPLY,
+                            RequestTemplate.of(nodes() + "/", DIGITS, RequestFrames::exists),
+                            RequestSource.STAT_REPLY,
                             write,
                             100);
-            case CHILDREN -> RequestSources.same(RequestTemplate.getChildren(nodes()));
+            case CHILDREN ->
+                    RequestSource.numbered(
+                            RequestTemplate.of(nodes(), 0, RequestFrames::getChildren),
+                            RequestSource.READ);
             case WRITE, DEPTH1 -> random(thread, read, dataReply, write, 0);
-            case MIX -> random(thread, read, dataReply, write, options.readPercent());
+            case MIX -> random(thread, read, dataReply, write, options.requests().readPercent());
             case CREATE -> creating();
             case EPHEMERAL -> churning();
         };
@@ -99,75 +119,65 @@ final class ZnodeLayout {
 
     private RequestSource random(
             int thread, RequestTemplate read, int readReply, RequestTemplate write, int percent) {
-        // A seed of its own per thread, the same in every run.
-        long seed = 0x9E3779B97F4A7C15L * (thread + 1);
-        return RequestSources.random(read, readReply, write, percent, options.znodes(), seed);
+        // Each thread has its own seed, which is the same in every run.
+        return RequestSource.random(
+                read, readReply, write, percent, options.requests().znodes(), thread);
     }
 
     private RequestSource creating() {
         if (created.length == 0) {
-            created = new long[options.connections()];
+            created = new long[options.load().connections()];
         }
-        RequestSource script =
-                RequestSources.owned(
-                        options.connections(),
-                        connection -> RequestTemplate.create(parentOf(connection), DIGITS, data));
-        return new Counting(script, created);
+        RequestSource creates =
+                perConnection(
+                        Long.MAX_VALUE, List.of(path -> RequestFrames.create(path, data, false)));
+        // The clean-up needs these counts. Each slot belongs to one thread.
+        RequestSource.Encoder counting =
+                (connection, out, xid) -> {
+                    created[connection.index()]++;
+                    return creates.encoder().next(connection, out, xid);
+                };
+        return new RequestSource(counting, creates.longestRequest());
     }
 
     /** Each connection goes round a few names; no name comes again before it is deleted. */
     private RequestSource churning() {
-        int names = churnNames();
-        return RequestSources.inTurns(
-                options.connections(),
-                names,
-                connection -> RequestTemplate.ephemeral(parentOf(connection), DIGITS, data),
-                connection -> RequestTemplate.delete(parentOf(connection), DIGITS));
+        return perConnection(
+                churnNames(),
+                List.of(path -> RequestFrames.create(path, data, true), RequestFrames::delete));
     }
 
     private int churnNames() {
-        return options.outstanding() + 1;
+        return options.load().outstanding() + 1;
     }
 
     /** Removes all of it. */
     void cleanUp(Runner runner) {
         if (creates) {
             deleteCreated(runner);
-            runner.run(delete(parents(), PARENT_DIGITS), options.connections());
+            runner.run(delete(parents(), PARENT_DIGITS), options.load().connections());
         } else {
-            runner.run(delete(nodes() + "/", DIGITS), options.znodes());
+            runner.run(delete(nodes() + "/", DIGITS), options.requests().znodes());
             runner.run(delete(nodes(), 0), 1);
         }
         runner.run(delete(root, 0), 1);
     }
 
-    /** Connections created not equally many: those who have no more ask for what is not there. */
+    /** Deletes up to the highest count on every connection, and ignores missing znodes. */
     private void deleteCreated(Runner runner) {
         long most = Arrays.stream(created).max().orElse(churnNames());
         runner.run(
-                thread ->
-                        RequestSources.owned(
-                                options.connections(),
-                                connection -> RequestTemplate.delete(parentOf(connection), DIGITS)),
-                most * options.connections());
+                thread -> perConnection(Long.MAX_VALUE, List.of(RequestFrames::delete)),
+                most * options.load().connections());
     }
 
-    /** Remembers how many requests each connection sent; each slot belongs to one thread. */
-    private record Counting(RequestSource script, long[] counts) implements RequestSource {
-        @Override
-        public int next(LoadConnection connection, ByteBuffer out, int xid) {
-            counts[connection.index()]++;
-            return script.next(connection, out, xid);
-        }
-
-        @Override
-        public int longestRequest() {
-            return script.longestRequest();
-        }
-
-        @Override
-        public int replyLength(int kind) {
-            return script.replyLength(kind);
-        }
+    private RequestSource perConnection(long numbers, List<Function<String, byte[]>> requests) {
+        return RequestSource.perConnection(
+                options.load().connections(),
+                numbers,
+                connection ->
+                        requests.stream()
+                                .map(each -> RequestTemplate.of(parentOf(connection), DIGITS, each))
+                                .toList());
     }
 }

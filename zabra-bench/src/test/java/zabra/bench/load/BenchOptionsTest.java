@@ -9,38 +9,32 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class BenchOptionsTest {
-    private static BenchOptions.Builder options(Workload workload) {
-        return BenchOptions.builder(
+    private static TestOptions options(Workload workload) {
+        return new TestOptions(
                 List.of(InetSocketAddress.createUnresolved("localhost", 2181)), workload);
     }
 
     @Test
-    void theDefaultsAreThoseOfTheHelp() {
-        BenchOptions options = options(Workload.READ).build();
-        assertThat(options.connections()).isEqualTo(64);
-        assertThat(options.outstanding()).isEqualTo(16);
-        assertThat(options.dataSize()).isEqualTo(100);
-        assertThat(options.znodes()).isEqualTo(1000);
-        assertThat(options.readPercent()).isEqualTo(90);
-        assertThat(options.duration()).isEqualTo(Duration.ofSeconds(10));
-        assertThat(options.warmup()).isEqualTo(Duration.ofSeconds(3));
-        assertThat(options.threads()).isEqualTo(1);
+    void readsUseAThousandZnodesByDefault() {
+        assertThat(options(Workload.READ).build().requests().znodes()).isEqualTo(1000);
     }
 
     @Test
     void depthOneHasOneOutstandingRequest() {
-        assertThat(options(Workload.DEPTH1).outstanding(16).build().outstanding()).isEqualTo(1);
+        assertThat(options(Workload.DEPTH1).outstanding(16).build().load().outstanding())
+                .isEqualTo(1);
     }
 
     @Test
     void childrenWorksOnFewZnodesUnlessTold() {
-        assertThat(options(Workload.CHILDREN).build().znodes()).isEqualTo(10);
-        assertThat(options(Workload.CHILDREN).znodes(7).build().znodes()).isEqualTo(7);
+        assertThat(options(Workload.CHILDREN).build().requests().znodes()).isEqualTo(10);
+        assertThat(options(Workload.CHILDREN).znodes(7).build().requests().znodes()).isEqualTo(7);
     }
 
     @Test
     void thereAreNoMoreThreadsThanConnections() {
-        assertThat(options(Workload.READ).connections(2).threads(8).build().threads()).isEqualTo(2);
+        assertThat(options(Workload.READ).connections(2).threads(8).build().load().threads())
+                .isEqualTo(2);
     }
 
     @Test
@@ -58,8 +52,10 @@ class BenchOptionsTest {
 
     @Test
     void burstsAreOfWhatMayBeOutstandingAtARate() {
-        assertThat(options(Workload.WRITE).rate(100).burst(16).build().burst()).isEqualTo(16);
-        assertThat(options(Workload.DEPTH1).rate(100).burst(16).build().burst()).isEqualTo(1);
+        assertThat(options(Workload.WRITE).rate(100).burst(16).build().load().burst())
+                .isEqualTo(16);
+        assertThat(options(Workload.DEPTH1).rate(100).burst(16).build().load().burst())
+                .isEqualTo(1);
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> options(Workload.WRITE).rate(100).burst(17).build())
                 .withMessageContaining("--burst");

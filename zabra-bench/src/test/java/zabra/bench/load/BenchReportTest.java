@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class BenchReportTest {
     private static BenchResult result() {
         BenchOptions options =
-                BenchOptions.builder(
+                new TestOptions(
                                 List.of(InetSocketAddress.createUnresolved("db\"1", 2181)),
                                 Workload.WRITE)
                         .build();

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import zabra.bench.BenchException;
 
 /** The generator against the canned server, over loopback; how fast does not matter. */
 class BenchTest {
@@ -27,8 +28,8 @@ class BenchTest {
 
     @TempDir private Path directory;
 
-    private static BenchOptions.Builder options(int port, Workload workload) {
-        return BenchOptions.builder(List.of(new InetSocketAddress(LOOPBACK, port)), workload)
+    private static TestOptions options(int port, Workload workload) {
+        return new TestOptions(List.of(new InetSocketAddress(LOOPBACK, port)), workload)
                 .connections(3)
                 .outstanding(5)
                 .warmup(Duration.ofMillis(1))
@@ -53,7 +54,7 @@ class BenchTest {
     }
 
     private static CannedServer server(Path log) throws IOException {
-        return CannedServer.open(new InetSocketAddress(LOOPBACK, 0), 100, log);
+        return CannedServer.open(new InetSocketAddress(LOOPBACK, 0), 100, 10, log);
     }
 
     private static BenchResult run(BenchOptions options) {
@@ -126,7 +127,7 @@ class BenchTest {
         int size = 700_000;
         BenchResult result =
                 against(
-                        CannedServer.open(new InetSocketAddress(LOOPBACK, 0), size, null),
+                        CannedServer.open(new InetSocketAddress(LOOPBACK, 0), size, 10, null),
                         port ->
                                 run(
                                         options(port, Workload.READ)
@@ -142,7 +143,7 @@ class BenchTest {
         int size = 700_000;
         BenchResult result =
                 against(
-                        CannedServer.open(new InetSocketAddress(LOOPBACK, 0), size, null),
+                        CannedServer.open(new InetSocketAddress(LOOPBACK, 0), size, 10, null),
                         port ->
                                 run(
                                         options(port, Workload.WRITE)

@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
+import zabra.bench.RequestFrames;
 import zabra.protocol.OpCode;
 
 class RequestTemplateTest {
@@ -21,7 +22,12 @@ class RequestTemplateTest {
 
     @Test
     void getDataHasTheBytesOfTheProtocol() {
-        assertThat(hex(RequestTemplate.getData("/n/", 3), 7, 42))
+        assertThat(
+                        hex(
+                                RequestTemplate.of(
+                                        "/n/", 3, path -> RequestFrames.getData(path, false)),
+                                7,
+                                42))
                 .isEqualTo(
                         "00000013" // length 19
                                 + "00000007" // xid
@@ -33,15 +39,22 @@ class RequestTemplateTest {
 
     @Test
     void existsAndGetChildrenDifferFromGetDataByTheirNumber() {
-        assertThat(hex(RequestTemplate.exists("/a", 1), 1, 9))
+        assertThat(hex(RequestTemplate.of("/a", 1, RequestFrames::exists), 1, 9))
                 .isEqualTo("00000010" + "00000001" + "00000003" + "00000003" + "2f6139" + "00");
-        assertThat(hex(RequestTemplate.getChildren("/a"), 1, 0))
+        assertThat(hex(new RequestTemplate(RequestFrames.getChildren("/a"), 0), 1, 0))
                 .isEqualTo("0000000f" + "00000001" + "00000008" + "00000002" + "2f61" + "00");
     }
 
     @Test
     void setDataCarriesDataAndAnyVersion() {
-        assertThat(hex(RequestTemplate.setData("/a", 1, new byte[] {1, 2}), 3, 5))
+        assertThat(
+                        hex(
+                                RequestTemplate.of(
+                                        "/a",
+                                        1,
+                                        path -> RequestFrames.setData(path, new byte[] {1, 2})),
+                                3,
+                                5))
                 .isEqualTo(
                         "00000019"
                                 + "00000003"
@@ -55,7 +68,14 @@ class RequestTemplateTest {
 
     @Test
     void createIsPersistentAndOpenToEverybody() {
-        assertThat(hex(RequestTemplate.create("/a", 0, new byte[0]), 1, 0))
+        assertThat(
+                        hex(
+                                RequestTemplate.of(
+                                        "/a",
+                                        0,
+                                        path -> RequestFrames.create(path, new byte[0], false)),
+                                1,
+                                0))
                 .isEqualTo(
                         "00000031"
                                 + "00000001"
@@ -72,15 +92,16 @@ class RequestTemplateTest {
 
     @Test
     void deleteAndBareRequests() {
-        assertThat(hex(RequestTemplate.delete("/a", 0), 2, 0))
+        assertThat(hex(RequestTemplate.of("/a", 0, RequestFrames::delete), 2, 0))
                 .isEqualTo("00000012" + "00000002" + "00000002" + "00000002" + "2f61" + "ffffffff");
-        assertThat(hex(RequestTemplate.bare(OpCode.PING), -2, 0))
+        assertThat(hex(new RequestTemplate(RequestFrames.bare(OpCode.PING), 0), -2, 0))
                 .isEqualTo("00000008" + "fffffffe" + "0000000b");
     }
 
     @Test
     void aTemplateIsPatchedAnewForEachRequest() {
-        RequestTemplate template = RequestTemplate.getData("/", 4);
+        RequestTemplate template =
+                RequestTemplate.of("/", 4, path -> RequestFrames.getData(path, false));
         String first = hex(template, 1, 9876);
         String second = hex(template, 2, 1);
         assertThat(first)

@@ -1,5 +1,7 @@
 package zabra.cli.bench;
 
+import static zabra.cli.bench.TargetOptions.seconds;
+
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -16,8 +18,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import zabra.bench.BenchException;
 import zabra.bench.load.Bench;
-import zabra.bench.load.BenchException;
 import zabra.bench.load.BenchOptions;
 import zabra.bench.load.BenchReport;
 import zabra.bench.load.BenchResult;
@@ -193,24 +195,13 @@ public final class BenchCommand implements Callable<Integer> {
                                                 + workload
                                                 + "'; see 'zabra bench --help'."));
         try {
-            return BenchOptions.builder(servers.addresses(), chosen)
-                    .connections(connections)
-                    .outstanding(outstanding)
-                    .dataSize(size)
-                    .pathLength(pathLength)
-                    .znodes(znodes)
-                    .readPercent(reads)
-                    .duration(TargetOptions.seconds(duration))
-                    .warmup(TargetOptions.seconds(warmup))
-                    .rate(rate)
-                    .burst(burst)
-                    .operations(operations)
-                    .threads(threads)
-                    .sessionTimeout(servers.sessionTimeout())
-                    .pids(pids)
-                    .keep(keep)
-                    .tls(servers.tls())
-                    .build();
+            return new BenchOptions(
+                    servers.target(),
+                    new BenchOptions.Requests(chosen, size, pathLength, znodes, reads),
+                    new BenchOptions.Load(connections, outstanding, threads, rate, burst),
+                    new BenchOptions.Length(seconds(warmup), seconds(duration), operations),
+                    pids,
+                    keep);
         } catch (IllegalArgumentException e) {
             throw new ParameterException(line, e.getMessage(), e);
         }

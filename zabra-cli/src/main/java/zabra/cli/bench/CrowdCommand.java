@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-import zabra.bench.crowd.CrowdException;
+import zabra.bench.BenchException;
 import zabra.bench.crowd.CrowdOptions;
 import zabra.bench.crowd.CrowdScenario;
 import zabra.bench.crowd.Cue;
@@ -82,7 +82,7 @@ final class CrowdCommand implements Callable<Integer> {
             out.println(chosen.run(options(line), cue).json());
             out.flush();
             return 0;
-        } catch (CrowdException e) {
+        } catch (BenchException e) {
             line.getErr().println("zabra bench crowd: " + e.getMessage());
             return 1;
         }
@@ -91,14 +91,8 @@ final class CrowdCommand implements Callable<Integer> {
     private CrowdOptions options(CommandLine line) throws IOException {
         try {
             return new CrowdOptions(
-                    servers.resolved(),
-                    sessions,
-                    each,
-                    rounds,
-                    rate,
-                    servers.sessionTimeout(),
-                    TargetOptions.seconds(timeout),
-                    servers.tls());
+                    servers.target(), sessions, each, rounds, rate, TargetOptions.seconds(timeout));
+
         } catch (IllegalArgumentException e) {
             throw new ParameterException(line, e.getMessage(), e);
         }
@@ -128,7 +122,7 @@ final class CrowdCommand implements Callable<Integer> {
                 }
                 return false;
             } catch (IOException e) {
-                throw new CrowdException("cannot wait for a cue: " + e.getMessage(), e);
+                throw new BenchException("cannot wait for a cue: " + e.getMessage(), e);
             }
         }
     }

@@ -4,14 +4,14 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import javax.net.ssl.SSLContext;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
+import zabra.bench.BenchTarget;
 import zabra.cli.client.TlsOption;
+import zabra.tools.connect.ClientSettings;
 
 /** The options that tell a benchmark how to connect. */
 final class TargetOptions {
@@ -37,20 +37,14 @@ final class TargetOptions {
         return connect.stream().map(this::address).toList();
     }
 
-    /** The same, looked up. */
-    List<InetSocketAddress> resolved() {
-        return addresses().stream()
-                .map(each -> new InetSocketAddress(each.getHostString(), each.getPort()))
-                .toList();
-    }
-
-    /** What to speak TLS with; empty: plain text. */
-    Optional<SSLContext> tls() throws IOException {
-        return tls.settings(null).tls();
-    }
-
-    Duration sessionTimeout() {
-        return seconds(sessionTimeout);
+    BenchTarget target() throws IOException {
+        ClientSettings settings = tls.settings(null);
+        return new BenchTarget(
+                addresses(),
+                seconds(sessionTimeout),
+                settings.tls(),
+                settings.verifiesHostName(),
+                settings.login());
     }
 
     static Duration seconds(double seconds) {

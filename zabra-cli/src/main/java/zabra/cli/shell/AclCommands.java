@@ -60,9 +60,7 @@ final class AclCommands {
         Permissions permissions = request.client().getAcl(path).await();
         request.output().fact("path", path);
         AclText.print(permissions.acl(), request.output());
-        if (request.has("s")) {
-            StatText.print(permissions.stat(), request.output());
-        }
+        request.printStatIfAsked(permissions.stat());
     }
 
     private static void set(Request request) throws ShellException, InterruptedException {
@@ -75,9 +73,7 @@ final class AclCommands {
             return;
         }
         Stat stat = request.client().setAcl(path, acl, version).await();
-        if (request.has("s")) {
-            StatText.print(stat, request.output());
-        }
+        request.printStatIfAsked(stat);
     }
 
     /** Each for itself; all refusals are told. */

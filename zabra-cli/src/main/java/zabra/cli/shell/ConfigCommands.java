@@ -59,9 +59,7 @@ final class ConfigCommands {
 
     private static void print(String text, Znode znode, Request request) {
         request.output().fact("config", text.lines().toList());
-        if (request.has("s")) {
-            StatText.print(znode.stat(), request.output());
-        }
+        request.printStatIfAsked(znode.stat());
     }
 
     private static String text(Znode znode) {

@@ -3,7 +3,7 @@ package zabra.cli.shell;
 import zabra.client.ClientException;
 import zabra.protocol.ErrorCode;
 
-/** What ZooKeeper's shell says of a request that was refused. */
+/** The messages that ZooKeeper's shell prints for failed requests. */
 final class ErrorMessages {
     private ErrorMessages() {}
 

@@ -89,9 +89,7 @@ final class ReadCommands {
         if (!request.has("o")) {
             report(znode.data(), request.has("b") || request.has("x"), output);
         }
-        if (request.has("s")) {
-            StatText.print(znode.stat(), output);
-        }
+        request.printStatIfAsked(znode.stat());
     }
 
     /** As text where it is some, and as base64 otherwise. */
@@ -150,9 +148,7 @@ final class ReadCommands {
         List<String> names = children.names().stream().sorted().toList();
         output.line(names.toString());
         output.fact("children", names);
-        if (request.has("s")) {
-            StatText.print(children.stat(), output);
-        }
+        request.printStatIfAsked(children.stat());
     }
 
     private static void stat(Request request) throws ShellException, InterruptedException {

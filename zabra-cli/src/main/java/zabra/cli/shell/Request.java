@@ -1,6 +1,7 @@
 package zabra.cli.shell;
 
 import zabra.client.ZabraClient;
+import zabra.protocol.Stat;
 
 /** A command with its words, and what it works with. */
 record Request(Command command, Arguments arguments, Connection connection, Output output) {
@@ -28,5 +29,12 @@ record Request(Command command, Arguments arguments, Connection connection, Outp
             throw command.usageException();
         }
         return arguments.word(index);
+    }
+
+    /** Prints the stat if the command has the option {@code -s}. */
+    void printStatIfAsked(Stat stat) {
+        if (has("s")) {
+            StatText.print(stat, output);
+        }
     }
 }

@@ -18,13 +18,11 @@ final class WatchCommands {
                             WatchCommands::add,
                             "Prints each change of a znode, and with PERSISTENT_RECURSIVE of all"
                                     + " below it."),
-                    new Command(
+                    Command.local(
                             "printwatches",
                             "on|off",
-                            Set.of(),
-                            List.of("Switches the output of events on or off."),
-                            false,
-                            WatchCommands::print),
+                            WatchCommands::print,
+                            "Switches the output of events on or off."),
                     Command.online(
                             "removewatches",
                             "path [-c|-d|-a] [-l]",

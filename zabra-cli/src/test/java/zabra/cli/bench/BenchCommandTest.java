@@ -42,6 +42,21 @@ class BenchCommandTest {
         assertThat(out.toString()).containsPattern("\n  " + workload.word() + " +[a-z]");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "connections,64",
+        "outstanding,16",
+        "size,100",
+        "reads,90",
+        "duration,10.0",
+        "warmup,3.0",
+        "threads,1"
+    })
+    void optionsHaveTheirDefaults(String name, String value) {
+        CommandSpec spec = new CommandLine(new BenchCommand()).getCommandSpec();
+        assertThat(spec.findOption(name).initialValue()).hasToString(value);
+    }
+
     @Test
     void aWorkloadMustBeNamed() {
         assertThat(execute()).isEqualTo(2);
@@ -75,7 +90,7 @@ class BenchCommandTest {
         Path chart = directory.resolve("chart.svg");
         CannedServer server =
                 CannedServer.open(
-                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 100, null);
+                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 100, 10, null);
         try (ExecutorService executor = Executors.newSingleThreadExecutor()) {
             Future<?> serving = executor.submit(server);
             int code =

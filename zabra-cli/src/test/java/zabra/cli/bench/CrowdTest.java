@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -17,6 +16,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import zabra.bench.BenchTarget;
 import zabra.bench.crowd.CrowdOptions;
 import zabra.bench.crowd.CrowdScenario;
 import zabra.bench.crowd.Cue;
@@ -51,14 +51,12 @@ class CrowdTest {
         InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
         CrowdOptions options =
                 new CrowdOptions(
-                        List.of(address),
+                        new BenchTarget(List.of(address), Duration.ofSeconds(4)),
                         sessions,
                         each,
                         3,
                         500,
-                        Duration.ofSeconds(4),
-                        Duration.ofSeconds(60),
-                        Optional.empty());
+                        Duration.ofSeconds(60));
         Cue noted =
                 new Cue() {
                     @Override
@@ -85,7 +83,7 @@ class CrowdTest {
     @Test
     void theCannedServerFansOutAndBearsStorms() throws Exception {
         InetSocketAddress anyPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
-        CannedServer canned = CannedServer.open(anyPort, 100, null);
+        CannedServer canned = CannedServer.open(anyPort, 100, 10, null);
         try (ExecutorService executor = Executors.newSingleThreadExecutor()) {
             Future<?> serving = executor.submit(canned);
             try {

@@ -11,6 +11,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import zabra.bench.BenchException;
 import zabra.tools.dev.EnsembleLayout;
 import zabra.tools.dev.FreePorts;
 import zabra.tools.dev.ServerFiles;
@@ -70,6 +71,8 @@ public final class AotCache {
                     gain.withMillis(),
                     gain.withoutMillis());
 
+        } catch (BenchException e) {
+            throw new IOException("the training failed: " + e.getMessage(), e);
         } finally {
             ServerFiles.delete(directory);
         }

@@ -5,13 +5,11 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import zabra.bench.crowd.CrowdException;
+import zabra.bench.BenchTarget;
 import zabra.bench.crowd.CrowdOptions;
 import zabra.bench.crowd.CrowdScenario;
 import zabra.bench.crowd.Cue;
 import zabra.bench.load.Bench;
-import zabra.bench.load.BenchException;
 import zabra.bench.load.BenchOptions;
 import zabra.bench.load.Workload;
 import zabra.client.FourLetterWord;
@@ -24,7 +22,7 @@ import zabra.network.http.HttpClient;
  * when a client takes them.
  */
 final class TrainingLoad {
-    private static final int TIMEOUT_MILLIS = 30_000;
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Duration EACH = Duration.ofMillis(500);
     private static final Duration HISTORY = Duration.ofSeconds(2);
 
@@ -41,7 +39,7 @@ final class TrainingLoad {
     private TrainingLoad() {}
 
     /** Writes data, so that the next start trains the recovery. */
-    static void fillData(InetSocketAddress server) throws IOException {
+    static void fillData(InetSocketAddress server) {
         load(List.of(server), Workload.CREATE, HISTORY, true);
     }
 
@@ -50,25 +48,12 @@ final class TrainingLoad {
      *
      * @param servers that serve the same data
      */
-    static void runAll(List<InetSocketAddress> servers) throws IOException, InterruptedException {
-        try {
-            for (CrowdScenario scenario :
-                    List.of(CrowdScenario.STORM, CrowdScenario.FANOUT, CrowdScenario.WATCHES)) {
-                scenario.run(
-                        new CrowdOptions(
-                                servers,
-                                50,
-                                20,
-                                9,
-                                1,
-                                Duration.ofMillis(TIMEOUT_MILLIS),
-                                Duration.ofMillis(TIMEOUT_MILLIS),
-                                Optional.empty()),
-                        Cue.NOBODY);
-            }
-        } catch (CrowdException e) {
-            throw failed(e);
-        }
+    static void runAll(List<InetSocketAddress> servers) throws InterruptedException {
+        CrowdOptions options =
+                new CrowdOptions(new BenchTarget(servers, TIMEOUT), 50, 20, 9, 1, TIMEOUT);
+        CrowdScenario.STORM.run(options, Cue.NOBODY);
+        CrowdScenario.FANOUT.run(options, Cue.NOBODY);
+        CrowdScenario.WATCHES.run(options, Cue.NOBODY);
         for (Workload load : LOADS) {
             load(servers, load, EACH, false);
         }
@@ -78,25 +63,16 @@ final class TrainingLoad {
     }
 
     private static void load(
-            List<InetSocketAddress> servers, Workload load, Duration duration, boolean keep)
-            throws IOException {
+            List<InetSocketAddress> servers, Workload load, Duration duration, boolean keep) {
         BenchOptions options =
-                BenchOptions.builder(servers, load)
-                        .connections(60)
-                        .warmup(Duration.ZERO)
-                        .duration(duration)
-                        .readPercent(50)
-                        .keep(keep)
-                        .build();
-        try {
-            new Bench(options, _ -> {}).run();
-        } catch (BenchException e) {
-            throw failed(e);
-        }
-    }
-
-    private static IOException failed(RuntimeException cause) {
-        return new IOException("the training failed: " + cause.getMessage(), cause);
+                new BenchOptions(
+                        new BenchTarget(servers, TIMEOUT),
+                        new BenchOptions.Requests(load, 100, 0, 0, 50),
+                        new BenchOptions.Load(60, 16, 1, 0, 1),
+                        new BenchOptions.Length(Duration.ZERO, duration, 0),
+                        List.of(),
+                        keep);
+        new Bench(options, _ -> {}).run();
     }
 
     /**
@@ -105,10 +81,9 @@ final class TrainingLoad {
      * @param clients where a server serves clients
      * @param pages where it answers probes
      */
-    static void askStatus(InetSocketAddress clients, InetSocketAddress pages)
-            throws IOException, InterruptedException {
+    static void askStatus(InetSocketAddress clients, InetSocketAddress pages) throws IOException {
         for (String word : List.of("ruok", "srvr", "mntr", "cons")) {
-            FourLetterWord.ask(clients, word, TIMEOUT_MILLIS, Socket::new);
+            FourLetterWord.ask(clients, word, (int) TIMEOUT.toMillis(), Socket::new);
         }
         HttpClient.plain()
                 .get("127.0.0.1", pages.getPort(), "/readyz")

@@ -1,6 +1,6 @@
-package zabra.bench.load;
+package zabra.bench;
 
-/** A benchmark that could not run or could not go on; the message is meant for the person. */
+/** A benchmark has failed. The message is for the user. */
 public final class BenchException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

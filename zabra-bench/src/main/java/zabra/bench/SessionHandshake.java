@@ -1,0 +1,88 @@
+package zabra.bench;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
+import javax.security.sasl.SaslClient;
+import javax.security.sasl.SaslException;
+import zabra.client.ConnectString;
+import zabra.protocol.ConnectRequest;
+import zabra.protocol.ConnectResponse;
+import zabra.protocol.ErrorCode;
+import zabra.protocol.JuteReader;
+import zabra.protocol.JuteWriter;
+import zabra.protocol.OpCode;
+import zabra.protocol.ReplyHeader;
+
+/** Opens or resumes a session on a new connection, and then logs in if the target has a login. */
+public final class SessionHandshake {
+    private static final byte[] EMPTY = {};
+
+    private final BenchTarget target;
+    private final InetSocketAddress server;
+    private final StreamChannel channel;
+    private ConnectResponse response;
+    private SaslClient sasl;
+
+    public SessionHandshake(BenchTarget target, InetSocketAddress server, StreamChannel channel) {
+        this.target = target;
+        this.server = server;
+        this.channel = channel;
+    }
+
+    /** Sends the connect request. The id 0 asks for a new session. */
+    public void start(long id, byte[] password) throws IOException {
+        JuteWriter out = new JuteWriter();
+        int mark = out.beginFrame();
+        int timeout = target.sessionTimeoutMillis();
+        new ConnectRequest(0, 0, timeout, id, password, true, false).write(out);
+        out.endFrame(mark);
+        channel.write(ByteBuffer.wrap(out.toByteArray()));
+    }
+
+    /**
+     * Handles a frame of the server.
+     *
+     * @return the connect response, which may be a refusal; null until the handshake is over
+     * @throws BenchException if the login fails
+     */
+    public ConnectResponse onFrame(byte[] frame) throws IOException {
+        try {
+            JuteReader in = new JuteReader(frame);
+            byte[] token = response == null ? firstToken(in) : nextToken(in);
+            if (token == null) {
+                return response;
+            }
+            byte[] request = RequestFrames.frame(OpCode.SASL, out -> out.writeBuffer(token));
+            channel.write(ByteBuffer.wrap(request));
+            return null;
+        } catch (SaslException e) {
+            throw new BenchException(
+                    "cannot log in to " + ConnectString.of(server) + ": " + e.getMessage(), e);
+        }
+    }
+
+    private byte[] firstToken(JuteReader in) throws SaslException {
+        response = ConnectResponse.read(in);
+        if (response.isRefused() || target.login().isEmpty()) {
+            return null;
+        }
+        sasl = target.login().get().begin(server);
+        return sasl.hasInitialResponse() ? sasl.evaluateChallenge(EMPTY) : EMPTY;
+    }
+
+    private byte[] nextToken(JuteReader in) throws SaslException {
+        int error = ReplyHeader.read(in).error();
+        if (error != 0 && error != ErrorCode.UNIMPLEMENTED.code()) {
+            throw new SaslException("authentication failed");
+        }
+        // A server without SASL sends no challenge, and serves the session anyway.
+        byte[] challenge = error == 0 ? in.readBuffer() : null;
+        byte[] token =
+                challenge == null || sasl.isComplete() ? null : sasl.evaluateChallenge(challenge);
+        if (token == null) {
+            sasl.dispose();
+        }
+        return token;
+    }
+}
