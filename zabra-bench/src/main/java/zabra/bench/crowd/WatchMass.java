@@ -31,17 +31,19 @@ final class WatchMass {
         List<byte[]> creates = new ArrayList<>();
         List<byte[]> changes = new ArrayList<>();
         List<byte[]> watches = new ArrayList<>();
+        List<byte[]> reads = new ArrayList<>();
         creates.add(RequestFrames.create(root, new byte[0], false));
         for (int i = 0; i < options.each(); i++) {
             String path = root + "/" + i;
             creates.add(RequestFrames.create(path, new byte[100], false));
             changes.add(RequestFrames.setData(path, new byte[100]));
             watches.add(RequestFrames.getData(path, true));
+            reads.add(RequestFrames.getData(path, false));
         }
         crowd.demand(writer, creates, timeout);
         crowd.join(options.sessions(), timeout);
         // Buffers grow by the first requests; what watches occupy is what comes on top.
-        readAll(creates.size(), false);
+        setAll(reads);
         crowd.await(cue, "before");
         long begun = crowd.now();
         setAll(watches);
@@ -58,14 +60,6 @@ final class WatchMass {
         measurements.put("errors", crowd.errors());
         crowd.await(cue, "fired");
         return measurements;
-    }
-
-    private void readAll(int count, boolean watch) {
-        List<byte[]> reads = new ArrayList<>();
-        for (int i = 0; i < count - 1; i++) {
-            reads.add(RequestFrames.getData(root + "/" + i, watch));
-        }
-        setAll(reads);
     }
 
     /** Sends all requests on all sessions but the writer's, some at a time. */

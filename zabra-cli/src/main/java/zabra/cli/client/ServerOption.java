@@ -6,11 +6,9 @@ import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
-import zabra.client.ClientException;
 import zabra.client.ConnectString;
 import zabra.client.FourLetterWord;
 import zabra.client.ZabraClient;
-import zabra.tools.connect.Connector;
 
 /** The option {@code --server} of the commands that send one request. */
 final class ServerOption {
@@ -26,20 +24,9 @@ final class ServerOption {
 
     @Mixin private TlsOption tls;
 
-    /** What is done in a session. */
-    interface Request {
-        void in(ZabraClient client) throws IOException, InterruptedException;
-    }
-
-    /** Runs the request in a new session. */
-    void ask(Request request) throws IOException, InterruptedException {
-        Connector connector = tls.settings(null).connector();
-        try (ZabraClient client =
-                connector.client(servers, Duration.ofMillis(TIMEOUT_MILLIS)).connect()) {
-            request.in(client);
-        } catch (ClientException e) {
-            throw new IOException(e.getMessage(), e);
-        }
+    ZabraClient connect() throws IOException {
+        Duration timeout = Duration.ofMillis(TIMEOUT_MILLIS);
+        return tls.settings(null).connector().client(servers, timeout).connect();
     }
 
     String word(String word) throws IOException {

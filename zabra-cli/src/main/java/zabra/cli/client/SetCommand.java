@@ -1,10 +1,7 @@
 package zabra.cli.client;
 
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 import zabra.client.ZabraClient;
 
@@ -14,9 +11,7 @@ import zabra.client.ZabraClient;
         description = "Replaces a znode's data.",
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  zabra set /hello everybody"})
-public final class SetCommand implements Callable<Integer> {
-    @Mixin private ServerOption server;
-
+public final class SetCommand extends ZnodeCommand {
     @Parameters(index = "0", paramLabel = "PATH", description = "The znode.")
     private String path;
 
@@ -24,9 +19,7 @@ public final class SetCommand implements Callable<Integer> {
     private String data;
 
     @Override
-    public Integer call() throws IOException, InterruptedException {
-        byte[] bytes = data.getBytes(StandardCharsets.UTF_8);
-        server.ask(client -> client.set(path, bytes, ZabraClient.ANY_VERSION).await());
-        return 0;
+    void run(ZabraClient client) throws InterruptedException {
+        client.set(path, data.getBytes(StandardCharsets.UTF_8), ZabraClient.ANY_VERSION).await();
     }
 }

@@ -7,6 +7,7 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -106,17 +107,16 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
             if (firstLength < 4) {
                 continue;
             }
-            int word = intAt(0);
-            if (!listener.isWord(word) && listener.isTurningAway()) {
+            int word = ByteBuffer.wrap(first).getInt(0);
+            if (!listener.words().isWord(word) && listener.isTurningAway()) {
                 turnedAway = true;
                 ctx.close();
                 return;
-            } else if (!listener.isWord(word)) {
+            } else if (!listener.words().isWord(word)) {
                 decided = true;
                 connection.onBytes(first, 0, firstLength);
-            } else if (firstLength == 4 + listener.argumentBytes(word)) {
-                long argument =
-                        firstLength == 12 ? ((long) intAt(4) << 32) | (intAt(8) & 0xffff_ffffL) : 0;
+            } else if (firstLength == 4 + listener.words().argumentBytes(word)) {
+                long argument = firstLength == 12 ? ByteBuffer.wrap(first).getLong(4) : 0;
                 answering = true;
                 bytes.skipBytes(bytes.readableBytes());
                 ctx.channel().config().setAutoRead(false);
@@ -132,13 +132,6 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
                 return;
             }
         }
-    }
-
-    private int intAt(int at) {
-        return ((first[at] & 0xff) << 24)
-                | ((first[at + 1] & 0xff) << 16)
-                | ((first[at + 2] & 0xff) << 8)
-                | (first[at + 3] & 0xff);
     }
 
     /** The client will send no more: the end, unless it only waits for the answer to a word. */

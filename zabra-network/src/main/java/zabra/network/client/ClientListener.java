@@ -83,7 +83,7 @@ public final class ClientListener {
      * @throws IOException where it cannot be bound; the message names the address
      */
     public void start(ClientPortOptions port) throws IOException {
-        plain = bind(port, this::serve);
+        plain = bind(port, accepted -> serve(accepted, false, Optional.empty()));
     }
 
     /**
@@ -126,7 +126,7 @@ public final class ClientListener {
     }
 
     private Consumer<Channel> greeting(TlsPort tls) {
-        return accepted -> tls.greet(accepted, new Arrivals());
+        return accepted -> tls.greet(accepted, this::serve);
     }
 
     private Channel bind(ClientPortOptions port, Consumer<Channel> greeting) throws IOException {
@@ -171,31 +171,13 @@ public final class ClientListener {
                                         accepted.metadata().defaultMaxMessagesPerRead()));
     }
 
-    private void serve(Channel accepted) {
-        serve(accepted, false, List.of());
-    }
-
-    private void serve(Channel accepted, boolean secure, List<Id> proved) {
+    private void serve(Channel accepted, boolean secure, Optional<X509Certificate> certificate) {
+        List<Id> proved =
+                certificate
+                        .map(shown -> x509.identities(shown.getSubjectX500Principal().getName()))
+                        .orElse(List.of());
         LoopContext loop = loops.context(accepted.eventLoop());
         accepted.pipeline().addLast(new ClientHandler(this, loop, secure, proved));
-    }
-
-    /** What becomes of clients that a port for TLS let in. */
-    private final class Arrivals implements TlsPort.Arrivals {
-        @Override
-        public void plain(Channel accepted) {
-            serve(accepted);
-        }
-
-        @Override
-        public void secure(Channel accepted, Optional<X509Certificate> certificate) {
-            List<Id> proved =
-                    certificate
-                            .map(shown ->
-                                    x509.identities(shown.getSubjectX500Principal().getName()))
-                            .orElse(List.of());
-            serve(accepted, true, proved);
-        }
     }
 
     /** As a plain socket says it, whichever transport it was. */
@@ -250,12 +232,8 @@ public final class ClientListener {
         sessionlessExpired.increment();
     }
 
-    boolean isWord(int word) {
-        return words.isWord(word);
-    }
-
-    int argumentBytes(int word) {
-        return words.argumentBytes(word);
+    Words words() {
+        return words;
     }
 
     /** Answers on a thread of its own: some words read directories or walk all watches. */

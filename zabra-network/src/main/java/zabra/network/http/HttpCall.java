@@ -27,18 +27,6 @@ public record HttpCall(
         boolean secure,
         Optional<String> subject,
         InputStream body) {
-    /** A GET from this machine. */
-    public static HttpCall get(String path) {
-        return new HttpCall(
-                "GET",
-                path,
-                Map.of(),
-                Map.of(),
-                "127.0.0.1",
-                false,
-                Optional.empty(),
-                InputStream.nullInputStream());
-    }
 
     public boolean isPost() {
         return method.equals("POST");

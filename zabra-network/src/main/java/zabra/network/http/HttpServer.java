@@ -12,14 +12,12 @@ import io.netty.handler.codec.http.HttpDecoderConfig;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.InetSocketAddress;
-import java.security.cert.X509Certificate;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.SequencedSet;
 import java.util.concurrent.TimeUnit;
 import zabra.network.tls.TlsPort;
 
@@ -86,7 +84,7 @@ public final class HttpServer implements AutoCloseable {
         private final Map<String, HttpPage> pages;
 
         /** In the order in which they came. */
-        private final Set<Channel> open = new LinkedHashSet<>();
+        private final SequencedSet<Channel> open = new LinkedHashSet<>();
 
         Accept(Optional<TlsPort> tls, Map<String, HttpPage> pages) {
             this.tls = tls;
@@ -101,51 +99,28 @@ public final class HttpServer implements AutoCloseable {
         @Override
         protected void initChannel(Channel accepted) {
             if (open.size() >= limits.connectionsMax()) {
-                Iterator<Channel> oldest = open.iterator();
-                Channel closed = oldest.next();
-                oldest.remove();
-                closed.close();
+                open.removeFirst().close();
             }
             open.add(accepted);
             accepted.closeFuture().addListener(_ -> open.remove(accepted));
             IdleTimeout timeout = new IdleTimeout(accepted, limits.lifeMillis());
+            TlsPort.Arrivals pipeline =
+                    (channel, secure, certificate) -> {
+                        var exchange = new HttpExchange(pages, timeout, secure, certificate);
+                        channel.pipeline().addLast(codec(), exchange);
+                    };
             if (tls.isPresent()) {
-                tls.get().greet(accepted, new HttpPipeline(pages, timeout));
+                tls.get().greet(accepted, pipeline);
             } else {
-                new HttpPipeline(pages, timeout).plain(accepted);
+                pipeline.serve(accepted, false, Optional.empty());
             }
         }
     }
 
-    /** What serves one connection, once it is known whether it speaks TLS. */
-    private final class HttpPipeline implements TlsPort.Arrivals {
-        private final Map<String, HttpPage> pages;
-        private final IdleTimeout timeout;
-
-        HttpPipeline(Map<String, HttpPage> pages, IdleTimeout timeout) {
-            this.pages = pages;
-            this.timeout = timeout;
-        }
-
-        @Override
-        public void secure(Channel accepted, Optional<X509Certificate> certificate) {
-            serve(accepted, true, certificate);
-        }
-
-        @Override
-        public void plain(Channel accepted) {
-            serve(accepted, false, Optional.empty());
-        }
-
-        private void serve(
-                Channel accepted, boolean secure, Optional<X509Certificate> certificate) {
-            accepted.pipeline()
-                    .addLast(
-                            new HttpServerCodec(
-                                    new HttpDecoderConfig()
-                                            .setMaxInitialLineLength(limits.lineBytesMax())
-                                            .setMaxHeaderSize(limits.headerBytesMax())))
-                    .addLast(new HttpExchange(pages, timeout, secure, certificate));
-        }
+    private HttpServerCodec codec() {
+        return new HttpServerCodec(
+                new HttpDecoderConfig()
+                        .setMaxInitialLineLength(limits.lineBytesMax())
+                        .setMaxHeaderSize(limits.headerBytesMax()));
     }
 }

@@ -133,22 +133,17 @@ final class AskingHandler extends ChannelInboundHandlerAdapter {
         steps.take(
                 ctx,
                 packet.token(),
-                new AuthSteps.Outcome() {
-                    @Override
-                    public void answer(byte[] token, boolean complete) {
-                        AuthSteps.send(ctx, complete ? Status.SUCCESS : Status.IN_PROGRESS, token);
-                        if (complete) {
-                            handOver(ctx);
-                        } else {
-                            proceed(ctx);
-                        }
+                (token, complete) -> {
+                    AuthSteps.send(ctx, complete ? Status.SUCCESS : Status.IN_PROGRESS, token);
+                    if (complete) {
+                        handOver(ctx);
+                    } else {
+                        proceed(ctx);
                     }
-
-                    @Override
-                    public void failed(String why) {
-                        AuthSteps.send(ctx, Status.ERROR, new byte[0]);
-                        refuse(ctx, why);
-                    }
+                },
+                why -> {
+                    AuthSteps.send(ctx, Status.ERROR, new byte[0]);
+                    refuse(ctx, why);
                 });
     }
 

@@ -36,15 +36,13 @@ final class AuthSteps {
         QuorumExchange exchange() throws SaslException;
     }
 
-    /** What came of a step. Loop only. */
+    /** Receives the result of a successful step. Loop only. */
     interface Outcome {
         /**
          * @param token null for none
          * @param complete whether this side has nothing left to prove or to ask
          */
         void answer(byte[] token, boolean complete);
-
-        void failed(String why);
     }
 
     AuthSteps(Executor threads, Begin begin) {
@@ -83,9 +81,9 @@ final class AuthSteps {
     }
 
     /** Takes a step with the other side's token; null for none. */
-    void take(ChannelHandlerContext ctx, byte[] token, Outcome outcome) {
+    void take(ChannelHandlerContext ctx, byte[] token, Outcome outcome, Consumer<String> failed) {
         if (++rounds > ROUNDS_MAX) {
-            outcome.failed("the exchange has no end");
+            failed.accept("the exchange has no end");
             return;
         }
         busy = true;
@@ -99,7 +97,7 @@ final class AuthSteps {
                 ctx.executor().execute(() -> done(() -> outcome.answer(answer, complete)));
             } catch (SaslException | RuntimeException e) {
                 String why = e.getMessage() == null ? e.toString() : e.getMessage();
-                ctx.executor().execute(() -> done(() -> outcome.failed(why)));
+                ctx.executor().execute(() -> done(() -> failed.accept(why)));
             }
         });
     }

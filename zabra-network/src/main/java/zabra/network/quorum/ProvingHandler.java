@@ -93,24 +93,17 @@ final class ProvingHandler extends ChannelDuplexHandler {
         steps.take(
                 ctx,
                 token,
-                new AuthSteps.Outcome() {
-                    @Override
-                    public void answer(byte[] answer, boolean complete) {
-                        proved = complete;
-                        if (introduction != null) {
-                            ctx.write(introduction);
-                            introduction = null;
-                        }
-                        AuthSteps.send(ctx, Status.IN_PROGRESS, answer);
-                        ctx.read();
-                        proceed(ctx);
+                (answer, complete) -> {
+                    proved = complete;
+                    if (introduction != null) {
+                        ctx.write(introduction);
+                        introduction = null;
                     }
-
-                    @Override
-                    public void failed(String why) {
-                        fail(ctx, why);
-                    }
-                });
+                    AuthSteps.send(ctx, Status.IN_PROGRESS, answer);
+                    ctx.read();
+                    proceed(ctx);
+                },
+                why -> fail(ctx, why));
     }
 
     @Override
@@ -175,21 +168,14 @@ final class ProvingHandler extends ChannelDuplexHandler {
         steps.take(
                 ctx,
                 token,
-                new AuthSteps.Outcome() {
-                    @Override
-                    public void answer(byte[] answer, boolean complete) {
-                        if (complete) {
-                            handOver(ctx);
-                        } else {
-                            failed("it has not proved that it knows this server's password");
-                        }
+                (_, complete) -> {
+                    if (complete) {
+                        handOver(ctx);
+                    } else {
+                        fail(ctx, "it has not proved that it knows this server's password");
                     }
-
-                    @Override
-                    public void failed(String why) {
-                        fail(ctx, why);
-                    }
-                });
+                },
+                why -> fail(ctx, why));
     }
 
     private void handOver(ChannelHandlerContext ctx) {

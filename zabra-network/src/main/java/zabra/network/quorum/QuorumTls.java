@@ -1,8 +1,6 @@
 package zabra.network.quorum;
 
 import io.netty.channel.Channel;
-import java.security.cert.X509Certificate;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import zabra.network.tls.Caller;
@@ -51,7 +49,7 @@ public final class QuorumTls {
         if (port == null) {
             ready.accept(channel);
         } else {
-            port.greet(channel, new Arrivals(ready));
+            port.greet(channel, (served, _, _) -> ready.accept(served));
         }
     }
 
@@ -65,18 +63,6 @@ public final class QuorumTls {
             outcome.secured();
         } else {
             dialer.begin(channel, host, number, outcome);
-        }
-    }
-
-    private record Arrivals(Consumer<Channel> ready) implements TlsPort.Arrivals {
-        @Override
-        public void plain(Channel channel) {
-            ready.accept(channel);
-        }
-
-        @Override
-        public void secure(Channel channel, Optional<X509Certificate> certificate) {
-            ready.accept(channel);
         }
     }
 }

@@ -5,6 +5,7 @@ import java.util.Map;
 import javax.security.sasl.Sasl;
 import javax.security.sasl.SaslException;
 import javax.security.sasl.SaslServer;
+import org.slf4j.LoggerFactory;
 
 /**
  * What a section of the JAAS file lets others log in with: their passwords, or tickets for this
@@ -90,8 +91,12 @@ final class Acceptor {
             return callbacks.proved();
         }
 
-        void end() throws SaslException {
-            server.dispose();
+        void end() {
+            try {
+                server.dispose();
+            } catch (SaslException e) {
+                LoggerFactory.getLogger(Acceptor.class).debug("Disposing of an exchange", e);
+            }
         }
     }
 }

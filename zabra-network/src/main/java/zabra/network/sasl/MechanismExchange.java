@@ -42,11 +42,7 @@ final class MechanismExchange implements SaslExchange {
 
     private void end() {
         if (exchange != null) {
-            try {
-                exchange.end();
-            } catch (SaslException e) {
-                LOG.debug("Disposing of an exchange with {}", remoteAddress, e);
-            }
+            exchange.end();
             exchange = null;
         }
     }

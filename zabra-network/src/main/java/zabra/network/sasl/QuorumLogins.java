@@ -164,11 +164,7 @@ public final class QuorumLogins {
 
         @Override
         public void end() {
-            try {
-                exchange.end();
-            } catch (SaslException e) {
-                LOG.debug("Disposing of an exchange", e);
-            }
+            exchange.end();
         }
     }
 

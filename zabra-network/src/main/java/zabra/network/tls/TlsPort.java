@@ -45,15 +45,12 @@ public final class TlsPort {
 
     /** Serves a connection when it is known whether it uses TLS. On the channel's loop. */
     public interface Arrivals {
-        /** Adds to the channel what serves it. */
-        void plain(Channel channel);
-
         /**
-         * The same over TLS.
+         * Adds the handlers that serve the channel.
          *
-         * @param certificate that the client proved to be its; empty where it showed none
+         * @param certificate the client's verified certificate; empty if it sent none
          */
-        void secure(Channel channel, Optional<X509Certificate> certificate);
+        void serve(Channel channel, boolean secure, Optional<X509Certificate> certificate);
     }
 
     /**
@@ -122,7 +119,7 @@ public final class TlsPort {
                 ctx.fireChannelRead(bytes);
             } else if (plainToo) {
                 leave();
-                arrivals.plain(ctx.channel());
+                arrivals.serve(ctx.channel(), false, Optional.empty());
                 ctx.fireChannelActive();
                 ctx.fireChannelRead(bytes);
                 ctx.pipeline().remove(this);
@@ -206,7 +203,7 @@ public final class TlsPort {
 
         private void succeeded(SslHandler tls) {
             leave();
-            arrivals.secure(ctx.channel(), certificate(tls.engine().getSession()));
+            arrivals.serve(ctx.channel(), true, certificate(tls.engine().getSession()));
             ctx.channel().config().setAutoRead(true);
             ctx.pipeline().remove(this);
         }

@@ -8,7 +8,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import zabra.network.http.HttpAnswer;
-import zabra.network.http.HttpCall;
 
 final class HealthPagesTest {
     private final AtomicBoolean ending = new AtomicBoolean();
@@ -17,7 +16,7 @@ final class HealthPagesTest {
     private final HealthPages health = new HealthPages(ending::get, Optional.empty());
 
     private HttpAnswer ask(String path) {
-        return health.pages().get(path).answer(HttpCall.get(path));
+        return health.pages().get(path).answer(TestCalls.get(path));
     }
 
     private void expect(int started, int live, int ready) {

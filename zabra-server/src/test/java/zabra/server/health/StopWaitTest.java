@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import zabra.consensus.quorum.Majority;
-import zabra.network.http.HttpCall;
 
 /** When a voter of three that was told to stop does so. */
 final class StopWaitTest {
@@ -54,7 +53,7 @@ final class StopWaitTest {
     }
 
     private String ready() {
-        return pages.pages().get("/readyz").answer(HttpCall.get("/readyz")).text();
+        return pages.pages().get("/readyz").answer(TestCalls.get("/readyz")).text();
     }
 
     private static Map<Long, Readiness> others(Readiness first, Readiness third) {

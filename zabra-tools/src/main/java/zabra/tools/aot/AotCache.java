@@ -3,6 +3,7 @@ package zabra.tools.aot;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -89,14 +90,17 @@ public final class AotCache {
         List<Integer> ports = FreePorts.find("127.0.0.1", 3, List.of());
         EnsembleLayout ensemble = EnsembleLayout.of(directory, "127.0.0.1", ports);
         ensemble.write();
+        InetAddress loopback = InetAddress.getLoopbackAddress();
         List<InetSocketAddress> members =
-                ports.stream().map(port -> new InetSocketAddress("127.0.0.1", port)).toList();
+                ports.stream().map(port -> new InetSocketAddress(loopback, port)).toList();
         List<String> flags = new ArrayList<>(TRAINING);
         flags.add(TrainedMembers.flag(ensemble));
         try (TrainingServer server = start(launcher, directory, flags)) {
             server.firstAnswerMillis();
             TrainingLoad.runAll(List.of(server.clients()));
-            server.awaitAnswers(members);
+            for (InetSocketAddress member : members) {
+                server.awaitAnswer(member);
+            }
             TrainingLoad.runAll(members);
             TrainingLoad.askStatus(server.clients(), server.pages());
             int code = server.stop();

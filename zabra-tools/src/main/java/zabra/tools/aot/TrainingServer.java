@@ -96,18 +96,8 @@ final class TrainingServer implements AutoCloseable {
         return (System.nanoTime() - begunNanos) / 1_000_000;
     }
 
-    /**
-     * Waits until a client has read a znode from each of these.
-     *
-     * @param servers that run in this process
-     */
-    void awaitAnswers(List<InetSocketAddress> servers) throws IOException, InterruptedException {
-        for (InetSocketAddress server : servers) {
-            awaitAnswer(server);
-        }
-    }
-
-    private void awaitAnswer(InetSocketAddress server) throws IOException, InterruptedException {
+    /** Waits until a client has read a znode from a server of this process. */
+    void awaitAnswer(InetSocketAddress server) throws IOException, InterruptedException {
         while (true) {
             // Use a new client each time, because a client backs off between attempts.
             try (ZabraClient client =

@@ -8,22 +8,37 @@ import zabra.tools.check.Finding.Severity;
 
 /** Collects findings in order, and prints them as text or JSON. Not thread-safe. */
 public final class CheckReport {
-    private final List<Finding> all = new ArrayList<>();
+    private final List<Finding> all;
+    private final String subject;
 
-    void ok(String id, Object about, String text) {
-        add(Severity.OK, id, about, text, "");
+    CheckReport() {
+        this(new ArrayList<>(), "");
     }
 
-    void warning(String id, Object about, String text, String remedy) {
-        add(Severity.WARNING, id, about, text, remedy);
+    private CheckReport(List<Finding> all, String subject) {
+        this.all = all;
+        this.subject = subject;
     }
 
-    void blocker(String id, Object about, String text, String remedy) {
-        add(Severity.BLOCKER, id, about, text, remedy);
+    /** A view of this report that adds findings about one file, directory or server. */
+    CheckReport about(Object what) {
+        return new CheckReport(all, what.toString());
     }
 
-    void add(Severity severity, String id, Object about, String text, String remedy) {
-        all.add(new Finding(severity, id, about.toString(), text, remedy));
+    void ok(String id, String text) {
+        add(Severity.OK, id, text, "");
+    }
+
+    void warning(String id, String text, String remedy) {
+        add(Severity.WARNING, id, text, remedy);
+    }
+
+    void blocker(String id, String text, String remedy) {
+        add(Severity.BLOCKER, id, text, remedy);
+    }
+
+    void add(Severity severity, String id, String text, String remedy) {
+        all.add(new Finding(severity, id, subject, text, remedy));
     }
 
     void addAll(CheckReport others) {

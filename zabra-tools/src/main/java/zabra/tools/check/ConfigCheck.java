@@ -33,7 +33,7 @@ final class ConfigCheck {
     ConfigCheck(Path file, List<String> overrides, CheckReport report) {
         this.file = file;
         this.overrides = List.copyOf(overrides);
-        this.report = report;
+        this.report = report.about(file);
     }
 
     /** Returns the configuration; empty if it cannot be read. */
@@ -43,19 +43,17 @@ final class ConfigCheck {
         List<String> refused = List.of();
         try {
             loaded = reader.read(file, overrides);
-            report.ok("config-good", file, ConfigSummary.sentence(loaded.config()));
+            report.ok("config-good", ConfigSummary.sentence(loaded.config()));
         } catch (ConfigException e) {
             refused = e.mistakes();
             refused.forEach(mistake ->
                     report.blocker(
                             "config-refused",
-                            file,
                             inside(mistake),
                             "Correct it: Zabra does not start with it."));
             if (!e.advice().isEmpty()) {
                 report.warning(
                         "config-strict",
-                        file,
                         "ZooKeeper starts with some of these lines, because it ignores them.",
                         e.advice() + ".");
             }
@@ -64,7 +62,6 @@ final class ConfigCheck {
             } catch (ConfigException again) {
                 report.warning(
                         "config-unread",
-                        file,
                         "Its directories and servers were not looked at, because of its mistakes.",
                         "Check again when it is corrected.");
                 return Optional.empty();
@@ -72,7 +69,7 @@ final class ConfigCheck {
         }
         for (String warning : loaded.warnings()) {
             if (!refused.contains(warning)) {
-                report.warning("config-note", file, inside(warning), "");
+                report.warning("config-note", inside(warning), "");
             }
         }
         certificates(loaded.config());
@@ -99,24 +96,21 @@ final class ConfigCheck {
                 String which = "The certificate " + Certificates.describe(certificate);
                 Instant end = certificate.getNotAfter().toInstant();
                 if (end.isBefore(now)) {
-                    report.blocker(
-                            "certificate-expired", file, which + ", has expired.", "Renew it.");
+                    report.blocker("certificate-expired", which + ", has expired.", "Renew it.");
                 } else if (end.isBefore(now.plus(SOON))) {
-                    report.warning(
-                            "certificate-expires", file, which + ", expires soon.", "Renew it.");
+                    report.warning("certificate-expires", which + ", expires soon.", "Renew it.");
                 } else {
-                    report.ok("certificate-good", file, which + ", can be read.");
+                    report.ok("certificate-good", which + ", can be read.");
                 }
             }
             for (String fault : ConfigSummary.faults(config)) {
                 report.blocker(
                         "certificate-refused",
-                        file,
                         fault,
                         "Without another certificate the other servers refuse this one.");
             }
         } catch (TlsException e) {
-            report.blocker("certificate-unreadable", file, e.getMessage(), "");
+            report.blocker("certificate-unreadable", e.getMessage(), "");
         }
     }
 
@@ -141,7 +135,6 @@ final class ConfigCheck {
             if (setting.contains("(-D") && !ours.contains(setting)) {
                 report.blocker(
                         "config-flag",
-                        file,
                         occupant.get()
                                 + " has a setting from its command line that this file lacks: "
                                 + setting.replaceAll("\\s+", " ")

@@ -1,7 +1,6 @@
 package zabra.tools.check;
 
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -18,7 +17,6 @@ import zabra.server.Occupant;
 import zabra.server.PeerLimits;
 import zabra.server.config.DataDirs;
 import zabra.server.config.ServerConfig;
-import zabra.storage.Disk;
 import zabra.storage.EpochFiles;
 import zabra.storage.FileSystemDisk;
 import zabra.storage.Recovery;
@@ -26,6 +24,7 @@ import zabra.storage.RecoveryOptions;
 import zabra.storage.StorageException;
 import zabra.storage.TrialDisk;
 import zabra.storage.UnfinishedCopy;
+import zabra.tools.data.DataLocation;
 import zabra.tree.DataTree;
 import zabra.tree.TreeOptions;
 
@@ -58,7 +57,7 @@ final class DirectoryCheck {
         this.dirs = dirs;
         this.config = config;
         this.occupant = occupant;
-        this.report = report;
+        this.report = report.about(dirs.data());
     }
 
     /** The recovered data, and the warnings of the recovery. */
@@ -101,7 +100,6 @@ final class DirectoryCheck {
         occupant.ifPresent(server ->
                 report.warning(
                         "data-in-use",
-                        dirs.data(),
                         server + " uses this directory now.",
                         "Stop it before another server starts here."));
         if (!Files.isDirectory(dirs.snapshotFiles())) {
@@ -114,19 +112,18 @@ final class DirectoryCheck {
                 return;
             } catch (StorageException e) {
                 if (occupant.isEmpty() || attempt == ATTEMPTS) {
-                    report.blocker(id(e.kind()), dirs.data(), e.getMessage() + ".", "");
+                    report.blocker(id(e.kind()), e.getMessage() + ".", "");
                     return;
                 }
             } catch (NoSuchFileException e) {
                 // A running server purges its files.
                 if (occupant.isEmpty() || attempt == ATTEMPTS) {
-                    report.blocker("data-missing", dirs.data(), e.getMessage() + ".", "");
+                    report.blocker("data-missing", e.getMessage() + ".", "");
                     return;
                 }
             } catch (IOException e) {
                 report.blocker(
                         "data-unreadable",
-                        dirs.data(),
                         e.getMessage() + ".",
                         "Run this command as the user that is to run the server.");
                 return;
@@ -146,14 +143,12 @@ final class DirectoryCheck {
         if (config.isPresent() && dirs.autocreate()) {
             report.ok(
                     "data-new",
-                    dirs.data(),
                     config.get().ensemble().isPresent()
                             ? "There is no data yet: this server copies it from the leader."
                             : "There is no data yet: the server begins with an empty database.");
         } else {
             report.blocker(
                     "data-missing",
-                    dirs.data(),
                     "This is no data directory: there is no " + dirs.snapshotFiles() + ".",
                     "Give the directory that dataDir names in the server's zoo.cfg.");
         }
@@ -162,20 +157,19 @@ final class DirectoryCheck {
     private Trial open() throws IOException {
         boolean one = dirs.logFiles().equals(dirs.snapshotFiles());
         try (TrialDisk snapshots = new TrialDisk(new FileSystemDisk(dirs.snapshotFiles(), false));
-                TrialDisk others =
+                TrialDisk logs =
                         one
                                 ? snapshots
                                 : new TrialDisk(new FileSystemDisk(dirs.logFiles(), false))) {
-            Disk logs = others;
+
             if (occupant.isPresent()) {
-                others.freezeNewestLog();
+                logs.freezeNewestLog();
             }
             UnfinishedCopy.discard(snapshots, logs, () -> {});
             Trial trial = new Trial(config.map(known -> known.tree().tree()).orElse(EVERYTHING));
-            trial.recovered =
-                    config.map(known -> new Recovery(snapshots, logs, known.storage().recovery()))
-                            .orElseGet(() -> new Recovery(snapshots, logs, RecoveryOptions.DEFAULT))
-                            .recover(trial);
+            RecoveryOptions options =
+                    config.map(known -> known.storage().recovery()).orElse(RecoveryOptions.DEFAULT);
+            trial.recovered = new Recovery(snapshots, logs, options).recover(trial);
             new EpochFiles(snapshots).load(trial.recovered.lastZxid());
             return trial;
         }
@@ -185,7 +179,6 @@ final class DirectoryCheck {
         Recovery.Recovered recovered = trial.recovered;
         report.ok(
                 "data-good",
-                dirs.data(),
                 "Zabra opens it: "
                         + trial.tree.znodeCount()
                         + " znodes and "
@@ -196,7 +189,6 @@ final class DirectoryCheck {
         for (String message : trial.damaged) {
             report.warning(
                     "data-snapshot-damaged",
-                    dirs.data(),
                     message + ".",
                     occupant.isPresent()
                             ? "The server may be writing this snapshot just now: check again in a"
@@ -204,22 +196,20 @@ final class DirectoryCheck {
                             : "");
         }
         for (String message : trial.wrongDigests) {
-            report.warning("data-digest", dirs.data(), message, "");
+            report.warning("data-digest", message, "");
         }
         if (recovered.txnCount() == 0
                 && recovered.snapshotZxid() > 0
                 && config.isEmpty()
-                && !holdsLogs()) {
+                && !DataLocation.holds(dirs.logFiles(), "log.")) {
             report.warning(
                     "data-without-log",
-                    dirs.data(),
                     "There is no transaction log in " + dirs.logFiles() + ".",
                     "Where the server has a dataLogDir, name it with --log.");
         }
         if (trial.lastMillis > System.currentTimeMillis() + CLOCK_MILLIS) {
             report.warning(
                     "data-clock",
-                    dirs.data(),
                     "The last transaction is from the future ("
                             + Instant.ofEpochMilli(trial.lastMillis)
                             + "): the clock of this machine, or of the last leader, is wrong.",
@@ -228,12 +218,6 @@ final class DirectoryCheck {
         space(trial.tree.snapshotBytes());
         needs(trial.tree);
         config.ifPresent(known -> memory(trial.tree.heapBytes(), PeerLimits.storedBytesMax(known)));
-    }
-
-    private boolean holdsLogs() throws IOException {
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(dirs.logFiles(), "log.*")) {
-            return files.iterator().hasNext();
-        }
     }
 
     /** A server that starts writes a snapshot, and allocates a log. */
@@ -246,7 +230,6 @@ final class DirectoryCheck {
             if (free < needed) {
                 report.blocker(
                         "data-space",
-                        dirs.data(),
                         "Only "
                                 + (free >> 20)
                                 + " MB are free in "
@@ -271,10 +254,9 @@ final class DirectoryCheck {
                 "Give the server more heap with ZK_SERVER_HEAP, or raise memory.budgetBytes if it"
                         + " is set.";
         if (bytes >= bytesMax) {
-            report.blocker(
-                    "data-memory", dirs.data(), size + " The server would refuse creates.", advice);
+            report.blocker("data-memory", size + " The server would refuse creates.", advice);
         } else if (bytes > bytesMax * NEARLY_FULL) {
-            report.warning("data-memory", dirs.data(), size, advice);
+            report.warning("data-memory", size, advice);
         }
     }
 
@@ -282,6 +264,6 @@ final class DirectoryCheck {
     private void needs(DataTree tree) {
         DataInventory inventory = new DataInventory();
         tree.image().accept(inventory);
-        new RequiredSettingsCheck(inventory, dirs.data(), report).check(config);
+        new RequiredSettingsCheck(inventory, report).check(config);
     }
 }

@@ -19,7 +19,6 @@ final class EnsembleCheck {
     private static final long CATCH_UP_NANOS = 3_000_000_000L;
     private static final long PAUSE_NANOS = 100_000_000L;
     private static final long CLOCK_MILLIS = 5_000;
-    private static final String HERE = "the ensemble";
 
     private final List<ServerAddress> targets;
     private final Optional<Membership> configured;
@@ -27,8 +26,8 @@ final class EnsembleCheck {
     private List<Probed> servers = List.of();
     private CheckReport report = new CheckReport();
 
-    /** A server and its reported status. */
-    private record Probed(ServerAddress target, ServerProbe probe) {
+    /** A server, its reported status, and the report for findings about it. */
+    private record Probed(ServerAddress target, ServerProbe probe, CheckReport report) {
         OptionalLong sid() {
             return target.sid().isPresent() ? target.sid() : probe.sid();
         }
@@ -53,10 +52,14 @@ final class EnsembleCheck {
 
     /** Probes every server, and adds the findings to the report. */
     void check(Connector connector, CheckReport found) {
-        report = found;
+        report = found.about("the ensemble");
         servers = new ArrayList<>();
         for (ServerAddress target : targets) {
-            servers.add(new Probed(target, ServerProbe.of(target.address(), connector)));
+            servers.add(
+                    new Probed(
+                            target,
+                            ServerProbe.of(target.address(), connector),
+                            found.about(target)));
         }
         servers.forEach(this::describe);
         List<Probed> serving = servers.stream().filter(one -> one.probe().serves()).toList();
@@ -90,12 +93,11 @@ final class EnsembleCheck {
 
     private void describe(Probed server) {
         ServerProbe probe = server.probe();
-        Object about = server.target();
+
         if (!probe.connectError().isEmpty()) {
-            report.add(
+            server.report.add(
                     allMustServe ? Finding.Severity.BLOCKER : Finding.Severity.WARNING,
                     "server-down",
-                    about,
                     "It does not answer: " + probe.connectError() + ".",
                     server.target().isOwn()
                             ? "Start it, if it is to run now."
@@ -103,17 +105,15 @@ final class EnsembleCheck {
             return;
         }
         if (!probe.serves()) {
-            report.blocker(
+            server.report.blocker(
                     "server-not-serving",
-                    about,
                     "It answers, but serves nobody: it has found no leader, or still reads its"
                             + " data.",
                     "Wait until it serves; its log says what it waits for.");
             return;
         }
-        report.ok(
+        server.report.ok(
                 "server-good",
-                about,
                 probe.product()
                         + (probe.mode().isEmpty() ? "" : ", " + probe.mode())
                         + probe.sid().stream()
@@ -121,18 +121,16 @@ final class EnsembleCheck {
                                 .collect(Collectors.joining())
                         + ".");
         if (!probe.refused().isEmpty()) {
-            report.warning(
+            server.report.warning(
                     "server-words",
-                    about,
                     "It may not be asked "
                             + String.join(", ", probe.refused())
                             + ": what these words tell was not looked at.",
                     "To have it checked, too, set 4lw.commands.whitelist=srvr,mntr,conf,cons.");
         }
         if (probe.number("digest_mismatches_count").orElse(0) > 0) {
-            report.warning(
+            server.report.warning(
                     "server-digest",
-                    about,
                     "It has found "
                             + probe.number("digest_mismatches_count").getAsLong()
                             + " times that its state is not the leader's (digest mismatches).",
@@ -141,9 +139,8 @@ final class EnsembleCheck {
         }
         long ahead = probe.clockAheadMillis().orElse(0);
         if (Math.abs(ahead) > CLOCK_MILLIS) {
-            report.warning(
+            server.report.warning(
                     "server-clock",
-                    about,
                     "Its clock is "
                             + Math.abs(ahead) / 1000
                             + (ahead > 0 ? " s ahead of" : " s behind")
@@ -160,19 +157,17 @@ final class EnsembleCheck {
         if (configured.isPresent()) {
             report.warning(
                     "ensemble-down",
-                    HERE,
                     text,
                     "Where all were stopped, start them all. Where they should run, find out why"
                             + " they do not.");
         } else {
-            report.blocker("ensemble-down", HERE, text, "Find out why before you replace any.");
+            report.blocker("ensemble-down", text, "Find out why before you replace any.");
         }
     }
 
     private void reportStandalone(Probed server) {
-        report.warning(
+        server.report.warning(
                 "server-alone",
-                server.target(),
                 "It stands alone: while it is replaced its clients wait. Their sessions go on when"
                         + " it is back within their timeouts.",
                 "");
@@ -183,9 +178,8 @@ final class EnsembleCheck {
         for (Probed server : serving) {
             Optional<Membership> theirs = server.probe().membership();
             if (theirs.isPresent() && !theirs.get().hasSameMembers(members)) {
-                report.blocker(
+                server.report.blocker(
                         "ensemble-members-differ",
-                        server.target(),
                         "Its server lines are not the others': it has servers "
                                 + theirs.get().members().keySet()
                                 + " with other addresses or roles.",
@@ -196,7 +190,6 @@ final class EnsembleCheck {
         if (members.members().size() > servers.size()) {
             report.blocker(
                     "ensemble-unasked",
-                    HERE,
                     "It has "
                             + members.members().size()
                             + " servers, and only "
@@ -218,7 +211,6 @@ final class EnsembleCheck {
         report.add(
                 complete ? Finding.Severity.WARNING : Finding.Severity.BLOCKER,
                 "ensemble-fragile",
-                HERE,
                 "No quorum is left while one of these is replaced: "
                         + String.join(", ", needed)
                         + ". Nobody is served until it is back.",
@@ -246,7 +238,6 @@ final class EnsembleCheck {
         if (leaders.size() > 1) {
             report.blocker(
                     "ensemble-leaders",
-                    HERE,
                     "More than one server says that it leads: "
                             + leaders.stream().map(Probed::name).collect(Collectors.joining(", "))
                             + ". They are of different ensembles, or the leader changes just now.",
@@ -272,9 +263,8 @@ final class EnsembleCheck {
                 zxid = server.probe().zxid();
             }
             if (zxid.isEmpty() || zxid.getAsLong() < reached.getAsLong()) {
-                report.blocker(
+                server.report.blocker(
                         "server-lags",
-                        server.target(),
                         "It lags behind: after 3 s it has not reached transaction "
                                 + Zxid.toString(reached.getAsLong())
                                 + " of the leader"
@@ -298,7 +288,6 @@ final class EnsembleCheck {
                         < followers.getAsLong()) {
             report.blocker(
                     "ensemble-syncing",
-                    HERE,
                     "A server is still getting its data from the leader.",
                     "Wait until zk_synced_followers of the leader's mntr counts it.");
         }
@@ -309,9 +298,8 @@ final class EnsembleCheck {
         serving.forEach(one -> products.add(one.probe().product()));
         for (Probed server : serving) {
             if (server.probe().version().startsWith("3.4.")) {
-                report.blocker(
+                server.report.blocker(
                         "server-version",
-                        server.target(),
                         "An ensemble of ZooKeeper 3.4 cannot be replaced one server at a time.",
                         "Stop all servers and start Zabra on their directories, or update to"
                                 + " ZooKeeper 3.5 first.");
@@ -320,7 +308,6 @@ final class EnsembleCheck {
         if (products.stream().filter(one -> !one.equals("Zabra")).count() > 1) {
             report.warning(
                     "ensemble-versions",
-                    HERE,
                     "Its servers are of different versions: " + String.join(", ", products) + ".",
                     "Finish that update first.");
         }
@@ -334,7 +321,6 @@ final class EnsembleCheck {
                         .collect(Collectors.joining(", "));
         report.ok(
                 "ensemble-plan",
-                HERE,
                 "Each server can be replaced while clients go on: first "
                         + others
                         + ", and last "

@@ -1,6 +1,5 @@
 package zabra.tools.check;
 
-import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -22,7 +21,7 @@ final class HostNameCheck {
     /**
      * @param asked the versions of the ZooKeeper servers that have answered
      */
-    static void check(Path file, LoadedConfig loaded, List<String> asked, CheckReport report) {
+    static void check(LoadedConfig loaded, List<String> asked, CheckReport report) {
         if (!loaded.skipsHostNamesByDefault()) {
             return;
         }
@@ -37,7 +36,6 @@ final class HostNameCheck {
                 .ifPresent(version ->
                         report.blocker(
                                 "config-host-names",
-                                file,
                                 "ZooKeeper "
                                         + version
                                         + " checks the host names of other servers. With this file"

@@ -44,7 +44,7 @@ public final class Preflight {
                             : ask(
                                     ServerAddress.of(config),
                                     config.ensemble().map(EnsembleConfig::membership));
-            HostNameCheck.check(file, loaded.get(), versions, report);
+            HostNameCheck.check(loaded.get(), versions, report.about(file));
         }
         return report;
     }

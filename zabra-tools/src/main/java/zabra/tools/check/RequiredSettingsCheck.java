@@ -1,6 +1,5 @@
 package zabra.tools.check;
 
-import java.nio.file.Path;
 import java.util.Optional;
 import zabra.server.config.AuthConfig;
 import zabra.server.config.ServerConfig;
@@ -12,12 +11,10 @@ final class RequiredSettingsCheck {
             "authProvider.1=org.apache.zookeeper.server.auth.%sAuthenticationProvider";
 
     private final DataInventory inventory;
-    private final Path about;
     private final CheckReport report;
 
-    RequiredSettingsCheck(DataInventory inventory, Path about, CheckReport report) {
+    RequiredSettingsCheck(DataInventory inventory, CheckReport report) {
         this.inventory = inventory;
-        this.about = about;
         this.report = report;
     }
 
@@ -79,7 +76,6 @@ final class RequiredSettingsCheck {
         if (remedy.isEmpty()) {
             report.blocker(
                     "data-acl-scheme",
-                    about,
                     text + ", which Zabra does not have: nobody could use these znodes.",
                     "Give these znodes other ACLs first.");
         } else {
@@ -96,7 +92,6 @@ final class RequiredSettingsCheck {
         report.add(
                 config.isPresent() ? Finding.Severity.BLOCKER : Finding.Severity.WARNING,
                 id,
-                about,
                 text,
                 remedy);
     }

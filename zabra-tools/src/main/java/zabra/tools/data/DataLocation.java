@@ -74,7 +74,7 @@ public record DataLocation(Path place, Path log) {
     }
 
     /** Whether the directory exists and has a file with this prefix. */
-    static boolean holds(Path directory, String prefix) throws IOException {
+    public static boolean holds(Path directory, String prefix) throws IOException {
         if (!Files.isDirectory(directory)) {
             return false;
         }

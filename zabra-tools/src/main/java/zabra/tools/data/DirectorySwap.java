@@ -3,9 +3,7 @@ package zabra.tools.data;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import zabra.server.config.DataDirs;
 import zabra.storage.FileSystemDisk;
@@ -23,12 +21,15 @@ final class DirectorySwap {
     private final DataDirs dirs;
 
     /** The snapshots' directory first, then the logs' where that is another. */
-    private final Set<Path> versions = new LinkedHashSet<>();
+    private final List<Path> versions;
 
     DirectorySwap(DataDirs dirs) {
         this.dirs = dirs;
-        versions.add(dirs.snapshotFiles());
-        versions.add(dirs.logFiles());
+        versions = Stream.of(dirs.snapshotFiles(), dirs.logFiles()).distinct().toList();
+    }
+
+    List<Path> directories() {
+        return versions;
     }
 
     /** Removes what an earlier attempt left. */
@@ -70,7 +71,7 @@ final class DirectorySwap {
             }
         }
         // Move the snapshots last, because no server starts without them.
-        for (Path version : List.copyOf(versions).reversed()) {
+        for (Path version : versions.reversed()) {
             move(incoming(version), version);
         }
         for (Path version : versions) {

@@ -7,9 +7,7 @@ import java.io.PushbackInputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import zabra.server.config.DataDirs;
 import zabra.storage.Backup;
 import zabra.storage.DirectoryLock;
@@ -27,9 +25,9 @@ public record RestoreTool(DataLocation location, boolean replace, boolean create
         if (!location.isLogGiven()) {
             DataLocation.refuseOtherLog(dirs);
         }
+        DirectorySwap swap = new DirectorySwap(dirs);
         // Lock in the same order as the server, to avoid a deadlock.
-        Set<Path> versions = new LinkedHashSet<>(List.of(dirs.snapshotFiles()));
-        versions.add(dirs.logFiles());
+        List<Path> versions = swap.directories();
         List<DirectoryLock> locks = new ArrayList<>();
         try {
             for (Path version : versions) {
@@ -38,12 +36,12 @@ public record RestoreTool(DataLocation location, boolean replace, boolean create
                     locks.add(DirectoryLock.take(version));
                 }
             }
-            DirectorySwap replacement = new DirectorySwap(dirs);
-            replacement.begin();
+
+            swap.begin();
             for (Path version : versions) {
                 refuseToReplace(version);
             }
-            return receive(in, replacement);
+            return receive(in, swap);
         } finally {
             for (DirectoryLock lock : locks) {
                 lock.close();
@@ -73,8 +71,7 @@ public record RestoreTool(DataLocation location, boolean replace, boolean create
         }
     }
 
-    private static Backup.Summary receive(InputStream in, DirectorySwap replacement)
-            throws IOException {
+    private static Backup.Summary receive(InputStream in, DirectorySwap swap) throws IOException {
         PushbackInputStream bytes = new PushbackInputStream(in);
         int first = bytes.read();
         if (first < 0) {
@@ -84,17 +81,16 @@ public record RestoreTool(DataLocation location, boolean replace, boolean create
 
         boolean done = false;
         try {
-            Backup.Summary summary =
-                    Backup.restore(bytes, replacement.snapshots(), replacement.logs());
+            Backup.Summary summary = Backup.restore(bytes, swap.snapshots(), swap.logs());
             // Read the rest of the archive, so that the sender does not get a broken pipe.
             bytes.transferTo(OutputStream.nullOutputStream());
-            replacement.finish();
+            swap.finish();
             done = true;
             return summary;
         } finally {
 
             if (!done) {
-                replacement.abort();
+                swap.abort();
             }
         }
     }

@@ -46,8 +46,8 @@ public final class LocalEnsemble {
     private final EnsembleLayout layout;
     private final Options options;
     private final PrintWriter out;
-    private final List<ServerProcess> children = new ArrayList<>();
-    private final BlockingQueue<ServerProcess> ended = new LinkedBlockingQueue<>();
+    private final List<ChildServer> children = new ArrayList<>();
+    private final BlockingQueue<ChildServer> ended = new LinkedBlockingQueue<>();
     private final Map<Integer, Integer> failedStarts = new HashMap<>();
     private volatile boolean stopping;
 
@@ -57,7 +57,7 @@ public final class LocalEnsemble {
         this.out = out;
         for (EnsembleLayout.Server server : layout.servers()) {
             children.add(
-                    new ServerProcess(
+                    new ChildServer(
                             server,
                             options.mainClass(),
                             options.heapMegabytes(),
@@ -72,13 +72,13 @@ public final class LocalEnsemble {
      */
     public boolean start() throws IOException, InterruptedException {
         synchronized (this) {
-            for (ServerProcess child : children) {
+            for (ChildServer child : children) {
                 launch(child);
             }
         }
         long deadline = System.nanoTime() + START_TIMEOUT_MILLIS * 1_000_000;
         while (!stopping) {
-            ServerProcess gone = ended.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
+            ChildServer gone = ended.poll(POLL_MILLIS, TimeUnit.MILLISECONDS);
             if (gone != null) {
                 if (gone.wasAskedToEnd()) {
                     Thread.sleep(RESTART_DELAY_MILLIS);
@@ -101,13 +101,13 @@ public final class LocalEnsemble {
         return false;
     }
 
-    private void launch(ServerProcess child) throws IOException {
+    private void launch(ChildServer child) throws IOException {
         child.start();
         child.process().onExit().thenRun(() -> ended.add(child));
     }
 
     /** The mode that {@code srvr} reports, such as {@code leader}; empty if it does not serve. */
-    private String mode(ServerProcess child) {
+    private String mode(ChildServer child) {
         InetSocketAddress address =
                 ConnectString.parse(layout.address(child.server())).servers().getFirst();
         try {
@@ -119,7 +119,7 @@ public final class LocalEnsemble {
         }
     }
 
-    private void report(ServerProcess child, String what) {
+    private void report(ChildServer child, String what) {
         print(child.name() + " " + child.end() + "; " + what);
         if (!options.verbose()) {
             child.logTail().forEach(line -> print("    " + line));
@@ -129,7 +129,7 @@ public final class LocalEnsemble {
     /** A line for each server: address, process, what it does. */
     public List<String> describe() {
         List<String> lines = new ArrayList<>();
-        for (ServerProcess child : children) {
+        for (ChildServer child : children) {
             lines.add(
                     "server %d   %s   pid %d   %s"
                             .formatted(
@@ -148,7 +148,7 @@ public final class LocalEnsemble {
      */
     public boolean watch() throws IOException, InterruptedException {
         while (!stopping) {
-            ServerProcess gone = ended.take();
+            ChildServer gone = ended.take();
             Thread.sleep(RESTART_DELAY_MILLIS);
             if (stopping) {
                 return true;
@@ -161,7 +161,7 @@ public final class LocalEnsemble {
     }
 
     /** Reports the exit, and restarts the server if it may. Returns whether any server runs. */
-    private boolean handleExit(ServerProcess gone) throws IOException, InterruptedException {
+    private boolean handleExit(ChildServer gone) throws IOException, InterruptedException {
         int failed = failedStarts.getOrDefault(gone.server().sid(), 0);
         if (!options.restart()) {
             print(gone.name() + " " + gone.end() + ", and will not be restarted");
@@ -174,10 +174,10 @@ public final class LocalEnsemble {
             printLeader();
             restart(gone);
         }
-        return children.stream().anyMatch(ServerProcess::isAlive);
+        return children.stream().anyMatch(ChildServer::isAlive);
     }
 
-    private void restart(ServerProcess child) throws IOException, InterruptedException {
+    private void restart(ChildServer child) throws IOException, InterruptedException {
         synchronized (this) {
             if (stopping) {
                 return;
@@ -195,7 +195,7 @@ public final class LocalEnsemble {
     private void printLeader() throws InterruptedException {
         long deadline = System.nanoTime() + START_TIMEOUT_MILLIS * 1_000_000;
         while (!stopping && ended.isEmpty() && System.nanoTime() < deadline && hasQuorum()) {
-            for (ServerProcess child : children) {
+            for (ChildServer child : children) {
                 if (child.isAlive() && mode(child).equals("leader")) {
                     print(child.name() + " leads");
                     return;
@@ -206,10 +206,10 @@ public final class LocalEnsemble {
     }
 
     private boolean hasQuorum() {
-        return children.stream().filter(ServerProcess::isAlive).count() > children.size() / 2;
+        return children.stream().filter(ChildServer::isAlive).count() > children.size() / 2;
     }
 
-    private String awaitMode(ServerProcess child) throws InterruptedException {
+    private String awaitMode(ChildServer child) throws InterruptedException {
         long deadline = System.nanoTime() + START_TIMEOUT_MILLIS * 1_000_000;
         while (!stopping && child.isAlive() && System.nanoTime() < deadline) {
             String mode = mode(child);
@@ -236,8 +236,8 @@ public final class LocalEnsemble {
         synchronized (this) {
             stopping = true;
         }
-        children.forEach(ServerProcess::askToStop);
-        for (ServerProcess child : children) {
+        children.forEach(ChildServer::askToStop);
+        for (ChildServer child : children) {
             child.awaitEnd(STOP_TIMEOUT_MILLIS);
         }
     }

@@ -8,6 +8,10 @@ import zabra.consensus.quorum.Membership;
 
 /** The explanations and warnings that {@code zabra ensemble} prints. */
 final class EnsembleMessages {
+    private static final String UNSEEN_LEADER =
+            "A server leads, but it does not answer at the address above. Name all servers where"
+                    + " clients reach them: --server zk1:2181,zk2:2182,zk3:2183.";
+
     private EnsembleMessages() {}
 
     /** {@code 1, 2 and 3}. */
@@ -34,7 +38,7 @@ final class EnsembleMessages {
     /** Says whether the ensemble survives one more failure. */
     static String outlook(EnsembleStatus status) {
         if (status.hasUnseenLeader()) {
-            return unseenLeader();
+            return UNSEEN_LEADER;
         }
         if (!status.hasQuorum()) {
             return "Nobody can write: there is no leader with a quorum. Start "
@@ -54,11 +58,6 @@ final class EnsembleMessages {
         return status.missing().isEmpty()
                 ? risk + " Three voters survive the loss of one."
                 : risk + " Bring back " + servers(status.missing(), "and") + " first.";
-    }
-
-    private static String unseenLeader() {
-        return "A server leads, but it does not answer at the address above. Name all servers where"
-                + " clients reach them: --server zk1:2181,zk2:2182,zk3:2183.";
     }
 
     /** Warns if a change lowers fault tolerance, or leaves an even number of voters. */
@@ -118,7 +117,7 @@ final class EnsembleMessages {
     /** Why no quorum would be left. */
     static String noQuorum(EnsembleStatus status, MembershipChange change) {
         if (status.hasUnseenLeader()) {
-            return unseenLeader();
+            return UNSEEN_LEADER;
         }
         List<Long> away =
                 change.next().voters().stream()

@@ -3,7 +3,6 @@ package zabra.tools.check;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,7 +36,7 @@ class RequiredSettingsCheckTest {
 
     private String evaluate(Optional<ServerConfig> config) {
         CheckReport report = new CheckReport();
-        new RequiredSettingsCheck(inventory, Path.of("/data"), report).check(config);
+        new RequiredSettingsCheck(inventory, report).check(config);
         return report.json();
     }
 

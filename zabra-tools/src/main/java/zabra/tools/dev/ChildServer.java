@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** The process of one server; it may be started again when it has ended. */
-final class ServerProcess {
+final class ChildServer {
     private static final int TAIL_LINES = 12;
 
     // What a JVM that a signal ended exits with: 128 and the signal's number.
@@ -29,7 +29,7 @@ final class ServerProcess {
      * @param heapMegabytes of its JVM
      * @param inherit whether it writes where the parent does, not into its log
      */
-    ServerProcess(
+    ChildServer(
             EnsembleLayout.Server server, String mainClass, int heapMegabytes, boolean inherit) {
         this.server = server;
         this.inherit = inherit;
@@ -42,7 +42,7 @@ final class ServerProcess {
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         List<String> more = serverFlags();
         // A JVM fails with two collectors, so the one in SERVER_JVMFLAGS wins.
-        boolean collector = more.stream().anyMatch(ServerProcess::choosesCollector);
+        boolean collector = more.stream().anyMatch(ChildServer::choosesCollector);
         for (String flag : ManagementFactory.getRuntimeMXBean().getInputArguments()) {
             if (!flag.startsWith("-Xmx")
                     && !flag.startsWith("-XX:TieredStopAtLevel")
