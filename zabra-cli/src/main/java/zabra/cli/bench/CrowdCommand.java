@@ -60,7 +60,10 @@ final class CrowdCommand implements Callable<Integer> {
     @Option(names = "--rate", description = "writes a second of onlookers (${DEFAULT-VALUE})")
     private double rate = 2000;
 
-    @Option(names = "--patience", description = "seconds for each step (${DEFAULT-VALUE})")
+    @Option(
+            names = "--patience",
+            paramLabel = "<patience>",
+            description = "seconds for each step (${DEFAULT-VALUE})")
     private double timeout = 120;
 
     @Option(names = "--cues", description = "wait for a line of input at each cue")
