@@ -13,6 +13,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
+import zabra.cli.launcher.ForegroundServer;
 import zabra.network.client.ClientPortOptions;
 import zabra.tools.dev.EnsembleLayout;
 import zabra.tools.dev.FreePorts;

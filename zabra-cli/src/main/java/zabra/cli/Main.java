@@ -4,6 +4,7 @@ import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine;
+import zabra.cli.launcher.ForegroundServer;
 import zabra.cli.terminal.TerminalWriter;
 
 /** Where the process begins. */

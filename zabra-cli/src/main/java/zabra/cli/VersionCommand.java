@@ -5,7 +5,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
-import zabra.server.words.ServerVersion;
+import zabra.server.status.ServerVersion;
 
 /** Which build this is. */
 @Command(

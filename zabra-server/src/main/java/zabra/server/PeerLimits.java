@@ -15,7 +15,7 @@ import zabra.server.config.RequestConfig;
 import zabra.server.config.ServerConfig;
 import zabra.server.config.SessionConfig;
 
-/** What the configuration says, and the heap allows, as the options of a peer. */
+/** Derives the options of a peer and its memory budget from the configuration. */
 public final class PeerLimits {
     /** A server has many buffers that grow to the longest request. */
     private static final int FRAMES_IN_HEAP = 128;
@@ -43,7 +43,7 @@ public final class PeerLimits {
         return warnings;
     }
 
-    static PeerOptions of(ServerConfig config) {
+    static PeerOptions of(ServerConfig config, MemoryLimits memory) {
         SessionConfig sessions = config.sessions();
         RequestConfig requests = config.requests();
         ReaperConfig reaper = config.reaper();
@@ -70,7 +70,7 @@ public final class PeerLimits {
                         sessions.timeoutMillisMax(),
                         requests.largeBytesMax()),
                 config.connections().throttle(),
-                memory(config));
+                memory);
     }
 
     private static int outstandingMax(RequestConfig requests) {
@@ -81,7 +81,7 @@ public final class PeerLimits {
 
     /** The heap that a server in this JVM has for znodes, sessions, watches and connections. */
     public static long storedBytesMax(ServerConfig config) {
-        return memory(config).storedBytesMax();
+        return memory(config, ServerEnvironment.system()).storedBytesMax();
     }
 
     static int lanes(ServerConfig config) {
@@ -89,11 +89,10 @@ public final class PeerLimits {
                 config.connections().eventLoops(), Runtime.getRuntime().availableProcessors());
     }
 
-    /** The memory budget of a server in this JVM. */
-    static MemoryLimits memory(ServerConfig config) {
+    static MemoryLimits memory(ServerConfig config, ServerEnvironment environment) {
         RequestConfig requests = config.requests();
         MemoryConfig memory = requests.memory();
-        long heap = Runtime.getRuntime().maxMemory();
+        long heap = Math.min(environment.heapBytes(), Runtime.getRuntime().maxMemory());
         long budget =
                 memory.budgetBytes() > 0
                         ? Math.min(memory.budgetBytes(), heap)
@@ -103,7 +102,7 @@ public final class PeerLimits {
         return new MemoryLimits(
                 budget,
                 MemoryLimits.workingPartOf(budget),
-                HeapLayout.directBytes(),
+                environment.directBytes(),
                 Math.min(memory.identityBytesMax(), identitiesMax),
                 memory.multiReadOpsMax(),
                 memory.multiReadBytesMax());

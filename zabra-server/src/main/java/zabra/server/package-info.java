@@ -1,5 +1,5 @@
 /**
- * The server assembled: configuration in, a listening server out. It owns the process's threads and
- * sockets; whoever starts it owns the process.
+ * The server as a library. {@link zabra.server.ZabraServer} assembles and stops the parts in the
+ * packages below. No class here or below changes a setting of the JVM.
  */
 package zabra.server;

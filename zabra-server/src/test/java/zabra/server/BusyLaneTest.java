@@ -20,7 +20,7 @@ import zabra.peer.Peer;
 
 /** The client port while the only lane has its hands full. */
 final class BusyLaneTest {
-    private static final int PATIENCE_MILLIS = 30_000;
+    private static final int TIMEOUT_MILLIS = 30_000;
     private static final int CLIENTS_MAX = 2;
 
     private final CountDownLatch busy = new CountDownLatch(1);
@@ -74,7 +74,7 @@ final class BusyLaneTest {
 
     private Socket connect() throws IOException {
         Socket socket = new Socket(InetAddress.getLoopbackAddress(), listener.port());
-        socket.setSoTimeout(PATIENCE_MILLIS);
+        socket.setSoTimeout(TIMEOUT_MILLIS);
         return socket;
     }
 }

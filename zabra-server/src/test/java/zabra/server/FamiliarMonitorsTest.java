@@ -217,20 +217,22 @@ final class FamiliarMonitorsTest {
                                 """));
     }
 
-    /** It counts lines of {@code stat}: a version, the clients up to an empty line, seven facts. */
+    /**
+     * It counts lines of {@code stat}: a version, the clients up to an empty line, seven status.
+     */
     @Test
     void datadogFindsEachFactOnItsLine() throws IOException {
         List<String> lines = ask("stat").lines().toList();
         assertThat(lines.getFirst()).matches("Zookeeper version: 3\\.[0-9.]+-[^,]+, .*");
         assertThat(lines.get(1)).isEqualTo("Clients:");
-        List<String> facts = lines.subList(lines.indexOf("") + 1, lines.size());
-        assertThat(facts.getFirst()).matches("[^:]+: *-?[0-9.]+/[0-9.]+/[0-9.]+");
-        for (String fact : facts.subList(1, 5)) {
+        List<String> status = lines.subList(lines.indexOf("") + 1, lines.size());
+        assertThat(status.getFirst()).matches("[^:]+: *-?[0-9.]+/[0-9.]+/[0-9.]+");
+        for (String fact : status.subList(1, 5)) {
             assertThat(fact).matches("[^:]+: *[0-9]+");
         }
-        assertThat(facts.get(5)).matches("Zxid: 0x[0-9a-f]+");
-        assertThat(facts.get(6)).isEqualTo("Mode: leader");
-        assertThat(facts.get(7)).matches("[^:]+: *[0-9]+");
+        assertThat(status.get(5)).matches("Zxid: 0x[0-9a-f]+");
+        assertThat(status.get(6)).isEqualTo("Mode: leader");
+        assertThat(status.get(7)).matches("[^:]+: *[0-9]+");
         // It passes over version and state.
         for (String line : ask("mntr").lines().skip(3).toList()) {
             assertThat(line.split("\\s+", -1)).as(line).hasSize(2);

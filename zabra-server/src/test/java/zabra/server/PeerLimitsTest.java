@@ -21,11 +21,23 @@ final class PeerLimitsTest {
 
     @Test
     void theKeysSetTheLimits() throws ConfigException {
-        assertThat(PeerLimits.memory(config("memory.budgetBytes=30000000")).storedBytesMax())
+        assertThat(
+                        PeerLimits.memory(
+                                        config("memory.budgetBytes=30000000"),
+                                        ServerEnvironment.system())
+                                .storedBytesMax())
                 .isEqualTo(20_000_000);
-        assertThat(PeerLimits.memory(config("memory.identityBytes=5000")).identityBytesMax())
+        assertThat(
+                        PeerLimits.memory(
+                                        config("memory.identityBytes=5000"),
+                                        ServerEnvironment.system())
+                                .identityBytesMax())
                 .isEqualTo(5000);
-        assertThat(PeerLimits.memory(config("memory.identityBytes=500000000")).identityBytesMax())
+        assertThat(
+                        PeerLimits.memory(
+                                        config("memory.identityBytes=500000000"),
+                                        ServerEnvironment.system())
+                                .identityBytesMax())
                 .isEqualTo(0xfffff);
     }
 

@@ -17,7 +17,7 @@ import zabra.protocol.ReplyHeader;
 
 /** A client of as few words as the tests need: one request, one reply. One thread. */
 final class WireClient implements AutoCloseable {
-    private static final int PATIENCE_MILLIS = 30_000;
+    private static final int TIMEOUT_MILLIS = 30_000;
 
     private final Socket socket = new Socket();
     private final DataInputStream in;
@@ -26,7 +26,7 @@ final class WireClient implements AutoCloseable {
 
     /** A connection without a session. */
     WireClient(int port) throws IOException {
-        socket.setSoTimeout(PATIENCE_MILLIS);
+        socket.setSoTimeout(TIMEOUT_MILLIS);
         socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
         in = new DataInputStream(socket.getInputStream());
     }

@@ -24,13 +24,13 @@ final class Pace {
      * A new batch of events begins.
      *
      * @param due the latest time at which it should have begun
-     * @param patience the additional time that others get after this server was suspended
+     * @param timeout the additional time that others get after this server was suspended
      */
-    void advance(long nowMillis, long due, int patience) {
-        if (nowMillis - patience > due) {
+    void advance(long nowMillis, long due, int timeout) {
+        if (nowMillis - timeout > due) {
             // This batch is late, so this server was suspended. Messages that came meanwhile are
             // only processed now.
-            patientUntil = nowMillis + patience;
+            patientUntil = nowMillis + timeout;
         }
         now = nowMillis;
         batch++;

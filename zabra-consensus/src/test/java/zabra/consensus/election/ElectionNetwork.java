@@ -26,7 +26,7 @@ final class ElectionNetwork {
         static final Weather FOUL = new Weather(false, 300, 20, 20);
     }
 
-    private static final int PATIENCE_MILLIS = 1_000;
+    private static final int TIMEOUT_MILLIS = 1_000;
     private static final int JUDGE_MILLIS = 20;
 
     private record Due(long at, long order, Runnable what) {}
@@ -162,7 +162,7 @@ final class ElectionNetwork {
                 return;
             }
             Server leader = servers.get(decided.leader());
-            boolean late = now - decidedAt > PATIENCE_MILLIS;
+            boolean late = now - decidedAt > TIMEOUT_MILLIS;
             if (leader == this) {
                 if (membership.quorums().containsQuorum(followers())) {
                     if (epoch == 0) {

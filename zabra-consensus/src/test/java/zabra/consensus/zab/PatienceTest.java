@@ -15,7 +15,7 @@ import zabra.protocol.quorum.QuorumMessage.PingReply;
 import zabra.protocol.quorum.QuorumMessage.Snap;
 
 /** What takes long may take long, on either side, as long as it moves. */
-final class PatienceTest {
+final class TimeoutTest {
     private static final long LIMIT = (long) Recorder.TICK * Recorder.INIT_LIMIT;
     private static final int TIMES = 20;
 

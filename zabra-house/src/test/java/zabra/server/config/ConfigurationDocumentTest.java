@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import zabra.house.Repository;
-import zabra.server.config.Known.Applied;
+import zabra.server.config.ConfigKey.Applied;
 
 /**
  * What docs/configuration.md says of each key is what the code does with it. In the package of the
@@ -27,7 +27,7 @@ final class ConfigurationDocumentTest {
     void appliedKeysAreThereWithTheirDefaults() throws IOException {
         Map<String, String> expected = new TreeMap<>();
         Map<String, String> actual = new TreeMap<>(rows("Applied"));
-        for (Known known : Catalogue.keys()) {
+        for (ConfigKey known : KeyCatalog.keys()) {
             if (known instanceof Applied<?> applied) {
                 String key = known.names().key();
                 // Words where the default follows from something else or is nothing.
@@ -46,7 +46,7 @@ final class ConfigurationDocumentTest {
     @Test
     void keysWithoutEffectAreThereWithTheReason() throws IOException {
         Map<String, String> expected = new TreeMap<>();
-        IdleKeys.all().forEach(idle -> expected.put(idle.names().key(), idle.why()));
+        IgnoredKeys.all().forEach(idle -> expected.put(idle.names().key(), idle.why()));
         assertThat(reasons(expected.keySet())).isEqualTo(expected);
     }
 

@@ -17,7 +17,7 @@ public final class Rehearsal {
     private static final int SERVERS = 3;
 
     /** Simulated milliseconds. A rehearsal that takes longer is given up. */
-    private static final int PATIENCE_MILLIS = 60_000;
+    private static final int TIMEOUT_MILLIS = 60_000;
 
     private static final int STEP_MILLIS = 10;
 
@@ -89,7 +89,7 @@ public final class Rehearsal {
     }
 
     private void until(Condition condition) {
-        long end = millis + PATIENCE_MILLIS;
+        long end = millis + TIMEOUT_MILLIS;
         settle();
         while (!condition.holds()) {
             if (millis >= end) {

@@ -14,12 +14,12 @@ import zabra.network.http.HttpPage;
 import zabra.server.audit.AuditLog;
 import zabra.server.config.AdminConfig;
 import zabra.server.config.ServerConfig;
+import zabra.server.data.AdminSnapshots;
 import zabra.server.log.LogLevels;
-import zabra.server.words.EnvironmentReport;
-import zabra.server.words.MemberFacts;
-import zabra.server.words.ReportTooLargeException;
-import zabra.server.words.ServerFacts;
-import zabra.server.words.WatchReport;
+import zabra.server.status.JvmEnvironment;
+import zabra.server.status.QuorumStatus;
+import zabra.server.status.ReportTooLargeException;
+import zabra.server.status.ServerStatus;
 import zabra.tree.watch.WatchSummary;
 
 /** Answers the commands below {@code /commands}, and lists them there. Thread-safe. */
@@ -31,7 +31,7 @@ public final class AdminPages implements HttpPage {
     private static final int WRONG_METHOD = 405;
 
     private final AdminConfig config;
-    private final ServerFacts facts;
+    private final ServerStatus status;
     private final AtomicLong traceMask;
     private final AdminAccess access;
     private final ServerReports server;
@@ -46,21 +46,21 @@ public final class AdminPages implements HttpPage {
      */
     public AdminPages(
             ServerConfig config,
-            ServerFacts facts,
+            ServerStatus status,
             AtomicLong traceMask,
             AdminAccess access,
-            StateFiles files,
+            AdminSnapshots files,
             AdminCounts counts,
             Optional<Supplier<Map<String, Integer>>> spread,
             AuditLog audit) {
         this.config = config.http().admin();
-        this.facts = facts;
+        this.status = status;
         this.traceMask = traceMask;
         this.access = access;
         this.spread = spread;
         this.audit = audit;
-        this.server = new ServerReports(facts, config);
-        this.ensemble = new MemberReports(facts);
+        this.server = new ServerReports(status, config);
+        this.ensemble = new MemberReports(status);
         this.state = new StateCommands(this.config, files, counts);
     }
 
@@ -128,7 +128,7 @@ public final class AdminPages implements HttpPage {
     }
 
     private AdminAnswer answerOf(AdminCommand command, HttpCall call) {
-        if (!facts.isServing() && !command.worksWhenNotServing()) {
+        if (!status.isServing() && !command.worksWhenNotServing()) {
             return AdminAnswer.error("This ZooKeeper instance is not currently serving requests");
         }
         return switch (command) {
@@ -156,11 +156,11 @@ public final class AdminPages implements HttpPage {
             case CONNECTIONS -> server.connections();
             case DIRS -> server.dirs();
             case DUMP -> server.dump();
-            case ENVIRONMENT -> EnvironmentReport.environment();
+            case ENVIRONMENT -> JvmEnvironment.environment();
             case GET_TRACE_MASK -> Map.of("tracemask", traceMask.get());
             case HASH -> server.hash();
             case INITIAL_CONFIGURATION -> Map.of("initial_configuration", config.file());
-            case IS_READ_ONLY -> Map.of("read_only", facts.isReadOnly());
+            case IS_READ_ONLY -> Map.of("read_only", status.isReadOnly());
             case LAST_SNAPSHOT -> server.lastSnapshot();
             case LOG_LEVELS -> Map.of("log_levels", LogLevels.own());
             case MONITOR -> server.monitor();
@@ -173,16 +173,13 @@ public final class AdminPages implements HttpPage {
             case WATCHES ->
                     Map.of(
                             "session_id_to_watched_paths",
-                            new TreeMap<>(facts.watchedPathsBySession()));
-            case WATCHES_BY_PATH ->
-                    Map.of(
-                            "path_to_session_ids",
-                            WatchReport.sessionsByPath(facts.watchedPathsBySession()));
+                            new TreeMap<>(status.watchedPathsBySession()));
+            case WATCHES_BY_PATH -> Map.of("path_to_session_ids", status.watchingSessionsByPath());
             case ZABSTATE -> ensemble.zabState();
-            case CONNECTION_STAT_RESET -> done(facts::resetConnectionStatistics);
-            case STAT_RESET -> done(facts::resetStatistics);
+            case CONNECTION_STAT_RESET -> done(status::resetConnectionStatistics);
+            case STAT_RESET -> done(status::resetStatistics);
             case OBSERVER_CONNECTION_STAT_RESET ->
-                    done(() -> facts.member().ifPresent(MemberFacts::resetLearnerStatistics));
+                    done(() -> status.member().ifPresent(QuorumStatus::resetLearnerStatistics));
             case RUOK -> Map.of();
             case LEADER, RESTORE, SNAPSHOT, SET_LOG_LEVEL, SET_TRACE_MASK, SPREAD_CLIENTS ->
                     throw new IllegalArgumentException(command + " is answered elsewhere");
@@ -195,7 +192,7 @@ public final class AdminPages implements HttpPage {
     }
 
     private Map<String, ?> watchSummary() {
-        WatchSummary watches = facts.watchSummary();
+        WatchSummary watches = status.watchSummary();
         Map<String, Object> all = new LinkedHashMap<>();
         all.put("num_connections", watches.connections());
         all.put("num_paths", watches.paths());

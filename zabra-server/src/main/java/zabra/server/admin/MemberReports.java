@@ -9,59 +9,59 @@ import java.util.function.Function;
 import zabra.consensus.quorum.Member;
 import zabra.protocol.Zxid;
 import zabra.protocol.quorum.PeerAddress;
-import zabra.server.words.LearnerFacts;
-import zabra.server.words.MemberFacts;
-import zabra.server.words.ServerFacts;
+import zabra.server.status.LearnerStatus;
+import zabra.server.status.QuorumStatus;
+import zabra.server.status.ServerStatus;
 
 /** What the commands tell of an ensemble, as fields. */
 final class MemberReports {
-    private final ServerFacts facts;
+    private final ServerStatus status;
 
-    MemberReports(ServerFacts facts) {
-        this.facts = facts;
+    MemberReports(ServerStatus status) {
+        this.status = status;
     }
 
     AdminAnswer leader() {
-        MemberFacts member = facts.member().orElse(null);
+        QuorumStatus member = status.member().orElse(null);
         if (member == null || member.leaderId() < 0) {
             return AdminAnswer.error("server is not initialized");
         }
         Map<String, Object> all = new LinkedHashMap<>();
         Member leader = member.membership().members().get(member.leaderId());
-        all.put("is_leader", member.leaderId() == facts.serverId());
+        all.put("is_leader", member.leaderId() == status.serverId());
         all.put("leader_id", member.leaderId());
         all.put("leader_ip", leader == null ? "" : leader.endpoints().getFirst().host());
         return AdminAnswer.of(all);
     }
 
     Map<String, Object> observers() {
-        List<LearnerFacts> observers =
-                facts.member().map(MemberFacts::learners).orElse(List.of()).stream()
-                        .filter(LearnerFacts::observer)
+        List<LearnerStatus> observers =
+                status.member().map(QuorumStatus::learners).orElse(List.of()).stream()
+                        .filter(LearnerStatus::observer)
                         .toList();
         Map<String, Object> all = new LinkedHashMap<>();
-        all.put("synced_observers", observers.stream().filter(LearnerFacts::serving).count());
+        all.put("synced_observers", observers.stream().filter(LearnerStatus::serving).count());
         all.put("observers", observers.stream().map(MemberReports::learner).toList());
         return all;
     }
 
-    private static Map<String, Object> learner(LearnerFacts learner) {
+    private static Map<String, Object> learner(LearnerStatus learner) {
         Map<String, Object> all = new LinkedHashMap<>();
         all.put("remote_socket_address", learner.remoteAddress());
         all.put("sid", learner.sid());
         all.put("established", learner.establishedMillis());
-        all.put("queued_packets", learner.queued());
-        all.put("queued_packets_size", learner.queuedBytes());
-        all.put("packets_received", learner.received());
-        all.put("packets_sent", learner.sent());
-        all.put("requests", learner.requests());
+        all.put("queued_packets", learner.traffic().queued());
+        all.put("queued_packets_size", learner.traffic().queuedBytes());
+        all.put("packets_received", learner.traffic().received());
+        all.put("packets_sent", learner.traffic().sent());
+        all.put("requests", learner.traffic().requests());
         all.put("last_zxid", learner.lastZxid());
         return all;
     }
 
     Map<String, Object> votingView() {
         Map<String, Object> voters = new TreeMap<>();
-        facts.member()
+        status.member()
                 .ifPresent(member ->
                         member.membership().members().values().stream()
                                 .filter(Member::isParticipant)
@@ -90,17 +90,17 @@ final class MemberReports {
 
     Map<String, Object> zabState() {
         Map<String, Object> all = new LinkedHashMap<>();
-        MemberFacts member = facts.member().orElse(null);
+        QuorumStatus member = status.member().orElse(null);
         if (member == null) {
             all.put("voting", false);
             all.put("zabstate", "");
             return all;
         }
         Member self = member.self();
-        long zxid = facts.lastZxid();
+        long zxid = status.lastZxid();
         String state = member.peerState();
-        all.put("myid", facts.serverId());
-        all.put("is_leader", member.leaderId() == facts.serverId());
+        all.put("myid", status.serverId());
+        all.put("is_leader", member.leaderId() == status.serverId());
         all.put("quorum_address", addressSet(self, Member.Endpoint::quorumAddress));
         all.put("election_address", addressSet(self, Member.Endpoint::electionAddress));
         all.put("client_address", client(self));

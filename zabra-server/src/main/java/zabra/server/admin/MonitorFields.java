@@ -1,11 +1,11 @@
 package zabra.server.admin;
 
 import java.util.Map;
-import zabra.server.words.Metric;
-import zabra.server.words.Readings;
+import zabra.server.status.Metric;
+import zabra.server.status.MetricList;
 
 /** Puts what {@code mntr} tells into fields: the same names without their prefix, and numbers. */
-final class MonitorFields implements Readings.Form {
+final class MonitorFields implements MetricList.Sink {
     private final Map<String, Object> fields;
 
     MonitorFields(Map<String, Object> fields) {
@@ -29,6 +29,6 @@ final class MonitorFields implements Readings.Form {
 
     @Override
     public void metric(Metric metric) {
-        metric.tell(this);
+        metric.write(this);
     }
 }

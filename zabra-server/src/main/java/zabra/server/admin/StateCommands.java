@@ -8,6 +8,7 @@ import org.slf4j.LoggerFactory;
 import zabra.network.http.HttpCall;
 import zabra.protocol.Zxid;
 import zabra.server.config.AdminConfig;
+import zabra.server.data.AdminSnapshots;
 
 /** {@code snapshot} and {@code restore}. */
 final class StateCommands {
@@ -20,12 +21,12 @@ final class StateCommands {
     private static final int UNAVAILABLE = 503;
 
     private final AdminConfig config;
-    private final StateFiles files;
+    private final AdminSnapshots files;
     private final Pause snapshots;
     private final Pause restores;
     private final AdminCounts counts;
 
-    StateCommands(AdminConfig config, StateFiles files, AdminCounts counts) {
+    StateCommands(AdminConfig config, AdminSnapshots files, AdminCounts counts) {
         this.config = config;
         this.files = files;
         this.counts = counts;
@@ -43,7 +44,7 @@ final class StateCommands {
             return tooOften("snapshot");
         }
         try {
-            StateFiles.Taken taken = files.take();
+            AdminSnapshots.Taken taken = files.take();
             Map<String, String> headers =
                     Map.of(
                             "last_zxid", Zxid.toString(taken.zxid()),
@@ -57,7 +58,7 @@ final class StateCommands {
                     streaming ? Optional.of(taken.file()) : Optional.empty());
         } catch (IOException e) {
             snapshots.undo();
-            counts.snapshotErrors().increment();
+
             LOG.warn("The snapshot that was asked for could not be taken: {}", e.getMessage());
             return AdminAnswer.error(FAILED, e.getMessage());
         }

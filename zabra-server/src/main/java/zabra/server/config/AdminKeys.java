@@ -3,8 +3,8 @@ package zabra.server.config;
 import java.util.ArrayList;
 import java.util.List;
 import zabra.network.http.HttpPortOptions;
-import zabra.server.config.Known.Applied;
-import zabra.server.config.Known.Names;
+import zabra.server.config.ConfigKey.Applied;
+import zabra.server.config.ConfigKey.Names;
 
 /** The keys of the admin server, and what they make together. */
 final class AdminKeys {

@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import zabra.server.config.Known.Applied;
-import zabra.server.config.Known.Names;
-import zabra.server.config.Known.Property;
+import zabra.server.config.ConfigKey.Applied;
+import zabra.server.config.ConfigKey.Names;
+import zabra.server.config.ConfigKey.Property;
 import zabra.storage.Snapshots.Compression;
 
 /**

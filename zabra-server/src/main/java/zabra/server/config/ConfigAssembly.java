@@ -30,9 +30,9 @@ final class ConfigAssembly {
     private static final Set<String> SCHEMES = Set.of("digest", "ip");
 
     private final Settings settings;
-    private final Families families;
+    private final IndexedKeys families;
 
-    ConfigAssembly(Settings settings, Families families) {
+    ConfigAssembly(Settings settings, IndexedKeys families) {
         this.settings = settings;
         this.families = families;
     }
@@ -79,7 +79,7 @@ final class ConfigAssembly {
                 data, log == null ? data : log, settings.get(AppliedKeys.DATA_DIR_AUTOCREATE));
     }
 
-    private void warnOfRelative(Known.Applied<Path> key) {
+    private void warnOfRelative(ConfigKey.Applied<Path> key) {
         Path path = settings.get(key);
         if (path != null && !path.isAbsolute() && !path.startsWith(".") && !path.startsWith("..")) {
             settings.warn(
@@ -126,7 +126,7 @@ final class ConfigAssembly {
         min = min == -1 ? byTick.timeoutMillisMin() : min;
         max = max == -1 ? byTick.timeoutMillisMax() : max;
         if (min > max) {
-            Known given =
+            ConfigKey given =
                     settings.has(AppliedKeys.SESSION_TIMEOUT_MIN)
                             ? AppliedKeys.SESSION_TIMEOUT_MIN
                             : AppliedKeys.SESSION_TIMEOUT_MAX;
@@ -361,7 +361,7 @@ final class ConfigAssembly {
         if (settings.get(AppliedKeys.METRICS_PROVIDER).equals(AppliedKeys.PROMETHEUS)) {
             return new HttpPortOptions(port, host.equals("0.0.0.0") ? "" : host);
         }
-        for (Known key : List.of(AppliedKeys.METRICS_PORT, AppliedKeys.METRICS_HOST)) {
+        for (ConfigKey key : List.of(AppliedKeys.METRICS_PORT, AppliedKeys.METRICS_HOST)) {
             if (settings.has(key)) {
                 settings.warn(
                         settings.say(

@@ -28,7 +28,7 @@ final class ConfigFile {
     private ConfigFile() {}
 
     /** The entries in order, repeated ones included. */
-    static List<Given> read(Path file) throws IOException {
+    static List<RawSetting> read(Path file) throws IOException {
         TextFile read = TextFile.read(file);
         return parse(read.text(), file.toString(), read.hasMark());
     }
@@ -37,9 +37,9 @@ final class ConfigFile {
      * @param hasMark whether ZooKeeper takes a byte-order mark for a part of the first line
      * @throws IllegalArgumentException for a malformed unicode escape, with its line
      */
-    private static List<Given> parse(String text, String fileName, boolean hasMark)
+    private static List<RawSetting> parse(String text, String fileName, boolean hasMark)
             throws IOException {
-        List<Given> entries = new ArrayList<>();
+        List<RawSetting> entries = new ArrayList<>();
         int number = 1;
         for (String line : lines(text)) {
             entryTo(entries, line, fileName + ":" + number, hasMark && number == 1);
@@ -76,7 +76,7 @@ final class ConfigFile {
     }
 
     private static void entryTo(
-            List<Given> entries, String logical, String origin, boolean behindMark)
+            List<RawSetting> entries, String logical, String origin, boolean behindMark)
             throws IOException {
         Properties properties = new Properties();
         try {
@@ -89,7 +89,8 @@ final class ConfigFile {
         for (String name : properties.stringPropertyNames()) {
             String value = properties.getProperty(name).trim();
             entries.add(
-                    new Given(name.trim(), value, origin, note(logical, name, value), behindMark));
+                    new RawSetting(
+                            name.trim(), value, origin, note(logical, name, value), behindMark));
         }
     }
 
@@ -98,7 +99,7 @@ final class ConfigFile {
         String entry = name + value;
         List<String> notes = new ArrayList<>();
         // "tickTime 2000" is a setting, too.
-        if (!SEPARATOR.matcher(logical).find() && Catalogue.named(name) == null) {
+        if (!SEPARATOR.matcher(logical).find() && KeyCatalog.named(name) == null) {
             notes.add("a comment begins with #");
         }
         if (LOST_BACKSLASH.matcher(logical).find()) {

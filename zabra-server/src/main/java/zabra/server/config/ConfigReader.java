@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import zabra.server.config.Known.Applied;
-import zabra.server.config.Known.Idle;
-import zabra.server.config.Known.Refused;
+import zabra.server.config.ConfigKey.Applied;
+import zabra.server.config.ConfigKey.Idle;
+import zabra.server.config.ConfigKey.Refused;
 
 /**
  * The one reader of configuration. Sources, the later over the earlier: system properties, the
@@ -49,7 +49,7 @@ public final class ConfigReader {
      */
     public LoadedConfig read(Path file, List<String> overrides) throws ConfigException {
         Settings settings = new Settings();
-        Families families = new Families(settings);
+        IndexedKeys families = new IndexedKeys(settings);
         gather(file, overrides, settings, families);
         ServerConfig config = new ConfigAssembly(settings, families).assemble();
         announce(settings);
@@ -70,17 +70,17 @@ public final class ConfigReader {
      */
     public DataDirs readDirs(Path file) throws ConfigException {
         Settings settings = new Settings();
-        Families families = new Families(settings);
+        IndexedKeys families = new IndexedKeys(settings);
         gather(file, List.of(), settings, families);
         DataDirs dirs = new ConfigAssembly(settings, families).dirs();
         refuseProblems(settings);
         return dirs;
     }
 
-    private void gather(Path file, List<String> overrides, Settings settings, Families families)
+    private void gather(Path file, List<String> overrides, Settings settings, IndexedKeys families)
             throws ConfigException {
         fromProperties(settings, families);
-        List<Given> unknown = file == null ? List.of() : ZooCfg.take(file, settings, families);
+        List<RawSetting> unknown = file == null ? List.of() : ZooCfg.take(file, settings, families);
         fromEnvironment(settings, families);
         fromCommandLine(overrides, settings, families);
         unknown.forEach(given -> settings.refuseIfStrict(ignored(given)));
@@ -93,7 +93,7 @@ public final class ConfigReader {
     }
 
     /** Lines from elsewhere would contradict those that the file gets. */
-    private static boolean isUpdated(Path file, Settings settings, Families families) {
+    private static boolean isUpdated(Path file, Settings settings, IndexedKeys families) {
         return file != null
                 && settings.get(OwnKeys.CONFIG_UPDATE)
                 && settings.get(AppliedKeys.RECONFIG)
@@ -114,20 +114,22 @@ public final class ConfigReader {
         }
     }
 
-    private void fromProperties(Settings settings, Families families) {
+    private void fromProperties(Settings settings, IndexedKeys families) {
         for (String name : new TreeSet<>(properties.stringPropertyNames())) {
-            Given given = new Given(name, properties.getProperty(name).trim(), "-D" + name);
-            Known known = Catalogue.asProperty(name);
+            RawSetting given =
+                    new RawSetting(name, properties.getProperty(name).trim(), "-D" + name);
+            ConfigKey known = KeyCatalog.asProperty(name);
             if (known != null) {
                 settings.put(known, given);
-            } else if (name.startsWith(Known.Names.PREFIX) && !families.takeProperty(given)) {
+            } else if (name.startsWith(ConfigKey.Names.PREFIX) && !families.takeProperty(given)) {
                 fromOtherProperty(given, settings, families);
             }
         }
     }
 
-    private static void fromOtherProperty(Given given, Settings settings, Families families) {
-        Optional<Given> respelled = OtherSpellings.respell(given);
+    private static void fromOtherProperty(
+            RawSetting given, Settings settings, IndexedKeys families) {
+        Optional<RawSetting> respelled = OtherSpellings.respell(given);
         if (respelled.isPresent()) {
             settings.warn(given.origin() + OtherSpellings.warning(respelled.get()));
             put(respelled.get(), settings, families);
@@ -139,21 +141,21 @@ public final class ConfigReader {
     }
 
     private static boolean isOfFile(String name) {
-        return Families.isOfMembership(name) || Catalogue.inFile(name) != null;
+        return IndexedKeys.isOfMembership(name) || KeyCatalog.inFile(name) != null;
     }
 
-    private void fromEnvironment(Settings settings, Families families) {
+    private void fromEnvironment(Settings settings, IndexedKeys families) {
         new TreeMap<>(environment)
                 .forEach((variable, value) -> {
-                    if (!variable.startsWith(Catalogue.ENVIRONMENT_PREFIX)) {
+                    if (!variable.startsWith(KeyCatalog.ENVIRONMENT_PREFIX)) {
                         return;
                     }
-                    String name = Catalogue.fromEnvironment(variable);
+                    String name = KeyCatalog.fromEnvironment(variable);
                     if (name == null) {
                         settings.problem(unknownVariable(variable));
                     } else {
                         put(
-                                new Given(name, value.trim(), "environment " + variable),
+                                new RawSetting(name, value.trim(), "environment " + variable),
                                 settings,
                                 families);
                     }
@@ -161,7 +163,7 @@ public final class ConfigReader {
     }
 
     private static void fromCommandLine(
-            List<String> overrides, Settings settings, Families families) {
+            List<String> overrides, Settings settings, IndexedKeys families) {
         for (String override : overrides) {
             int equals = override.indexOf('=');
             if (equals <= 0) {
@@ -170,14 +172,14 @@ public final class ConfigReader {
             }
             String name = override.substring(0, equals).trim();
             put(
-                    new Given(name, override.substring(equals + 1).trim(), "--set"),
+                    new RawSetting(name, override.substring(equals + 1).trim(), "--set"),
                     settings,
                     families);
         }
     }
 
-    private static void put(Given given, Settings settings, Families families) {
-        Known known = Catalogue.named(given.name());
+    private static void put(RawSetting given, Settings settings, IndexedKeys families) {
+        ConfigKey known = KeyCatalog.named(given.name());
         if (known != null) {
             settings.put(known, given);
         } else if (!families.take(given)) {
@@ -188,11 +190,11 @@ public final class ConfigReader {
         }
     }
 
-    private static String unknown(Given given) {
+    private static String unknown(RawSetting given) {
         return given.origin() + ": unknown key " + given.name() + meant(given.name());
     }
 
-    private static String ignored(Given given) {
+    private static String ignored(RawSetting given) {
         String unknown = unknown(given);
         return unknown
                 + (unknown.endsWith("?") ? " " : "; ")
@@ -202,10 +204,10 @@ public final class ConfigReader {
 
     private static String unknownVariable(String variable) {
         TreeSet<String> variables = new TreeSet<>();
-        for (String name : Catalogue.names()) {
-            variables.add(Catalogue.variable(name));
+        for (String name : KeyCatalog.names()) {
+            variables.add(KeyCatalog.variable(name));
         }
-        String nearest = Nearest.to(variable, variables);
+        String nearest = KeySuggestion.to(variable, variables);
         return "environment: "
                 + variable
                 + " does not match any known key"
@@ -213,14 +215,14 @@ public final class ConfigReader {
     }
 
     private static String meant(String name) {
-        String nearest = Nearest.to(name, Catalogue.names());
+        String nearest = KeySuggestion.to(name, KeyCatalog.names());
         return nearest == null ? "" : "; did you mean " + nearest + "?";
     }
 
     /** What is taken without effect gets its warning, what is refused its complaint. */
     private static void announce(Settings settings) {
-        for (Map.Entry<Known, Given> entry : new ArrayList<>(settings.all().entrySet())) {
-            Given given = entry.getValue();
+        for (Map.Entry<ConfigKey, RawSetting> entry : new ArrayList<>(settings.all().entrySet())) {
+            RawSetting given = entry.getValue();
             switch (entry.getKey()) {
                 case Applied<?> _ -> {}
                 case Idle idle -> {

@@ -170,6 +170,6 @@ public final class ConfigUpdate {
     }
 
     private static boolean isOfMembership(String key) {
-        return Families.isOfMembership(key) || OtherSpellings.isOfMembership(key);
+        return IndexedKeys.isOfMembership(key) || OtherSpellings.isOfMembership(key);
     }
 }

@@ -14,14 +14,14 @@ import java.util.List;
  * @param lines in order
  * @param version 0 where the name has none
  */
-record DynamicFile(List<Given> lines, long version) {
+record DynamicFile(List<RawSetting> lines, long version) {
     private static final int HEX = 16;
 
     static DynamicFile read(Path file, Settings settings) {
-        List<Given> lines = new ArrayList<>();
-        for (Given given : entries(file, settings)) {
+        List<RawSetting> lines = new ArrayList<>();
+        for (RawSetting given : entries(file, settings)) {
             settings.warnOfNote(given);
-            if (Families.isOfMembership(given.name())) {
+            if (IndexedKeys.isOfMembership(given.name())) {
                 lines.add(given);
             } else if (given.name().equals("version")) {
                 settings.problem(
@@ -39,7 +39,7 @@ record DynamicFile(List<Given> lines, long version) {
         return new DynamicFile(lines, version(file));
     }
 
-    private static List<Given> entries(Path file, Settings settings) {
+    private static List<RawSetting> entries(Path file, Settings settings) {
         if (!Files.isRegularFile(file)) {
             settings.problem(
                     settings.say(

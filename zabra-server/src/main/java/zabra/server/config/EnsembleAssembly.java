@@ -28,9 +28,9 @@ final class EnsembleAssembly {
     private static final int EMULATED_TTL_SID_MAX = 127;
 
     private final Settings settings;
-    private final Families families;
+    private final IndexedKeys families;
 
-    EnsembleAssembly(Settings settings, Families families) {
+    EnsembleAssembly(Settings settings, IndexedKeys families) {
         this.settings = settings;
         this.families = families;
     }
@@ -59,12 +59,12 @@ final class EnsembleAssembly {
 
     /** The lines from where they stand; only one place may have them. */
     private DynamicFile file() {
-        List<Given> here = families.membership();
+        List<RawSetting> here = families.membership();
         Path path = settings.get(EnsembleKeys.DYNAMIC_FILE);
         if (path == null) {
             return new DynamicFile(here, 0);
         }
-        for (Given line : here) {
+        for (RawSetting line : here) {
             settings.problem(
                     line.origin()
                             + ": parameter: "
@@ -95,7 +95,7 @@ final class EnsembleAssembly {
     }
 
     private void warnOfQuorumLines(ServerLines servers) {
-        for (Given line : servers.quorumLines()) {
+        for (RawSetting line : servers.quorumLines()) {
             settings.warn(
                     line.origin() + ": " + line.name() + " has no effect without an ensemble");
         }
@@ -244,7 +244,7 @@ final class EnsembleAssembly {
         return seconds;
     }
 
-    private void requireLimit(Known.Applied<Integer> key, int example) {
+    private void requireLimit(ConfigKey.Applied<Integer> key, int example) {
         if (settings.get(key) == 0) {
             String name = key.names().key();
             String text = name + " is not set; add a line such as " + name + "=" + example;

@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import zabra.consensus.quorum.Member;
-import zabra.server.config.Known.Applied;
-import zabra.server.config.Known.Names;
+import zabra.server.config.ConfigKey.Applied;
+import zabra.server.config.ConfigKey.Names;
 
 /** The keys about ensembles that are read; a server that stands alone only checks their values. */
 final class EnsembleKeys {

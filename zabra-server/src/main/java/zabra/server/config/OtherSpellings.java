@@ -75,9 +75,9 @@ final class OtherSpellings {
     private OtherSpellings() {}
 
     /** The same setting under ZooKeeper's name; empty unless it has one of these spellings. */
-    static Optional<Given> respell(Given given) {
+    static Optional<RawSetting> respell(RawSetting given) {
         String bare = withoutPrefix(given.name());
-        Known known = Catalogue.named(bare);
+        ConfigKey known = KeyCatalog.named(bare);
         String key = known == null ? bare : known.names().key();
         boolean applies =
                 KEYS.contains(key)
@@ -86,7 +86,7 @@ final class OtherSpellings {
                         || given.value().equalsIgnoreCase(PROTECTING.get(key));
         return applies && !key.equals(given.name())
                 ? Optional.of(
-                        new Given(
+                        new RawSetting(
                                 key,
                                 given.value(),
                                 given.origin(),
@@ -100,13 +100,13 @@ final class OtherSpellings {
     }
 
     static String withoutPrefix(String name) {
-        return name.startsWith(Known.Names.PREFIX)
-                ? name.substring(Known.Names.PREFIX.length())
+        return name.startsWith(ConfigKey.Names.PREFIX)
+                ? name.substring(ConfigKey.Names.PREFIX.length())
                 : name;
     }
 
     /** Continues a warning that begins with the other spelling. */
-    static String warning(Given respelled) {
+    static String warning(RawSetting respelled) {
         return " takes effect here; ZooKeeper ignores this name. Write "
                 + respelled.name()
                 + " in the file, or remove it to keep ZooKeeper's behaviour";

@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.OptionalLong;
 import zabra.network.http.HttpPortOptions;
 import zabra.peer.limits.MemoryLimits;
-import zabra.server.config.Known.Applied;
-import zabra.server.config.Known.Names;
+import zabra.server.config.ConfigKey.Applied;
+import zabra.server.config.ConfigKey.Names;
 
 /** The keys that ZooKeeper does not have. None of them is a system property. */
 final class OwnKeys {

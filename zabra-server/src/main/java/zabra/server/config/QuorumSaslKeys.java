@@ -5,8 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import zabra.network.sasl.QuorumSaslOptions;
-import zabra.server.config.Known.Applied;
-import zabra.server.config.Known.Names;
+import zabra.server.config.ConfigKey.Applied;
+import zabra.server.config.ConfigKey.Names;
 
 /** The keys about servers that prove to one another who they are, and what they make together. */
 final class QuorumSaslKeys {

@@ -1,8 +1,8 @@
 package zabra.server.config;
 
 import java.util.List;
-import zabra.server.config.Known.Names;
-import zabra.server.config.Known.Refused;
+import zabra.server.config.ConfigKey.Names;
+import zabra.server.config.ConfigKey.Refused;
 
 /**
  * Keys that ask for what this build cannot do, where starting without it would surprise: clients

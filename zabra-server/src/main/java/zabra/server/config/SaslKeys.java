@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 import zabra.network.sasl.LocalNames;
 import zabra.network.sasl.SaslOptions;
-import zabra.server.config.Known.Applied;
-import zabra.server.config.Known.Names;
+import zabra.server.config.ConfigKey.Applied;
+import zabra.server.config.ConfigKey.Names;
 
 /** The keys about clients that log in by SASL, and what they make together. */
 final class SaslKeys {

@@ -37,8 +37,8 @@ public final class Secrets {
     }
 
     private static boolean isSecret(String name) {
-        Known known = Catalogue.named(name);
-        return (known instanceof Known.Applied<?> applied && applied.secret())
+        ConfigKey known = KeyCatalog.named(name);
+        return (known instanceof ConfigKey.Applied<?> applied && applied.secret())
                 || NAME.matcher(name).find();
     }
 

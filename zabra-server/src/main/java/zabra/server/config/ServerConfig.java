@@ -2,6 +2,7 @@ package zabra.server.config;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import zabra.network.client.ClientPortOptions;
@@ -73,23 +74,7 @@ public record ServerConfig(
     }
 
     public ServerConfig withClientPort(ClientPortOptions changed) {
-        return new ServerConfig(
-                dirs,
-                changed,
-                tls,
-                sessions,
-                storage,
-                tree,
-                connections,
-                requests,
-                auth,
-                words,
-                reaper,
-                purge,
-                http,
-                monitor,
-                identity,
-                ensemble);
+        return with(changed, ensemble);
     }
 
     /** How each kind of port that does TLS does it. */
@@ -105,203 +90,43 @@ public record ServerConfig(
     }
 
     public ServerConfig withTls(TlsConfig changed) {
-        return new ServerConfig(
-                dirs,
-                clientPort,
-                changed,
-                sessions,
-                storage,
-                tree,
-                connections,
-                requests,
-                auth,
-                words,
-                reaper,
-                purge,
-                http,
-                monitor,
-                identity,
-                ensemble);
+        return with(changed, ensemble);
     }
 
     public ServerConfig withSessions(SessionConfig changed) {
-        return new ServerConfig(
-                dirs,
-                clientPort,
-                tls,
-                changed,
-                storage,
-                tree,
-                connections,
-                requests,
-                auth,
-                words,
-                reaper,
-                purge,
-                http,
-                monitor,
-                identity,
-                ensemble);
+        return with(changed, ensemble);
     }
 
     public ServerConfig withStorage(StorageConfig changed) {
-        return new ServerConfig(
-                dirs,
-                clientPort,
-                tls,
-                sessions,
-                changed,
-                tree,
-                connections,
-                requests,
-                auth,
-                words,
-                reaper,
-                purge,
-                http,
-                monitor,
-                identity,
-                ensemble);
+        return with(changed, ensemble);
     }
 
     public ServerConfig withTree(TreeConfig changed) {
-        return new ServerConfig(
-                dirs,
-                clientPort,
-                tls,
-                sessions,
-                storage,
-                changed,
-                connections,
-                requests,
-                auth,
-                words,
-                reaper,
-                purge,
-                http,
-                monitor,
-                identity,
-                ensemble);
+        return with(changed, ensemble);
     }
 
     public ServerConfig withConnections(ConnectionOptions changed) {
-        return new ServerConfig(
-                dirs,
-                clientPort,
-                tls,
-                sessions,
-                storage,
-                tree,
-                changed,
-                requests,
-                auth,
-                words,
-                reaper,
-                purge,
-                http,
-                monitor,
-                identity,
-                ensemble);
+        return with(changed, ensemble);
     }
 
     public ServerConfig withRequests(RequestConfig changed) {
-        return new ServerConfig(
-                dirs,
-                clientPort,
-                tls,
-                sessions,
-                storage,
-                tree,
-                connections,
-                changed,
-                auth,
-                words,
-                reaper,
-                purge,
-                http,
-                monitor,
-                identity,
-                ensemble);
+        return with(changed, ensemble);
     }
 
     public ServerConfig withAuth(AuthConfig changed) {
-        return new ServerConfig(
-                dirs,
-                clientPort,
-                tls,
-                sessions,
-                storage,
-                tree,
-                connections,
-                requests,
-                changed,
-                words,
-                reaper,
-                purge,
-                http,
-                monitor,
-                identity,
-                ensemble);
+        return with(changed, ensemble);
     }
 
     public ServerConfig withWords(WordsConfig changed) {
-        return new ServerConfig(
-                dirs,
-                clientPort,
-                tls,
-                sessions,
-                storage,
-                tree,
-                connections,
-                requests,
-                auth,
-                changed,
-                reaper,
-                purge,
-                http,
-                monitor,
-                identity,
-                ensemble);
+        return with(changed, ensemble);
     }
 
     public ServerConfig withHttp(HttpConfig changed) {
-        return new ServerConfig(
-                dirs,
-                clientPort,
-                tls,
-                sessions,
-                storage,
-                tree,
-                connections,
-                requests,
-                auth,
-                words,
-                reaper,
-                purge,
-                changed,
-                monitor,
-                identity,
-                ensemble);
+        return with(changed, ensemble);
     }
 
     public ServerConfig withMonitor(MonitorConfig changed) {
-        return new ServerConfig(
-                dirs,
-                clientPort,
-                tls,
-                sessions,
-                storage,
-                tree,
-                connections,
-                requests,
-                auth,
-                words,
-                reaper,
-                purge,
-                http,
-                changed,
-                identity,
-                ensemble);
+        return with(changed, ensemble);
     }
 
     /** The text of its file, as operators may see it. */
@@ -310,22 +135,28 @@ public record ServerConfig(
     }
 
     public ServerConfig withEnsemble(Optional<EnsembleConfig> changed) {
+        return with(dirs, changed);
+    }
+
+    /** A copy with the part of that type replaced. Each part has a type of its own. */
+    private ServerConfig with(Record part, Optional<EnsembleConfig> member) {
+        Objects.requireNonNull(part);
         return new ServerConfig(
                 dirs,
-                clientPort,
-                tls,
-                sessions,
-                storage,
-                tree,
-                connections,
-                requests,
-                auth,
-                words,
+                part instanceof ClientPortOptions other ? other : clientPort,
+                part instanceof TlsConfig other ? other : tls,
+                part instanceof SessionConfig other ? other : sessions,
+                part instanceof StorageConfig other ? other : storage,
+                part instanceof TreeConfig other ? other : tree,
+                part instanceof ConnectionOptions other ? other : connections,
+                part instanceof RequestConfig other ? other : requests,
+                part instanceof AuthConfig other ? other : auth,
+                part instanceof WordsConfig other ? other : words,
                 reaper,
                 purge,
-                http,
-                monitor,
+                part instanceof HttpConfig other ? other : http,
+                part instanceof MonitorConfig other ? other : monitor,
                 identity,
-                changed);
+                member);
     }
 }

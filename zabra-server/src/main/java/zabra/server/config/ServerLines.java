@@ -32,21 +32,21 @@ final class ServerLines {
                     + " server_config is the pipe separated list of host:port:port or"
                     + " host:port:port:type and client_config is port or host:port";
 
-    private final List<Given> lines;
+    private final List<RawSetting> lines;
     private final Settings settings;
     private final SortedMap<Long, Member> members = new TreeMap<>();
-    private final SortedMap<Long, Given> origins = new TreeMap<>();
+    private final SortedMap<Long, RawSetting> origins = new TreeMap<>();
     private boolean good = true;
 
-    private ServerLines(List<Given> lines, Settings settings) {
+    private ServerLines(List<RawSetting> lines, Settings settings) {
         this.lines = lines;
         this.settings = settings;
     }
 
     /** Reads them, and complains of what is wrong with one alone. */
-    static ServerLines read(List<Given> lines, Settings settings) {
+    static ServerLines read(List<RawSetting> lines, Settings settings) {
         ServerLines read = new ServerLines(lines, settings);
-        for (Given line : lines) {
+        for (RawSetting line : lines) {
             if (line.name().startsWith(SERVER)) {
                 read.server(line);
             }
@@ -54,7 +54,7 @@ final class ServerLines {
         return read;
     }
 
-    private void server(Given given) {
+    private void server(RawSetting given) {
         long sid;
         try {
             sid = Long.parseLong(given.name().substring(SERVER.length()));
@@ -77,7 +77,7 @@ final class ServerLines {
     }
 
     /** The complaints that the reference has words for; {@link Member#parse} knows the rest. */
-    private boolean isOfTheForm(Given given) {
+    private boolean isOfTheForm(RawSetting given) {
         String value = given.value();
         int semicolon = value.indexOf(';');
         String client = semicolon < 0 ? "" : value.substring(semicolon + 1);
@@ -115,7 +115,7 @@ final class ServerLines {
         return false;
     }
 
-    private static String at(Given given) {
+    private static String at(RawSetting given) {
         return given.origin() + ": " + given.name() + "=" + given.shown() + ": ";
     }
 
@@ -130,7 +130,7 @@ final class ServerLines {
     }
 
     /** The lines about groups and weights. */
-    List<Given> quorumLines() {
+    List<RawSetting> quorumLines() {
         return lines.stream().filter(line -> !line.name().startsWith(SERVER)).toList();
     }
 
@@ -156,7 +156,7 @@ final class ServerLines {
     }
 
     /** Where a member's line stands. */
-    Given origin(long sid) {
+    RawSetting origin(long sid) {
         return origins.get(sid);
     }
 

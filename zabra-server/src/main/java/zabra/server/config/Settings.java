@@ -6,14 +6,14 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import zabra.server.config.Known.Applied;
+import zabra.server.config.ConfigKey.Applied;
 
 /**
  * What was given, key by key, the later source over the earlier. Complaints are collected, so that
  * an operator sees all of them at once.
  */
 final class Settings {
-    private final Map<Known, Given> given = new LinkedHashMap<>();
+    private final Map<ConfigKey, RawSetting> given = new LinkedHashMap<>();
 
     /** A value that is asked for twice is complained of once. */
     private final Set<String> problems = new LinkedHashSet<>();
@@ -21,7 +21,7 @@ final class Settings {
     private final Set<String> warnings = new LinkedHashSet<>();
     private boolean refusedByStrictness;
 
-    void put(Known known, Given value) {
+    void put(ConfigKey known, RawSetting value) {
         // Taken out first, so that the order is that of the value that counts.
         given.remove(known);
         given.put(known, value);
@@ -36,7 +36,7 @@ final class Settings {
     }
 
     /** Tells what a person may not expect of a line. */
-    void warnOfNote(Given line) {
+    void warnOfNote(RawSetting line) {
         if (!line.note().isEmpty()) {
             warn(line.place() + line.hint().replaceFirst(";", ":"));
         }
@@ -63,7 +63,7 @@ final class Settings {
     String advice() {
         return refusedByStrictness
                 ? "To start anyway, with a warning for each such line, set "
-                        + Catalogue.variable(OwnKeys.STRICT.names().key())
+                        + KeyCatalog.variable(OwnKeys.STRICT.names().key())
                         + "=false"
                 : "";
     }
@@ -72,11 +72,11 @@ final class Settings {
         return List.copyOf(warnings);
     }
 
-    Map<Known, Given> all() {
+    Map<ConfigKey, RawSetting> all() {
         return given;
     }
 
-    boolean has(Known known) {
+    boolean has(ConfigKey known) {
         return given.containsKey(known);
     }
 
@@ -84,7 +84,7 @@ final class Settings {
      * The value, or the fallback where it was not given, or was given wrongly and is complained of.
      */
     <T> T get(Applied<T> key) {
-        Given value = given.get(key);
+        RawSetting value = given.get(key);
         if (value == null) {
             return key.fallback();
         }
@@ -96,14 +96,14 @@ final class Settings {
     }
 
     /** What becomes of text that is no right value. */
-    private <T> T otherwise(Applied<T> key, Given value, String mistake) {
+    private <T> T otherwise(Applied<T> key, RawSetting value, String mistake) {
         Values.Otherwise<T> otherwise = key.values().otherwise();
         String expected = "; expected " + key.values().allowed() + example(key);
         if (otherwise != null && otherwise.text().test(value.value())) {
             warn(say(key, otherwise.effect() + ", as in ZooKeeper" + expected));
             return otherwise.value();
         }
-        if (otherwise == null && key.names().property() != Known.Property.NONE) {
+        if (otherwise == null && key.names().property() != ConfigKey.Property.NONE) {
             warn(say(key, mistake + "; the default is used" + expected));
         } else {
             problems.add(say(key, mistake + expected + value.hint()));
@@ -112,8 +112,8 @@ final class Settings {
     }
 
     /** A sentence about a key that was given: where, what, and the text. */
-    String say(Known key, String text) {
-        Given value = given.get(key);
+    String say(ConfigKey key, String text) {
+        RawSetting value = given.get(key);
         return value.place() + "=" + value.shown() + ": " + text;
     }
 
@@ -142,7 +142,7 @@ final class Settings {
         return lines;
     }
 
-    private static boolean isRight(Applied<?> key, Given value) {
+    private static boolean isRight(Applied<?> key, RawSetting value) {
         try {
             Object _ = key.values().parse().apply(value.value());
             return true;

@@ -75,7 +75,7 @@ final class TlsAssembly {
                             "tls.authority is not set; name the PEM file with the certificate of"
                                     + " the authority that signs your certificates"));
         }
-        for (Known.Applied<Path> key : List.of(TlsKeys.KEY, TlsKeys.AUTHORITY)) {
+        for (ConfigKey.Applied<Path> key : List.of(TlsKeys.KEY, TlsKeys.AUTHORITY)) {
             if (!certificate && settings.has(key)) {
                 settings.problem(
                         settings.say(
@@ -99,7 +99,7 @@ final class TlsAssembly {
     /**
      * @param asking the key that makes TLS necessary
      */
-    private Optional<TlsOptions> clients(Known asking) {
+    private Optional<TlsOptions> clients(ConfigKey asking) {
         if (!settings.get(TlsKeys.SCHEME).equals(TlsKeys.X509)) {
             settings.problem(
                     settings.say(TlsKeys.SCHEME, "only scheme x509 is supported; remove the key"));
@@ -136,7 +136,7 @@ final class TlsAssembly {
             return Optional.empty();
         }
         ClientAuth asked = settings.get(AdminKeys.CERTIFICATE) ? ClientAuth.NEED : ClientAuth.WANT;
-        Known asking =
+        ConfigKey asking =
                 settings.has(AdminKeys.ONLY_TLS)
                         ? AdminKeys.ONLY_TLS
                         : settings.has(AdminKeys.BOTH) ? AdminKeys.BOTH : TlsKeys.CERTIFICATE;
@@ -220,7 +220,7 @@ final class TlsAssembly {
     /**
      * @param asking the key that makes TLS necessary
      */
-    private Optional<TlsOptions> options(TlsKeySet keys, Known asking, NameRules names) {
+    private Optional<TlsOptions> options(TlsKeySet keys, ConfigKey asking, NameRules names) {
         Optional<StoreOptions> certificate =
                 store(keys.keys).or(() -> own(TlsKeys.CERTIFICATE, TlsKeys.KEY));
         Optional<StoreOptions> trusted = store(keys.trusted).or(() -> own(TlsKeys.AUTHORITY, null));
@@ -269,7 +269,7 @@ final class TlsAssembly {
     /**
      * @param key where the private key is; null for a file without one
      */
-    private Optional<StoreOptions> own(Known.Applied<Path> file, Known.Applied<Path> key) {
+    private Optional<StoreOptions> own(ConfigKey.Applied<Path> file, ConfigKey.Applied<Path> key) {
         return Optional.ofNullable(settings.get(file))
                 .map(path ->
                         new StoreOptions(

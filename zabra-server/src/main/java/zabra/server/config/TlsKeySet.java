@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import zabra.network.tls.ClientAuth;
 import zabra.network.tls.StoreType;
-import zabra.server.config.Known.Applied;
-import zabra.server.config.Known.Names;
+import zabra.server.config.ConfigKey.Applied;
+import zabra.server.config.ConfigKey.Names;
 
 /**
  * The keys that say how TLS is done, which clients and servers each have under their own prefix.

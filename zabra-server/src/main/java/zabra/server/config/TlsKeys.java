@@ -3,8 +3,8 @@ package zabra.server.config;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import zabra.server.config.Known.Applied;
-import zabra.server.config.Known.Names;
+import zabra.server.config.ConfigKey.Applied;
+import zabra.server.config.ConfigKey.Names;
 
 /** The keys about TLS, and about who a client is that shows a certificate. */
 final class TlsKeys {

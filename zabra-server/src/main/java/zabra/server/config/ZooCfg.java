@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import zabra.server.config.Known.Applied;
+import zabra.server.config.ConfigKey.Applied;
 
 /**
  * Takes the lines of {@code zoo.cfg}. Each line that ZooKeeper ignores gets a warning that says
@@ -15,10 +15,10 @@ import zabra.server.config.Known.Applied;
 final class ZooCfg {
     private final Path file;
     private final Settings settings;
-    private final Families families;
-    private final List<Given> unknown = new ArrayList<>();
+    private final IndexedKeys families;
+    private final List<RawSetting> unknown = new ArrayList<>();
 
-    private ZooCfg(Path file, Settings settings, Families families) {
+    private ZooCfg(Path file, Settings settings, IndexedKeys families) {
         this.file = file;
         this.settings = settings;
         this.families = families;
@@ -29,11 +29,11 @@ final class ZooCfg {
      *
      * @return the lines whose keys nobody knows
      */
-    static List<Given> take(Path file, Settings settings, Families families)
+    static List<RawSetting> take(Path file, Settings settings, IndexedKeys families)
             throws ConfigException {
         ZooCfg lines = new ZooCfg(file, settings, families);
-        for (Given given : entries(file)) {
-            Optional<Given> respelled = OtherSpellings.respell(given);
+        for (RawSetting given : entries(file)) {
+            Optional<RawSetting> respelled = OtherSpellings.respell(given);
             respelled.ifPresent(
                     line -> settings.warn(given.place() + OtherSpellings.warning(line)));
             lines.take(respelled.orElse(given));
@@ -41,7 +41,7 @@ final class ZooCfg {
         return lines.unknown;
     }
 
-    private static List<Given> entries(Path file) throws ConfigException {
+    private static List<RawSetting> entries(Path file) throws ConfigException {
         if (!Files.exists(file)) {
             throw new ConfigException(
                     List.of(file + " file is missing; give the path of a zoo.cfg"));
@@ -55,8 +55,8 @@ final class ZooCfg {
         }
     }
 
-    private void take(Given given) {
-        Known known = Catalogue.inFile(given.name());
+    private void take(RawSetting given) {
+        ConfigKey known = KeyCatalog.inFile(given.name());
         if (known == null && !families.take(given) && !isMisnamed(given)) {
             unknown.add(given);
             return;
@@ -68,12 +68,12 @@ final class ZooCfg {
     }
 
     /** Whether a line with a known key has effect, though ZooKeeper may ignore it. */
-    private boolean counts(Known known, Given given) {
+    private boolean counts(ConfigKey known, RawSetting given) {
         boolean onlyProperty = known.names().isOnlyProperty();
         if (!(known instanceof Applied<?> key) || !(onlyProperty || given.behindMark())) {
             return true;
         }
-        Given before = settings.all().get(known);
+        RawSetting before = settings.all().get(known);
         if (onlyProperty && before != null && !isOfThisFile(before)) {
             settings.warn(
                     given.place()
@@ -93,12 +93,14 @@ final class ZooCfg {
                 given.place()
                         + (counts ? " takes effect here; " : " has no effect here either; ")
                         + reason
-                        + (counts ? "" : "; to apply it, set " + Catalogue.variable(given.name())));
+                        + (counts
+                                ? ""
+                                : "; to apply it, set " + KeyCatalog.variable(given.name())));
         return counts;
     }
 
-    private void put(Known known, Given given) {
-        Given before = settings.all().get(known);
+    private void put(ConfigKey known, RawSetting given) {
+        RawSetting before = settings.all().get(known);
         if (before != null && isOfThisFile(before)) {
             settings.warn(
                     given.place() + " is given twice; this line is used, not " + before.origin());
@@ -106,14 +108,14 @@ final class ZooCfg {
         settings.put(known, given);
     }
 
-    private boolean isOfThisFile(Given given) {
+    private boolean isOfThisFile(RawSetting given) {
         return given.origin().startsWith(file + ":");
     }
 
     /** Names that ZooKeeper ignores in a file, though its manual has them. */
-    private boolean isMisnamed(Given given) {
-        Known meant = Catalogue.named(given.name());
-        if (meant == null && !given.name().startsWith(Known.Names.PREFIX)) {
+    private boolean isMisnamed(RawSetting given) {
+        ConfigKey meant = KeyCatalog.named(given.name());
+        if (meant == null && !given.name().startsWith(ConfigKey.Names.PREFIX)) {
             return false;
         }
         settings.warn(

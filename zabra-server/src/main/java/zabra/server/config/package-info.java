@@ -3,7 +3,7 @@
  * and command line into immutable records, one per concern.
  *
  * <p>Invariants: every key is declared once, with what becomes of it: applied ({@link AppliedKeys},
- * {@link EnsembleKeys}, {@link OwnKeys}), accepted without effect ({@link IdleKeys}) or refused
+ * {@link EnsembleKeys}, {@link OwnKeys}), accepted without effect ({@link IgnoredKeys}) or refused
  * ({@link RefusedKeys}). What ZooKeeper starts with means the same here, or is refused; it never
  * lowers a protection that was in force there. A value is checked before any socket or file is
  * opened, and a complaint names the key, where it was given, what was given, what is allowed and

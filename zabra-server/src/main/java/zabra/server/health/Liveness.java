@@ -19,25 +19,25 @@ import java.util.function.LongSupplier;
 public final class Liveness {
     private final Map<String, Executor> loops;
     private final LongSupplier diskBusyMillis;
-    private final long patienceMillis;
-    private final long diskPatienceMillis;
+    private final long timeoutMillis;
+    private final long diskTimeoutMillis;
     private CompletableFuture<List<String>> current;
 
     /**
      * @param loops by their names; each runs tasks one after the other
      * @param diskBusyMillis how long the disk has been at what it does; 0 where it does nothing
-     * @param patienceMillis what a loop may take to come to a task
-     * @param diskPatienceMillis what the disk may take for one batch
+     * @param timeoutMillis what a loop may take to come to a task
+     * @param diskTimeoutMillis what the disk may take for one batch
      */
     public Liveness(
             Map<String, Executor> loops,
             LongSupplier diskBusyMillis,
-            long patienceMillis,
-            long diskPatienceMillis) {
+            long timeoutMillis,
+            long diskTimeoutMillis) {
         this.loops = new LinkedHashMap<>(loops);
         this.diskBusyMillis = diskBusyMillis;
-        this.patienceMillis = patienceMillis;
-        this.diskPatienceMillis = diskPatienceMillis;
+        this.timeoutMillis = timeoutMillis;
+        this.diskTimeoutMillis = diskTimeoutMillis;
     }
 
     /** What hangs, in words; nothing where all is alive. Waits. */
@@ -70,15 +70,15 @@ public final class Liveness {
         Map<String, CompletableFuture<Void>> answers = new LinkedHashMap<>();
         loops.forEach(
                 (name, loop) -> answers.put(name, CompletableFuture.runAsync(() -> {}, loop)));
-        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(patienceMillis);
+        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
         List<String> hanging = new ArrayList<>();
         answers.forEach((name, answer) -> {
             if (!comesBy(deadline, answer)) {
-                hanging.add(name + " has not answered for " + patienceMillis + " ms");
+                hanging.add(name + " has not answered for " + timeoutMillis + " ms");
             }
         });
         long busy = diskBusyMillis.getAsLong();
-        if (busy > diskPatienceMillis) {
+        if (busy > diskTimeoutMillis) {
             hanging.add("the disk has been busy with one batch for " + busy + " ms");
         }
         return hanging;

@@ -6,37 +6,38 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import zabra.peer.ConnectionThrottle;
 import zabra.peer.limits.AdmissionLimits;
-import zabra.server.words.Limits;
-import zabra.server.words.ServerFacts;
+import zabra.server.status.RuntimeLimits;
+import zabra.server.status.ServerStatus;
 
 /** Limits that can be set by JMX while the server runs. */
 final class LimitAttributes {
     private static final Logger LOG = LoggerFactory.getLogger(LimitAttributes.class);
 
     private final Bean bean;
-    private final ServerFacts facts;
+    private final ServerStatus status;
 
-    private LimitAttributes(Bean bean, ServerFacts facts) {
+    private LimitAttributes(Bean bean, ServerStatus status) {
         this.bean = bean;
-        this.facts = facts;
+        this.status = status;
     }
 
-    static void addTo(Bean bean, ServerFacts facts) {
-        LimitAttributes limits = new LimitAttributes(bean, facts);
+    static void addTo(Bean bean, ServerStatus status) {
+        LimitAttributes limits = new LimitAttributes(bean, status);
         limits.clients();
         limits.requests();
     }
 
     /** Those that a member of an ensemble has, whatever its role. */
-    static void clientsTo(Bean bean, ServerFacts facts) {
-        new LimitAttributes(bean, facts).clients();
+    static void clientsTo(Bean bean, ServerStatus status) {
+        new LimitAttributes(bean, status).clients();
     }
 
     private void clients() {
         whole(
                 "MaxClientCnxnsPerHost",
-                Limits::connectionsPerClientMax,
-                (now, value) -> new Limits(atLeast(0, value), now.admission(), now.throttle()));
+                RuntimeLimits::connectionsPerClientMax,
+                (now, value) ->
+                        new RuntimeLimits(atLeast(0, value), now.admission(), now.throttle()));
         admission(
                 "MinSessionTimeout",
                 AdmissionLimits::minSessionTimeoutMillis,
@@ -69,11 +70,13 @@ final class LimitAttributes {
     }
 
     private void whole(
-            String name, Function<Limits, Integer> read, BiFunction<Limits, Integer, Limits> with) {
+            String name,
+            Function<RuntimeLimits, Integer> read,
+            BiFunction<RuntimeLimits, Integer, RuntimeLimits> with) {
         bean.settable(
                 name,
-                () -> read.apply(facts.limits()),
-                value -> change(name, value, with.apply(facts.limits(), value)));
+                () -> read.apply(status.limits()),
+                value -> change(name, value, with.apply(status.limits(), value)));
     }
 
     private void admission(
@@ -96,19 +99,19 @@ final class LimitAttributes {
     private void share(String name, Part part) {
         bean.settableDecimal(
                 name,
-                () -> part.of(facts.limits().throttle()),
+                () -> part.of(status.limits().throttle()),
                 value -> {
                     if (!(value >= 0 && value <= 1)) {
                         throw new IllegalArgumentException("it must be from 0 to 1");
                     }
-                    Limits now = facts.limits();
+                    RuntimeLimits now = status.limits();
                     ConnectionThrottle.Options next = part.with(now.throttle(), value);
                     change(name, value, now.with(next));
                 });
     }
 
-    private void change(String name, Number value, Limits next) {
-        facts.change(next);
+    private void change(String name, Number value, RuntimeLimits next) {
+        status.change(next);
         LOG.info("{} is {} now, set by JMX; a restart forgets that", name, value);
     }
 

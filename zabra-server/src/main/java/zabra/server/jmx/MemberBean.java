@@ -4,15 +4,15 @@ import zabra.consensus.quorum.Member;
 import zabra.protocol.quorum.PeerAddress;
 import zabra.server.config.EnsembleConfig;
 import zabra.server.config.ServerConfig;
-import zabra.server.words.MemberFacts;
-import zabra.server.words.ServerFacts;
+import zabra.server.status.QuorumStatus;
+import zabra.server.status.ServerStatus;
 
 /** The beans of an ensemble and of its servers, as one of them sees them. */
 final class MemberBean {
     private MemberBean() {}
 
     /** The ensemble. */
-    static Bean ensemble(String name, MemberFacts member, ServerConfig server) {
+    static Bean ensemble(String name, QuorumStatus member, ServerConfig server) {
         EnsembleConfig config = server.ensemble().orElseThrow();
         return new Bean("An ensemble")
                 .with("Name", String.class, () -> name)
@@ -33,7 +33,7 @@ final class MemberBean {
     }
 
     /** One server of it. */
-    static Bean server(String name, Member server, MemberFacts member) {
+    static Bean server(String name, Member server, QuorumStatus member) {
         Member.Endpoint endpoint = server.endpoints().getFirst();
         return new Bean("A server of an ensemble")
                 .with("Name", String.class, () -> name)
@@ -49,7 +49,11 @@ final class MemberBean {
 
     /** What only the server itself tells of itself. */
     static void selfTo(
-            Bean bean, ServerFacts facts, MemberFacts member, ServerConfig config, String started) {
+            Bean bean,
+            ServerStatus status,
+            QuorumStatus member,
+            ServerConfig config,
+            String started) {
         EnsembleConfig ensemble = config.ensemble().orElseThrow();
         bean.with("State", String.class, () -> member.peerState().split(" ", 2)[0])
                 .with("ConfigVersion", long.class, () -> member.membership().version())
@@ -57,7 +61,7 @@ final class MemberBean {
                 .with(
                         "PartOfEnsemble",
                         boolean.class,
-                        () -> member.membership().members().containsKey(facts.serverId()))
+                        () -> member.membership().members().containsKey(status.serverId()))
                 .with("ElectionType", int.class, () -> 3)
                 .with("InitLimit", int.class, ensemble::initLimit)
                 .with("SyncLimit", int.class, ensemble::syncLimit)
@@ -65,9 +69,9 @@ final class MemberBean {
                 .with(
                         "Tick",
                         int.class,
-                        () -> (int) (facts.uptimeMillis() / config.sessions().tickMillis()))
+                        () -> (int) (status.uptimeMillis() / config.sessions().tickMillis()))
                 .with("MaxCnxns", int.class, () -> config.connections().totalMax())
                 .with("StartTime", String.class, () -> started);
-        LimitAttributes.clientsTo(bean, facts);
+        LimitAttributes.clientsTo(bean, status);
     }
 }

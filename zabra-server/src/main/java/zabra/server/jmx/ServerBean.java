@@ -5,9 +5,9 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import zabra.server.config.ServerConfig;
-import zabra.server.words.MemberFacts;
-import zabra.server.words.ServerFacts;
-import zabra.server.words.ServerVersion;
+import zabra.server.status.QuorumStatus;
+import zabra.server.status.ServerStatus;
+import zabra.server.status.ServerVersion;
 
 /** The beans of a server that serves clients, whatever its role, and of its tree. */
 final class ServerBean {
@@ -17,21 +17,21 @@ final class ServerBean {
     private ServerBean() {}
 
     /** The attributes that it has in every role. */
-    static Bean of(ServerFacts facts, ServerConfig config) {
+    static Bean of(ServerStatus status, ServerConfig config) {
         Bean bean = new Bean("A server that clients connect to");
-        String started = date(System.currentTimeMillis() - facts.uptimeMillis());
+        String started = date(System.currentTimeMillis() - status.uptimeMillis());
         bean.with("Version", String.class, ServerVersion.CURRENT::asReference)
                 .with("StartTime", String.class, () -> started)
-                .with("ClientPort", String.class, () -> port(facts.clientPort()))
-                .with("SecureClientPort", String.class, () -> port(facts.secureClientPort()))
+                .with("ClientPort", String.class, () -> port(status.clientPort()))
+                .with("SecureClientPort", String.class, () -> port(status.secureClientPort()))
                 .with("SecureClientAddress", String.class, () -> config.tls().securePort().host());
-        measuredTo(bean, facts);
+        measuredTo(bean, status);
         configuredTo(bean, config);
         AbsentSettings.serverTo(bean);
-        LimitAttributes.addTo(bean, facts);
-        return bean.doing("resetStatistics", facts::resetStatistics)
-                .doing("resetLatency", facts::resetStatistics)
-                .doing("resetMaxLatency", facts::resetStatistics);
+        LimitAttributes.addTo(bean, status);
+        return bean.doing("resetStatistics", status::resetStatistics)
+                .doing("resetLatency", status::resetStatistics)
+                .doing("resetMaxLatency", status::resetStatistics);
     }
 
     static String date(long millis) {
@@ -42,24 +42,27 @@ final class ServerBean {
         return port < 0 ? "" : Integer.toString(port);
     }
 
-    private static void measuredTo(Bean bean, ServerFacts facts) {
-        bean.with("AvgRequestLatency", double.class, () -> facts.latency().average())
-                .with("MaxRequestLatency", long.class, () -> facts.latency().max())
-                .with("MinRequestLatency", long.class, () -> facts.latency().min())
-                .with("NumAliveConnections", long.class, () -> (long) facts.connectionCount())
-                .with("OutstandingRequests", long.class, facts::outstandingRequests)
-                .with("PacketsReceived", long.class, facts::packetsReceived)
-                .with("PacketsSent", long.class, facts::packetsSent)
-                .with("DataDirSize", long.class, facts::dataDirBytes)
-                .with("LogDirSize", long.class, facts::logDirBytes)
-                .with("FsyncThresholdExceedCount", long.class, facts::slowSyncs)
-                .with("TxnLogElapsedSyncTime", long.class, facts::lastSyncMillis)
-                .with("AuthFailedCount", long.class, facts::authFailedCount)
-                .with("NonMTLSRemoteConnCount", long.class, () -> facts.uncertified().remote())
-                .with("NonMTLSLocalConnCount", long.class, () -> facts.uncertified().local())
-                .with("LastClientResponseSize", int.class, () -> (int) facts.responseBytes().last())
-                .with("MinClientResponseSize", int.class, () -> (int) facts.responseBytes().min())
-                .with("MaxClientResponseSize", int.class, () -> (int) facts.responseBytes().max());
+    private static void measuredTo(Bean bean, ServerStatus status) {
+        bean.with("AvgRequestLatency", double.class, () -> status.latency().average())
+                .with("MaxRequestLatency", long.class, () -> status.latency().max())
+                .with("MinRequestLatency", long.class, () -> status.latency().min())
+                .with("NumAliveConnections", long.class, () -> (long) status.connectionCount())
+                .with("OutstandingRequests", long.class, status::outstandingRequests)
+                .with("PacketsReceived", long.class, status::packetsReceived)
+                .with("PacketsSent", long.class, status::packetsSent)
+                .with("DataDirSize", long.class, status::dataDirBytes)
+                .with("LogDirSize", long.class, status::logDirBytes)
+                .with("FsyncThresholdExceedCount", long.class, status::slowSyncs)
+                .with("TxnLogElapsedSyncTime", long.class, status::lastSyncMillis)
+                .with("AuthFailedCount", long.class, status::authFailedCount)
+                .with("NonMTLSRemoteConnCount", long.class, () -> status.uncertified().remote())
+                .with("NonMTLSLocalConnCount", long.class, () -> status.uncertified().local())
+                .with(
+                        "LastClientResponseSize",
+                        int.class,
+                        () -> (int) status.responseBytes().last())
+                .with("MinClientResponseSize", int.class, () -> (int) status.responseBytes().min())
+                .with("MaxClientResponseSize", int.class, () -> (int) status.responseBytes().max());
     }
 
     private static void configuredTo(Bean bean, ServerConfig config) {
@@ -75,9 +78,9 @@ final class ServerBean {
     }
 
     /** What a server has that follows or observes another. */
-    static void learningTo(Bean bean, ServerFacts facts, MemberFacts member) {
+    static void learningTo(Bean bean, ServerStatus status, QuorumStatus member) {
         AbsentSettings.teacherTo(bean);
-        bean.with("LastQueuedZxid", String.class, () -> zxid(facts))
+        bean.with("LastQueuedZxid", String.class, () -> zxid(status))
                 .with(
                         "QuorumAddress",
                         String.class,
@@ -85,30 +88,30 @@ final class ServerBean {
                 .with("ElectionTimeTaken", long.class, member::electionMillis);
     }
 
-    private static String zxid(ServerFacts facts) {
-        return "0x" + Long.toHexString(facts.lastZxid());
+    private static String zxid(ServerStatus status) {
+        return "0x" + Long.toHexString(status.lastZxid());
     }
 
     /** What only a leader has. */
-    static void leadingTo(Bean bean, ServerFacts facts, MemberFacts member) {
+    static void leadingTo(Bean bean, ServerStatus status, QuorumStatus member) {
         AbsentSettings.teacherTo(bean);
-        bean.with("CurrentZxid", String.class, () -> zxid(facts))
+        bean.with("CurrentZxid", String.class, () -> zxid(status))
                 .with("ElectionTimeTaken", long.class, member::electionMillis)
-                .with("LastProposalSize", int.class, () -> (int) proposals(facts).last())
-                .with("MinProposalSize", int.class, () -> (int) proposals(facts).min())
-                .with("MaxProposalSize", int.class, () -> (int) proposals(facts).max())
-                .giving("followerInfo", String.class, () -> learners(facts, true))
-                .giving("nonVotingFollowerInfo", String.class, () -> learners(facts, false))
-                .doing("resetProposalStatistics", facts::resetStatistics);
+                .with("LastProposalSize", int.class, () -> (int) proposals(status).last())
+                .with("MinProposalSize", int.class, () -> (int) proposals(status).min())
+                .with("MaxProposalSize", int.class, () -> (int) proposals(status).max())
+                .giving("followerInfo", String.class, () -> learners(status, true))
+                .giving("nonVotingFollowerInfo", String.class, () -> learners(status, false))
+                .doing("resetProposalStatistics", status::resetStatistics);
     }
 
-    private static ServerFacts.Sizes proposals(ServerFacts facts) {
-        return facts.member().flatMap(MemberFacts::proposalBytes).orElse(ServerFacts.Sizes.NONE);
+    private static ServerStatus.Sizes proposals(ServerStatus status) {
+        return status.member().flatMap(QuorumStatus::proposalBytes).orElse(ServerStatus.Sizes.NONE);
     }
 
-    private static String learners(ServerFacts facts, boolean voting) {
+    private static String learners(ServerStatus status, boolean voting) {
         StringBuilder out = new StringBuilder();
-        facts.member()
+        status.member()
                 .ifPresent(member ->
                         member.learners().stream()
                                 .filter(learner ->
@@ -123,12 +126,12 @@ final class ServerBean {
         return out.toString();
     }
 
-    static Bean tree(ServerFacts facts) {
+    static Bean tree(ServerStatus status) {
         return new Bean("The znodes")
-                .with("NodeCount", int.class, facts::znodeCount)
-                .with("WatchCount", int.class, facts::watchCount)
-                .with("LastZxid", String.class, () -> "0x" + Long.toHexString(facts.lastZxid()))
-                .giving("countEphemerals", int.class, facts::ephemeralCount)
-                .giving("approximateDataSize", long.class, facts::dataBytes);
+                .with("NodeCount", int.class, status::znodeCount)
+                .with("WatchCount", int.class, status::watchCount)
+                .with("LastZxid", String.class, () -> "0x" + Long.toHexString(status.lastZxid()))
+                .giving("countEphemerals", int.class, status::ephemeralCount)
+                .giving("approximateDataSize", long.class, status::dataBytes);
     }
 }

@@ -12,10 +12,10 @@ import org.slf4j.LoggerFactory;
 import zabra.consensus.quorum.Member;
 import zabra.server.config.ServerConfig;
 import zabra.server.log.LogLevels;
-import zabra.server.words.ClientHandle;
-import zabra.server.words.LearnerFacts;
-import zabra.server.words.MemberFacts;
-import zabra.server.words.ServerFacts;
+import zabra.server.status.ClientControl;
+import zabra.server.status.LearnerStatus;
+import zabra.server.status.QuorumStatus;
+import zabra.server.status.ServerStatus;
 
 /**
  * Registers a server's beans under the names that ZooKeeper gives them. Those names tell the role,
@@ -35,7 +35,7 @@ public final class ServerBeans implements AutoCloseable {
 
     private static final long LOOK_NANOS = 2_000_000_000;
 
-    private final ServerFacts facts;
+    private final ServerStatus status;
     private final ServerConfig config;
     private final BeanSet lasting = new BeanSet();
     private final BeanSet passing = new BeanSet();
@@ -43,8 +43,8 @@ public final class ServerBeans implements AutoCloseable {
     private boolean busy;
     private long lookedNanos;
 
-    public ServerBeans(ServerFacts facts, ServerConfig config) {
-        this.facts = facts;
+    public ServerBeans(ServerStatus status, ServerConfig config) {
+        this.status = status;
         this.config = config;
     }
 
@@ -68,10 +68,10 @@ public final class ServerBeans implements AutoCloseable {
         change(() -> {
             Map<ObjectName, BeanSet.Entry> wanted = new LinkedHashMap<>();
             put(wanted, LEVELS, levels());
-            if (facts.member().isPresent()) {
-                ensembleTo(wanted, facts.member().get());
+            if (status.member().isPresent()) {
+                ensembleTo(wanted, status.member().get());
             } else {
-                serverTo(wanted, DOMAIN + "StandaloneServer_port" + facts.clientPort(), 1);
+                serverTo(wanted, DOMAIN + "StandaloneServer_port" + status.clientPort(), 1);
             }
             passing.replace(Map.of());
             lasting.replace(wanted);
@@ -127,26 +127,26 @@ public final class ServerBeans implements AutoCloseable {
                         });
     }
 
-    private void ensembleTo(Map<ObjectName, BeanSet.Entry> all, MemberFacts member)
+    private void ensembleTo(Map<ObjectName, BeanSet.Entry> all, QuorumStatus member)
             throws JMException {
-        String ensemble = "ReplicatedServer_id" + facts.serverId();
+        String ensemble = "ReplicatedServer_id" + status.serverId();
         put(all, DOMAIN + ensemble, MemberBean.ensemble(ensemble, member, config));
-        String started = ServerBean.date(System.currentTimeMillis() - facts.uptimeMillis());
+        String started = ServerBean.date(System.currentTimeMillis() - status.uptimeMillis());
         Map<Long, Member> servers = new TreeMap<>(member.membership().members());
         // A server that was removed still tells of itself.
-        servers.putIfAbsent(facts.serverId(), member.self());
+        servers.putIfAbsent(status.serverId(), member.self());
         for (Member server : servers.values()) {
             String name = "replica." + server.sid();
             Bean bean = MemberBean.server(name, server, member);
             put(all, DOMAIN + ensemble + ",name1=" + name, bean);
-            if (server.sid() == facts.serverId()) {
-                MemberBean.selfTo(bean, facts, member, config, started);
+            if (server.sid() == status.serverId()) {
+                MemberBean.selfTo(bean, status, member, config, started);
                 roleTo(all, DOMAIN + ensemble + ",name1=" + name + ",name2=", member);
             }
         }
     }
 
-    private void roleTo(Map<ObjectName, BeanSet.Entry> all, String prefix, MemberFacts member)
+    private void roleTo(Map<ObjectName, BeanSet.Entry> all, String prefix, QuorumStatus member)
             throws JMException {
         String role =
                 switch (member.peerState().split(" ", 2)[0]) {
@@ -161,9 +161,9 @@ public final class ServerBeans implements AutoCloseable {
         } else {
             Bean bean = serverTo(all, prefix + role, 3);
             if (role.equals("Leader")) {
-                ServerBean.leadingTo(bean, facts, member);
+                ServerBean.leadingTo(bean, status, member);
             } else {
-                ServerBean.learningTo(bean, facts, member);
+                ServerBean.learningTo(bean, status, member);
             }
         }
     }
@@ -175,9 +175,9 @@ public final class ServerBeans implements AutoCloseable {
      */
     private Bean serverTo(Map<ObjectName, BeanSet.Entry> all, String name, int level)
             throws JMException {
-        Bean bean = ServerBean.of(facts, config);
+        Bean bean = ServerBean.of(status, config);
         put(all, name, bean);
-        put(all, name + ",name" + level + "=InMemoryDataTree", ServerBean.tree(facts));
+        put(all, name + ",name" + level + "=InMemoryDataTree", ServerBean.tree(status));
         bean.whenLookedAt(() -> looked(name, level));
         return bean;
     }
@@ -189,19 +189,19 @@ public final class ServerBeans implements AutoCloseable {
         }
         change(() -> {
             Map<ObjectName, BeanSet.Entry> wanted = new LinkedHashMap<>();
-            for (ClientHandle client : facts.clients(CLIENTS_MAX)) {
-                String address = client.facts().remoteAddress().substring(1);
-                String id = "0x" + Long.toHexString(client.facts().sessionId());
+            for (ClientControl client : status.clients(CLIENTS_MAX)) {
+                String address = client.status().remoteAddress().substring(1);
+                String id = "0x" + Long.toHexString(client.status().session().id());
                 passingTo(
                         wanted,
                         name,
                         level,
                         List.of("Connections", address.substring(0, address.lastIndexOf(':')), id),
                         client,
-                        () -> ConnectionBean.of(client, facts));
+                        () -> ConnectionBean.of(client, status));
             }
-            for (LearnerFacts learner :
-                    facts.member().map(MemberFacts::learners).orElse(List.of())) {
+            for (LearnerStatus learner :
+                    status.member().map(QuorumStatus::learners).orElse(List.of())) {
                 passingTo(
                         wanted,
                         name,
@@ -218,11 +218,11 @@ public final class ServerBeans implements AutoCloseable {
         lookedNanos = System.nanoTime();
     }
 
-    private Bean learner(LearnerFacts learner) {
+    private Bean learner(LearnerStatus learner) {
         return new Bean("A connection of a server that follows this one")
                 .doing(
                         "terminateConnection",
-                        () -> facts.member().ifPresent(member -> member.disconnect(learner)));
+                        () -> status.member().ifPresent(member -> member.disconnect(learner)));
     }
 
     private static void passingTo(

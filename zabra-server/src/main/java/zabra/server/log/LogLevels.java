@@ -3,11 +3,14 @@ package zabra.server.log;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.slf4j.LoggerFactory;
 
-/** What is logged, changed while the server runs; a restart forgets it. Any thread. */
+/**
+ * Reads and changes logback's levels when an operator asks. A restart forgets changes. Any thread.
+ */
 public final class LogLevels {
     private static final org.slf4j.Logger LOG = LoggerFactory.getLogger(LogLevels.class);
 
@@ -16,17 +19,23 @@ public final class LogLevels {
 
     private LogLevels() {}
 
+    /** An application that embeds the server may not have logback. */
+    private static boolean isLogback() {
+        return LoggerFactory.getILoggerFactory().getClass().getName().startsWith("ch.qos.logback.");
+    }
+
     private static LoggerContext context() {
-        if (LoggerFactory.getILoggerFactory() instanceof LoggerContext context) {
-            return context;
+        if (!isLogback()) {
+            throw new IllegalArgumentException(
+                    "levels can only be changed where logback writes logs");
         }
-        throw new IllegalArgumentException("levels can only be changed where logback writes logs");
+        return (LoggerContext) LoggerFactory.getILoggerFactory();
     }
 
     /** Loggers that have a level of their own, with these levels. */
     public static Map<String, String> own() {
         Map<String, String> levels = new TreeMap<>();
-        for (Logger logger : context().getLoggerList()) {
+        for (Logger logger : isLogback() ? context().getLoggerList() : List.<Logger>of()) {
             if (logger.getLevel() != null) {
                 levels.put(logger.getName(), logger.getLevel().toString());
             }

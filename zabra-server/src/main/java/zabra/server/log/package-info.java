@@ -1,5 +1,2 @@
-/**
- * The server's log: where it goes, what a line looks like, and which levels are in it. Only this
- * package knows that logback writes it.
- */
+/** Log levels for the admin server and JMX. The launcher, not the server, sets up the log. */
 package zabra.server.log;

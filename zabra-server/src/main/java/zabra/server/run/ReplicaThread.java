@@ -29,11 +29,6 @@ public final class ReplicaThread implements ReplicaHost {
         thread.start();
     }
 
-    /** Whether it was started and has not ended. */
-    public boolean isRunning() {
-        return thread.isAlive();
-    }
-
     /** Does what waits and ends the thread. */
     public void stop() throws InterruptedException {
         stopping = true;

@@ -2,14 +2,16 @@ package zabra.server.words;
 
 import java.util.List;
 import zabra.protocol.Printable;
+import zabra.server.status.ConnectionStatus;
+import zabra.server.status.ServerStatus;
 
 /** One line per connection: {@code cons}, and the brief form in {@code stat}. */
 final class ConnectionReport {
     private ConnectionReport() {}
 
-    static String cons(ServerFacts facts) {
+    static String cons(ServerStatus status) {
         StringBuilder out = new StringBuilder(1000);
-        for (ConnectionFacts connection : facts.connections()) {
+        for (ConnectionStatus connection : status.connections()) {
             countersTo(out, connection);
             if (connection.hasSession()) {
                 sessionTo(out, connection);
@@ -25,34 +27,34 @@ final class ConnectionReport {
         return out.append('\n').toString();
     }
 
-    static void briefTo(StringBuilder out, List<ConnectionFacts> connections) {
-        for (ConnectionFacts connection : connections) {
+    static void briefTo(StringBuilder out, List<ConnectionStatus> connections) {
+        for (ConnectionStatus connection : connections) {
             countersTo(out, connection);
             out.append(")\n");
         }
     }
 
-    private static void countersTo(StringBuilder out, ConnectionFacts connection) {
+    private static void countersTo(StringBuilder out, ConnectionStatus connection) {
         out.append(' ').append(connection.remoteAddress());
-        out.append('[').append(Integer.toHexString(connection.interestOps())).append(']');
-        out.append("(queued=").append(connection.queued());
-        out.append(",recved=").append(connection.received());
-        out.append(",sent=").append(connection.sent());
+        out.append('[').append(Integer.toHexString(connection.traffic().interestOps())).append(']');
+        out.append("(queued=").append(connection.traffic().queued());
+        out.append(",recved=").append(connection.traffic().received());
+        out.append(",sent=").append(connection.traffic().sent());
     }
 
-    private static void sessionTo(StringBuilder out, ConnectionFacts connection) {
-        out.append(",sid=0x").append(Long.toHexString(connection.sessionId()));
-        out.append(",lop=").append(connection.lastOperation());
-        out.append(",est=").append(connection.establishedMillis());
-        out.append(",to=").append(connection.timeoutMillis());
-        if (connection.lastCxid() >= 0) {
-            out.append(",lcxid=0x").append(Long.toHexString(connection.lastCxid()));
+    private static void sessionTo(StringBuilder out, ConnectionStatus connection) {
+        out.append(",sid=0x").append(Long.toHexString(connection.session().id()));
+        out.append(",lop=").append(connection.last().operation());
+        out.append(",est=").append(connection.session().establishedMillis());
+        out.append(",to=").append(connection.session().timeoutMillis());
+        if (connection.last().cxid() >= 0) {
+            out.append(",lcxid=0x").append(Long.toHexString(connection.last().cxid()));
         }
-        out.append(",lzxid=0x").append(Long.toHexString(connection.lastZxid()));
-        out.append(",lresp=").append(connection.lastResponseMillis());
-        out.append(",llat=").append(connection.lastLatencyMillis());
-        out.append(",minlat=").append(connection.minLatencyMillis());
-        out.append(",avglat=").append(connection.averageLatencyMillis());
-        out.append(",maxlat=").append(connection.maxLatencyMillis());
+        out.append(",lzxid=0x").append(Long.toHexString(connection.last().zxid()));
+        out.append(",lresp=").append(connection.last().responseMillis());
+        out.append(",llat=").append(connection.latency().last());
+        out.append(",minlat=").append(connection.latency().min());
+        out.append(",avglat=").append(connection.latency().average());
+        out.append(",maxlat=").append(connection.latency().max());
     }
 }

@@ -8,6 +8,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import zabra.protocol.Printable;
+import zabra.server.status.ConnectionStatus;
+import zabra.server.status.QuorumStatus;
+import zabra.server.status.ServerStatus;
 
 /** What will expire when, who owns which ephemerals, and the digests kept. */
 final class DumpReport {
@@ -16,18 +19,18 @@ final class DumpReport {
 
     private DumpReport() {}
 
-    static String dump(ServerFacts facts) {
+    static String dump(ServerStatus status) {
         StringBuilder out = new StringBuilder(1000);
         out.append("SessionTracker dump:\n");
-        MemberFacts member = facts.member().orElse(null);
+        QuorumStatus member = status.member().orElse(null);
         // Only a leader expires sessions.
         if (member == null || member.leader().isPresent()) {
-            sessionsTo(out, facts.sessionExpiryBuckets());
+            sessionsTo(out, status.sessionExpiryBuckets());
         } else {
             globalSessionsTo(out, member.globalSessionTimeouts());
         }
-        ephemeralsTo(out, facts.ephemeralPathsBySession());
-        connectionsTo(out, facts.connectionExpiryBuckets());
+        ephemeralsTo(out, status.ephemeralPathsBySession());
+        connectionsTo(out, status.connectionExpiryBuckets());
         return out.toString();
     }
 
@@ -61,13 +64,13 @@ final class DumpReport {
     }
 
     private static void connectionsTo(
-            StringBuilder out, SortedMap<Long, List<ConnectionFacts>> buckets) {
+            StringBuilder out, SortedMap<Long, List<ConnectionStatus>> buckets) {
         out.append("Connections dump:\n");
         headTo(out, "Connections", buckets);
         buckets.forEach((millis, connections) -> {
             bucketTo(out, millis, connections.size());
-            for (ConnectionFacts connection : connections) {
-                long session = connection.hasSession() ? connection.sessionId() : 0;
+            for (ConnectionStatus connection : connections) {
+                long session = connection.session().id();
                 out.append("\tip: ").append(connection.remoteAddress());
                 out.append(" sessionId: 0x").append(Long.toHexString(session));
                 out.append('\n');
@@ -91,9 +94,9 @@ final class DumpReport {
         out.append(":\n");
     }
 
-    static String hash(ServerFacts facts) {
+    static String hash(ServerStatus status) {
         StringBuilder out = new StringBuilder(1000);
-        facts.digests()
+        status.digests()
                 .forEach((zxid, digest) ->
                         out.append(Long.toHexString(zxid))
                                 .append(": ")

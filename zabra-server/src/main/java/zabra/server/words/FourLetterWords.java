@@ -4,18 +4,20 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.atomic.AtomicLong;
 import zabra.network.client.Words;
 import zabra.server.config.ServerConfig;
+import zabra.server.status.ReportTooLargeException;
+import zabra.server.status.ServerStatus;
 
 /** Answers four-letter words. Thread-safe. */
 public final class FourLetterWords implements Words {
     /** The reference's default: requests, leader packets, sessions and bit 8. */
     private static final long TRACE_MASK_DEFAULT = 306;
 
-    private final ServerFacts facts;
+    private final ServerStatus status;
     private final ServerConfig config;
     private final AtomicLong traceMask = new AtomicLong(TRACE_MASK_DEFAULT);
 
-    public FourLetterWords(ServerFacts facts, ServerConfig config) {
-        this.facts = facts;
+    public FourLetterWords(ServerStatus status, ServerConfig config) {
+        this.status = status;
         this.config = config;
     }
 
@@ -72,26 +74,26 @@ public final class FourLetterWords implements Words {
         if (!config.words().allows(word.text())) {
             return word.text() + " is not executed because it is not in the whitelist.\n";
         }
-        if (!facts.isServing() && !word.worksWhenNotServing()) {
+        if (!status.isServing() && !word.worksWhenNotServing()) {
             return "This ZooKeeper instance is not currently serving requests\n";
         }
         return switch (word) {
             case RUOK -> "imok";
             case ISRO -> isro();
-            case CONF -> ServerReport.conf(facts, config);
-            case CONS -> ConnectionReport.cons(facts);
+            case CONF -> ServerReport.conf(status, config);
+            case CONS -> ConnectionReport.cons(status);
             case CRST -> resetConnections();
             case SRST -> resetServer();
-            case SRVR -> ServerReport.srvr(facts);
-            case STAT -> ServerReport.stat(facts);
-            case MNTR -> MonitorReport.mntr(facts);
-            case DIRS -> ServerReport.dirs(facts);
-            case DUMP -> DumpReport.dump(facts);
-            case ENVI -> EnvironmentReport.envi();
-            case HASH -> DumpReport.hash(facts);
-            case WCHS -> WatchReport.summary(facts.watchSummary());
-            case WCHC -> WatchReport.bySession(facts.watchedPathsBySession());
-            case WCHP -> WatchReport.byPath(facts.watchedPathsBySession());
+            case SRVR -> ServerReport.srvr(status);
+            case STAT -> ServerReport.stat(status);
+            case MNTR -> MonitorReport.mntr(status);
+            case DIRS -> ServerReport.dirs(status);
+            case DUMP -> DumpReport.dump(status);
+            case ENVI -> ServerReport.envi();
+            case HASH -> DumpReport.hash(status);
+            case WCHS -> WatchReport.summary(status.watchSummary());
+            case WCHC -> WatchReport.bySession(status.watchedPathsBySession());
+            case WCHP -> WatchReport.byPath(status.watchingSessionsByPath());
             case GTMK -> Long.toString(traceMask.get());
             case STMK -> {
                 traceMask.set(argument);
@@ -102,19 +104,19 @@ public final class FourLetterWords implements Words {
     }
 
     private String isro() {
-        if (!facts.isServing()) {
+        if (!status.isServing()) {
             return "null";
         }
-        return facts.isReadOnly() ? "ro" : "rw";
+        return status.isReadOnly() ? "ro" : "rw";
     }
 
     private String resetConnections() {
-        facts.resetConnectionStatistics();
+        status.resetConnectionStatistics();
         return "Connection stats reset.\n";
     }
 
     private String resetServer() {
-        facts.resetStatistics();
+        status.resetStatistics();
         return "Server stats reset.\n";
     }
 }

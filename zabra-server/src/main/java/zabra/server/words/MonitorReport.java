@@ -4,12 +4,16 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import zabra.server.status.Metric;
+import zabra.server.status.MetricList;
+import zabra.server.status.ServerStatus;
+import zabra.server.status.ServerVersion;
 
 /**
  * {@code mntr}: one {@code zk_key TAB value} a line. Whole numbers stay whole: many readers take
  * nothing else, and some stop at a line that is not of this form.
  */
-final class MonitorReport implements Readings.Form {
+final class MonitorReport implements MetricList.Sink {
     private final StringBuilder out = new StringBuilder(8000);
 
     private final Set<List<String>> keys = new HashSet<>();
@@ -21,12 +25,12 @@ final class MonitorReport implements Readings.Form {
 
     private MonitorReport() {}
 
-    static String mntr(ServerFacts facts) {
+    static String mntr(ServerStatus status) {
         MonitorReport report = new MonitorReport();
         report.line("version", ServerVersion.CURRENT.asReference());
-        report.line("server_state", facts.mode());
-        facts.member().ifPresent(member -> report.line("peer_state", member.peerState()));
-        Readings.tell(facts, report);
+        report.line("server_state", status.mode());
+        status.member().ifPresent(member -> report.line("peer_state", member.peerState()));
+        MetricList.write(status, report);
         report.renamed.forEach(report::keyed);
         return report.out.toString();
     }
@@ -36,7 +40,7 @@ final class MonitorReport implements Readings.Form {
         switch (metric) {
             case Metric.Keyed keyed when keyed.plainKey().equals(keyed.key()) -> keyed(keyed);
             case Metric.Keyed keyed -> renamed.add(keyed);
-            default -> metric.tell(this);
+            default -> metric.write(this);
         }
     }
 
@@ -45,7 +49,7 @@ final class MonitorReport implements Readings.Form {
         for (int i = 2; !keys.add(List.of(key, metric.name())); i++) {
             key = metric.plainKey() + "_" + i;
         }
-        new Metric.Keyed(key, metric.metric()).tell(this);
+        new Metric.Keyed(key, metric.metric()).write(this);
     }
 
     @Override

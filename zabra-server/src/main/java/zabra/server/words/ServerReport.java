@@ -10,6 +10,11 @@ import zabra.consensus.quorum.Membership;
 import zabra.peer.limits.AdmissionLimits;
 import zabra.server.config.EnsembleConfig;
 import zabra.server.config.ServerConfig;
+import zabra.server.status.JvmEnvironment;
+import zabra.server.status.QuorumStatus;
+import zabra.server.status.RuntimeLimits;
+import zabra.server.status.ServerStatus;
+import zabra.server.status.ServerVersion;
 
 /**
  * The words about the server as a whole: {@code srvr}, {@code stat}, {@code conf}, {@code dirs}.
@@ -17,44 +22,44 @@ import zabra.server.config.ServerConfig;
 final class ServerReport {
     private ServerReport() {}
 
-    static String srvr(ServerFacts facts) {
+    static String srvr(ServerStatus status) {
         StringBuilder out = new StringBuilder(300);
-        versionTo(out, facts);
-        summaryTo(out, facts);
+        versionTo(out, status);
+        summaryTo(out, status);
         return out.toString();
     }
 
-    static String stat(ServerFacts facts) {
+    static String stat(ServerStatus status) {
         StringBuilder out = new StringBuilder(1000);
-        versionTo(out, facts);
+        versionTo(out, status);
         out.append("Clients:\n");
-        ConnectionReport.briefTo(out, facts.connections());
+        ConnectionReport.briefTo(out, status.connections());
         out.append('\n');
-        summaryTo(out, facts);
+        summaryTo(out, status);
         return out.toString();
     }
 
-    private static void versionTo(StringBuilder out, ServerFacts facts) {
+    private static void versionTo(StringBuilder out, ServerStatus status) {
         out.append("Zookeeper version: ").append(ServerVersion.CURRENT.asReference()).append('\n');
-        if (facts.isReadOnly()) {
+        if (status.isReadOnly()) {
             out.append("READ-ONLY mode; serving only read-only clients\n");
         }
     }
 
-    private static void summaryTo(StringBuilder out, ServerFacts facts) {
-        ServerFacts.Latency latency = facts.latency();
+    private static void summaryTo(StringBuilder out, ServerStatus status) {
+        ServerStatus.Latency latency = status.latency();
         out.append("Latency min/avg/max: ").append(latency.min());
         out.append('/').append(decimal(latency.average()));
         out.append('/').append(latency.max()).append('\n');
-        out.append("Received: ").append(facts.packetsReceived()).append('\n');
-        out.append("Sent: ").append(facts.packetsSent()).append('\n');
-        out.append("Connections: ").append(facts.connectionCount()).append('\n');
-        out.append("Outstanding: ").append(facts.outstandingRequests()).append('\n');
-        out.append("Zxid: 0x").append(Long.toHexString(facts.lastZxid())).append('\n');
-        out.append("Mode: ").append(facts.mode()).append('\n');
-        out.append("Node count: ").append(facts.znodeCount()).append('\n');
-        facts.member()
-                .flatMap(MemberFacts::proposalBytes)
+        out.append("Received: ").append(status.packetsReceived()).append('\n');
+        out.append("Sent: ").append(status.packetsSent()).append('\n');
+        out.append("Connections: ").append(status.connectionCount()).append('\n');
+        out.append("Outstanding: ").append(status.outstandingRequests()).append('\n');
+        out.append("Zxid: 0x").append(Long.toHexString(status.lastZxid())).append('\n');
+        out.append("Mode: ").append(status.mode()).append('\n');
+        out.append("Node count: ").append(status.znodeCount()).append('\n');
+        status.member()
+                .flatMap(QuorumStatus::proposalBytes)
                 .ifPresent(sizes -> {
                     out.append("Proposal sizes last/min/max: ").append(sizes.last());
                     out.append('/').append(sizes.min());
@@ -62,25 +67,25 @@ final class ServerReport {
                 });
     }
 
-    static String conf(ServerFacts facts, ServerConfig config) {
+    static String conf(ServerStatus status, ServerConfig config) {
         StringBuilder out = new StringBuilder(400);
-        out.append("clientPort=").append(facts.clientPort()).append('\n');
-        out.append("secureClientPort=").append(facts.secureClientPort()).append('\n');
+        out.append("clientPort=").append(status.clientPort()).append('\n');
+        out.append("secureClientPort=").append(status.secureClientPort()).append('\n');
         out.append("dataDir=").append(config.dirs().snapshotFiles().toAbsolutePath()).append('\n');
-        out.append("dataDirSize=").append(facts.dataDirBytes()).append('\n');
+        out.append("dataDirSize=").append(status.dataDirBytes()).append('\n');
         out.append("dataLogDir=").append(config.dirs().logFiles().toAbsolutePath()).append('\n');
-        out.append("dataLogSize=").append(facts.logDirBytes()).append('\n');
+        out.append("dataLogSize=").append(status.logDirBytes()).append('\n');
         out.append("tickTime=").append(config.sessions().tickMillis()).append('\n');
-        Limits limits = facts.limits();
+        RuntimeLimits limits = status.limits();
         AdmissionLimits admission = limits.admission();
         out.append("maxClientCnxns=").append(limits.connectionsPerClientMax()).append('\n');
         out.append("minSessionTimeout=").append(admission.minSessionTimeoutMillis()).append('\n');
         out.append("maxSessionTimeout=").append(admission.maxSessionTimeoutMillis()).append('\n');
         out.append("clientPortListenBacklog=").append(config.clientPort().backlog()).append('\n');
-        out.append("serverId=").append(facts.serverId()).append('\n');
+        out.append("serverId=").append(status.serverId()).append('\n');
         config.ensemble()
                 .ifPresent(ensemble ->
-                        memberTo(out, ensemble, facts.member().orElseThrow().membership()));
+                        memberTo(out, ensemble, status.member().orElseThrow().membership()));
         return out.toString();
     }
 
@@ -104,11 +109,18 @@ final class ServerReport {
                 .collect(Collectors.joining("|"));
     }
 
-    static String dirs(ServerFacts facts) {
+    static String envi() {
+        StringBuilder out = new StringBuilder(2000).append("Environment:\n");
+        JvmEnvironment.environment()
+                .forEach((key, value) -> out.append(key).append('=').append(value).append('\n'));
+        return out.toString();
+    }
+
+    static String dirs(ServerStatus status) {
         return "datadir_size: "
-                + facts.dataDirBytes()
+                + status.dataDirBytes()
                 + "\nlogdir_size: "
-                + facts.logDirBytes()
+                + status.logDirBytes()
                 + "\n";
     }
 

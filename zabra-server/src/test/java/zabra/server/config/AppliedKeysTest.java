@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import zabra.network.http.HttpPortOptions;
 import zabra.peer.ConnectionThrottle.Options;
-import zabra.server.config.Known.Applied;
+import zabra.server.config.ConfigKey.Applied;
 import zabra.storage.Snapshots.Compression;
 
 /** Every key that is applied: its default, and where its value goes. */
@@ -320,7 +320,7 @@ class AppliedKeysTest {
         assertThat(field.apply(reading.lines().config())).isEqualTo(byDefault);
         // What ZooKeeper reads as a property alone may be without effect in a file.
         reading =
-                Catalogue.inFile(name).names().isOnlyProperty()
+                KeyCatalog.inFile(name).names().isOnlyProperty()
                         ? reading.set(name + "=" + value)
                         : reading.lines(name + "=" + value);
         assertThat(field.apply(reading.config())).isEqualTo(applied);
@@ -336,12 +336,12 @@ class AppliedKeysTest {
             Object applied) {
         String[] lines = value.split("\n", -1);
         String more = lines.length > 1 ? lines[1] : "";
-        Known.Names names = Catalogue.inFile(name).names();
+        ConfigKey.Names names = KeyCatalog.inFile(name).names();
         for (String spelling : names.all()) {
             assertThat(reading(more).set(spelling + "=" + lines[0]).config())
                     .describedAs(spelling)
                     .satisfies(c -> assertThat(field.apply(c)).isEqualTo(applied));
-            String variable = Catalogue.variable(spelling);
+            String variable = KeyCatalog.variable(spelling);
             assertThat(reading(more).env(variable, lines[0]).config())
                     .describedAs(variable)
                     .satisfies(c -> assertThat(field.apply(c)).isEqualTo(applied));
@@ -363,7 +363,7 @@ class AppliedKeysTest {
         keys().forEach(arguments -> tested.add((String) arguments.get()[0]));
         assertThat(AppliedKeys.all())
                 .extracting(Applied::names)
-                .extracting(Known.Names::key)
+                .extracting(ConfigKey.Names::key)
                 .containsExactlyInAnyOrderElementsOf(tested);
     }
 

@@ -24,7 +24,7 @@ import zabra.consensus.quorum.Hierarchical;
 import zabra.consensus.quorum.Membership;
 import zabra.network.client.ClientPortOptions;
 import zabra.peer.ensemble.MemberOptions;
-import zabra.server.config.Known.Applied;
+import zabra.server.config.ConfigKey.Applied;
 
 /** A member of an ensemble: its lines, its number, its limits. */
 class EnsembleAssemblyTest {
@@ -330,7 +330,7 @@ class EnsembleAssemblyTest {
             Object applied) {
         assertThat(field.apply(ensemble(reading()))).isEqualTo(byDefault);
         assertThat(field.apply(ensemble(reading().set(name + "=" + value)))).isEqualTo(applied);
-        for (String property : Catalogue.inFile(name).names().asProperty()) {
+        for (String property : KeyCatalog.inFile(name).names().asProperty()) {
             assertThat(field.apply(ensemble(reading().property(property, value))))
                     .isEqualTo(applied);
         }
@@ -351,7 +351,7 @@ class EnsembleAssemblyTest {
         tested.remove("readonlymode.enabled"); // It has a meaning without an ensemble, too.
         assertThat(EnsembleKeys.all())
                 .extracting(Applied::names)
-                .extracting(Known.Names::key)
+                .extracting(ConfigKey.Names::key)
                 .containsExactlyInAnyOrderElementsOf(tested);
     }
 }

@@ -13,9 +13,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import zabra.server.config.Known.Applied;
-import zabra.server.config.Known.Idle;
-import zabra.server.config.Known.Refused;
+import zabra.server.config.ConfigKey.Applied;
+import zabra.server.config.ConfigKey.Idle;
+import zabra.server.config.ConfigKey.Refused;
 
 /** Every key of the reference is known here, and what becomes of it is said. */
 class KnownKeysTest {
@@ -38,14 +38,15 @@ class KnownKeysTest {
     @MethodSource("keysOfTheReference")
     void isKnown(String key) {
         assertThat(
-                        Catalogue.named(key) != null
-                                || new Families(new Settings()).take(new Given(key, "x", "test")))
+                        KeyCatalog.named(key) != null
+                                || new IndexedKeys(new Settings())
+                                        .take(new RawSetting(key, "x", "test")))
                 .isTrue();
     }
 
     @Test
     void whatHasNoEffectSaysSoUnlessItAsksForWhatIsTheCase() {
-        for (Known known : Catalogue.keys()) {
+        for (ConfigKey known : KeyCatalog.keys()) {
             String key = known.names().key();
             switch (known) {
                 case Applied<?> _ -> {}

@@ -90,7 +90,7 @@ weight.1=2
         seeds.add(MEMBER + "reconfigEnabled=true\ndynamicConfigFile=d" + DYNAMIC + SERVERS);
         seeds.add(SINGLE + "# a comment\nssl.keyStore.password : \"a\\\n  b\\u0041\"\r\n");
         String secure = "tls.certificate=c\ntls.key=k\ntls.authority=a\n";
-        for (String name : Catalogue.names()) {
+        for (String name : KeyCatalog.names()) {
             seeds.add(SINGLE + name + "=2147483647\n");
             seeds.add(MEMBER + SERVERS + name + "=true\n");
             seeds.add(MEMBER + SERVERS + secure + name + "=1\n");

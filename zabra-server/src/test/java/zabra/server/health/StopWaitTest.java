@@ -17,7 +17,7 @@ import zabra.consensus.quorum.Majority;
 
 /** When a voter of three that was told to stop does so. */
 final class StopWaitTest {
-    private static final int PATIENCE = 20;
+    private static final int TIMEOUT = 20;
 
     private final HealthPages pages = new HealthPages(() -> false, Optional.empty());
     private final Deque<Map<Long, Readiness>> answers = new ArrayDeque<>();
@@ -42,7 +42,7 @@ final class StopWaitTest {
         new StopWait(2, new Majority(new TreeSet<>(voters)), this::answer, pages)
                 .await(() -> {
                     assertThat(ready()).isEqualTo(HealthPages.LEAVING);
-                    return ++pauses < PATIENCE;
+                    return ++pauses < TIMEOUT;
                 });
         assertThat(ready()).isEqualTo(HealthPages.STOPPING);
         return pauses;
@@ -78,7 +78,7 @@ final class StopWaitTest {
 
     @Test
     void doesNotWaitForEver() {
-        assertThat(pauses(others(AWAY, READY))).isEqualTo(PATIENCE);
+        assertThat(pauses(others(AWAY, READY))).isEqualTo(TIMEOUT);
     }
 
     @Test
@@ -97,7 +97,7 @@ final class StopWaitTest {
     @Test
     void ofTwoThatWereToldTheHigherNumberStopsFirst() {
         assertThat(pauses(others(LEAVING, READY))).isZero();
-        assertThat(pauses(others(READY, LEAVING))).isEqualTo(PATIENCE);
+        assertThat(pauses(others(READY, LEAVING))).isEqualTo(TIMEOUT);
     }
 
     @Test
@@ -109,7 +109,7 @@ final class StopWaitTest {
     @Test
     void anElectionIsWaitedForAndAnEnsembleThatIsDownIsNot() {
         assertThat(pauses(others(AWAY, IDLE), others(AWAY, IDLE), others(AWAY, READY)))
-                .isEqualTo(PATIENCE);
+                .isEqualTo(TIMEOUT);
         assertThat(pauses(others(AWAY, IDLE))).isEqualTo(StopWait.ELECTION_ROUNDS);
     }
 }

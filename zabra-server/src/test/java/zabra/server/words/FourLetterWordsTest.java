@@ -18,6 +18,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 import zabra.server.config.ServerConfig;
 import zabra.server.config.SessionConfig;
 import zabra.server.config.WordsConfig;
+import zabra.server.prometheus.PrometheusReport;
+import zabra.server.status.ConnectionStatus;
+import zabra.server.status.Metric;
+import zabra.server.status.ServerVersion;
 
 /** The texts are what Apache ZooKeeper 3.9.5 answered in the same situation. */
 class FourLetterWordsTest {
@@ -34,82 +38,46 @@ class FourLetterWordsTest {
             Mode: standalone
             Node count: 7
             """;
-    private static final ConnectionFacts FIRST =
-            new ConnectionFacts(
+    private static final ConnectionStatus FIRST =
+            new ConnectionStatus(
                     "/127.0.0.1:39318",
-                    1,
-                    true,
-                    0,
-                    143,
-                    144,
-                    0x100001b73910001L,
-                    "PING",
-                    1795365573477L,
-                    8000,
-                    0x8d,
-                    0x90,
-                    1838348,
-                    1,
-                    0,
-                    1,
-                    8,
+                    new ConnectionStatus.Traffic(1, 0, 143, 144),
+                    new ConnectionStatus.Session(0x100001b73910001L, 1795365573477L, 8000),
+                    new ConnectionStatus.LastRequest("PING", 0x8d, 0x90, 1838348),
+                    new ConnectionStatus.LatencyMillis(1, 0, 1, 8),
                     false,
                     Optional.empty());
-    private static final ConnectionFacts ASKING =
-            new ConnectionFacts(
+    private static final ConnectionStatus ASKING =
+            new ConnectionStatus(
                     "/127.0.0.1:39352",
-                    0,
-                    false,
-                    0,
-                    1,
-                    0,
-                    0,
-                    "NA",
-                    0,
-                    0,
-                    -1,
-                    -1,
-                    0,
-                    0,
-                    0,
-                    0,
-                    0,
+                    new ConnectionStatus.Traffic(0, 0, 1, 0),
+                    new ConnectionStatus.Session(0, 0, 0),
+                    new ConnectionStatus.LastRequest("NA", -1, -1, 0),
+                    new ConnectionStatus.LatencyMillis(0, 0, 0, 0),
                     false,
                     Optional.empty());
-    private static final ConnectionFacts RESET =
-            new ConnectionFacts(
+    private static final ConnectionStatus RESET =
+            new ConnectionStatus(
                     "/127.0.0.1:39316",
-                    1,
-                    true,
-                    0,
-                    0,
-                    0,
-                    0x100001b73910000L,
-                    "NA",
-                    1795365573403L,
-                    30000,
-                    -1,
-                    -1,
-                    0,
-                    0,
-                    0,
-                    0,
-                    0,
+                    new ConnectionStatus.Traffic(1, 0, 0, 0),
+                    new ConnectionStatus.Session(0x100001b73910000L, 1795365573403L, 30000),
+                    new ConnectionStatus.LastRequest("NA", -1, -1, 0),
+                    new ConnectionStatus.LatencyMillis(0, 0, 0, 0),
                     false,
                     Optional.empty());
 
-    private final FakeServerFacts facts = new FakeServerFacts();
+    private final FakeServerStatus status = new FakeServerStatus();
     private final ServerConfig config =
             ServerConfig.standalone(Path.of("/var/zookeeper"), 21891)
                     .withSessions(SessionConfig.ofTick(2000))
                     .withWords(new WordsConfig(Set.of("*")));
-    private final FourLetterWords words = new FourLetterWords(facts, config);
+    private final FourLetterWords words = new FourLetterWords(status, config);
     private final TimeZone zone = TimeZone.getDefault();
 
     @BeforeEach
     void aServerWithThreeConnections() {
         TimeZone.setDefault(TimeZone.getTimeZone("UTC"));
-        facts.connections.addAll(List.of(FIRST, ASKING, RESET));
+        status.connections.addAll(List.of(FIRST, ASKING, RESET));
     }
 
     @AfterEach
@@ -137,9 +105,9 @@ class FourLetterWordsTest {
     @Test
     void isroTellsWhetherWritesAreTaken() {
         assertThat(ask("isro")).isEqualTo("rw");
-        facts.readOnly = true;
+        status.readOnly = true;
         assertThat(ask("isro")).isEqualTo("ro");
-        facts.serving = false;
+        status.serving = false;
         assertThat(ask("isro")).isEqualTo("null");
     }
 
@@ -150,8 +118,8 @@ class FourLetterWordsTest {
 
     @Test
     void srvrOfAReadOnlyServerSaysSoAfterTheVersion() {
-        facts.readOnly = true;
-        facts.mode = "read-only";
+        status.readOnly = true;
+        status.mode = "read-only";
         assertThat(ask("srvr"))
                 .startsWith(VERSION_LINE + "READ-ONLY mode; serving only read-only clients\nLat")
                 .contains("\nMode: read-only\n");
@@ -213,12 +181,12 @@ class FourLetterWordsTest {
 
     @Test
     void dumpTellsBucketsAndEphemerals() {
-        facts.sessionBuckets.put(1795365582000L, List.of());
-        facts.sessionBuckets.put(1795365586000L, List.of(0x100001b73910001L));
-        facts.sessionBuckets.put(1795365604000L, List.of(0x100001b73910000L));
-        facts.ephemerals.put(0x100001b73910000L, List.of("/w/eph"));
-        facts.connectionBuckets.put(1795365588000L, List.of(FIRST, ASKING));
-        facts.connectionBuckets.put(1795365608000L, List.of(RESET));
+        status.sessionBuckets.put(1795365582000L, List.of());
+        status.sessionBuckets.put(1795365586000L, List.of(0x100001b73910001L));
+        status.sessionBuckets.put(1795365604000L, List.of(0x100001b73910000L));
+        status.ephemerals.put(0x100001b73910000L, List.of("/w/eph"));
+        status.connectionBuckets.put(1795365588000L, List.of(FIRST, ASKING));
+        status.connectionBuckets.put(1795365608000L, List.of(RESET));
         assertThat(ask("dump"))
                 .isEqualTo(
                         """
@@ -245,15 +213,15 @@ class FourLetterWordsTest {
 
     @Test
     void hashTellsZxidsInHexAndDigestsInDecimal() {
-        facts.digests.put(0x80L, 3924457098L);
-        facts.digests.put(0x100L, -1L);
+        status.digests.put(0x80L, 3924457098L);
+        status.digests.put(0x100L, -1L);
         assertThat(ask("hash")).isEqualTo("80: 3924457098\n100: -1\n");
     }
 
     @Test
     void watchWordsTellWhoWatchesWhat() {
-        facts.watches.put(0x100001b73910001L, List.of("/no"));
-        facts.watches.put(0x100001b73910000L, List.of("/no", "/w/p"));
+        status.watches.put(0x100001b73910001L, List.of("/no"));
+        status.watches.put(0x100001b73910000L, List.of("/no", "/w/p"));
         assertThat(ask("wchs")).isEqualTo("2 connections watching 2 paths\nTotal watches:3\n");
         assertThat(ask("wchc"))
                 .isEqualTo("0x100001b73910001\n\t/no\n0x100001b73910000\n\t/no\n\t/w/p\n\n");
@@ -281,10 +249,10 @@ class FourLetterWordsTest {
 
     @Test
     void mntrLinesAreKeyTabValue() {
-        facts.metrics.add(new Metric.Count("bytes_received_count", 13721));
-        facts.metrics.add(new Metric.Decimal("connection_drop_probability", 0));
-        facts.metrics.add(new Metric.Summary("prep_process_time", 0.16, 0, 8, 150, 24));
-        facts.metrics.add(
+        status.metrics.add(new Metric.Count("bytes_received_count", 13721));
+        status.metrics.add(new Metric.Decimal("connection_drop_probability", 0));
+        status.metrics.add(new Metric.Summary("prep_process_time", 0.16, 0, 8, 150, 24));
+        status.metrics.add(
                 new Metric.Percentiles(
                         new Metric.Summary("updatelatency", 1.1875, 0, 15, 144, 171),
                         1,
@@ -341,7 +309,7 @@ class FourLetterWordsTest {
 
     @Test
     void everyMntrLineButTheVersionIsWhatParsersTake() {
-        facts.metrics.add(new Metric.Summary("fsynctime", 0.0139, 0, 1, 144, 2));
+        status.metrics.add(new Metric.Summary("fsynctime", 0.0139, 0, 1, 144, 2));
         assertThat(ask("mntr").lines().skip(1))
                 .hasSizeGreaterThan(20)
                 .allMatch(line -> line.matches("zk_\\w+\\t[\\w.\\-]+"));
@@ -356,10 +324,10 @@ class FourLetterWordsTest {
     @Test
     void resetsAreHandedOn() {
         assertThat(ask("crst")).isEqualTo("Connection stats reset.\n");
-        assertThat(facts.connectionResets).isEqualTo(1);
-        assertThat(facts.resets).isZero();
+        assertThat(status.connectionResets).isEqualTo(1);
+        assertThat(status.resets).isZero();
         assertThat(ask("srst")).isEqualTo("Server stats reset.\n");
-        assertThat(facts.resets).isEqualTo(1);
+        assertThat(status.resets).isEqualTo(1);
     }
 
     @Test
@@ -375,7 +343,7 @@ class FourLetterWordsTest {
     void aWordThatIsNotListedIsRefused() {
         FourLetterWords guarded =
                 new FourLetterWords(
-                        facts, config.withWords(new WordsConfig(Set.of("ruok", "mntr"))));
+                        status, config.withWords(new WordsConfig(Set.of("ruok", "mntr"))));
         assertThat(ask(guarded, "dump"))
                 .isEqualTo("dump is not executed because it is not in the whitelist.\n");
         assertThat(ask(guarded, "ruok")).isEqualTo("imok");
@@ -389,16 +357,16 @@ class FourLetterWordsTest {
                 "wchc", "wchp", "wchs"
             })
     void aServerThatServesNobodySaysSo(String word) {
-        facts.serving = false;
+        status.serving = false;
         assertThat(ask(word))
                 .isEqualTo("This ZooKeeper instance is not currently serving requests\n");
-        assertThat(facts.resets + facts.connectionResets).isZero();
+        assertThat(status.resets + status.connectionResets).isZero();
     }
 
     @ParameterizedTest
     @CsvSource({"ruok,imok", "gtmk,306", "isro,null"})
     void someWordsAreAnsweredWithoutServing(String word, String answer) {
-        facts.serving = false;
+        status.serving = false;
         assertThat(ask(word)).isEqualTo(answer);
     }
 
@@ -435,27 +403,15 @@ class FourLetterWordsTest {
     @ValueSource(strings = {"wchc", "wchp", "dump", "cons"})
     void aClientsTextStaysInItsLine(String word) {
         String text = "/a\n\u001b\u2028b";
-        facts.watches.put(1L, List.of(text));
-        facts.ephemerals.put(1L, List.of(text));
-        facts.connections.add(
-                new ConnectionFacts(
+        status.watches.put(1L, List.of(text));
+        status.ephemerals.put(1L, List.of(text));
+        status.connections.add(
+                new ConnectionStatus(
                         "/127.0.0.1:1",
-                        1,
-                        false,
-                        0,
-                        0,
-                        0,
-                        0,
-                        "",
-                        0,
-                        0,
-                        0,
-                        0,
-                        0,
-                        0,
-                        0,
-                        0,
-                        0,
+                        new ConnectionStatus.Traffic(1, 0, 0, 0),
+                        new ConnectionStatus.Session(0, 0, 0),
+                        new ConnectionStatus.LastRequest("", 0, 0, 0),
+                        new ConnectionStatus.LatencyMillis(0, 0, 0, 0),
                         true,
                         Optional.of(text)));
         assertThat(ask(word)).contains("/a\\u000a\\u001b\\u2028b");
@@ -464,9 +420,9 @@ class FourLetterWordsTest {
     @Test
     void metricsHaveNoEscapeCodes() {
         for (String key : List.of("a\u001b", "b")) {
-            facts.metrics.add(new Metric.Keyed(key, new Metric.Gauge("size", 1)));
+            status.metrics.add(new Metric.Keyed(key, new Metric.Gauge("size", 1)));
         }
-        assertThat(PrometheusReport.metrics(facts) + ask("mntr"))
+        assertThat(PrometheusReport.metrics(status) + ask("mntr"))
                 .contains("key=\"b\"")
                 .doesNotContain("\u001b");
     }

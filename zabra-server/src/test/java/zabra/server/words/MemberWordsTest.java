@@ -19,6 +19,10 @@ import zabra.server.config.EnsembleConfig;
 import zabra.server.config.QuorumPortsConfig;
 import zabra.server.config.ServerConfig;
 import zabra.server.config.WordsConfig;
+import zabra.server.status.LearnerStatus;
+import zabra.server.status.QuorumStatus;
+import zabra.server.status.ServerStatus;
+import zabra.server.status.ServerVersion;
 
 /** What members of an ensemble of Apache ZooKeeper 3.9.5 answered in the same situation. */
 class MemberWordsTest {
@@ -31,12 +35,12 @@ class MemberWordsTest {
             version=0\
             """;
 
-    private final FakeServerFacts facts = new FakeServerFacts();
+    private final FakeServerStatus status = new FakeServerStatus();
     private final FakeMember member = new FakeMember();
 
     @BeforeEach
     void aMember() {
-        facts.member = member;
+        status.member = member;
     }
 
     private String ask(String word, long sid) {
@@ -66,17 +70,17 @@ class MemberWordsTest {
                         .withEnsemble(Optional.of(ensemble));
         int code = ByteBuffer.wrap(word.getBytes(StandardCharsets.US_ASCII)).getInt();
         return new String(
-                new FourLetterWords(facts, config).answer(code, 0), StandardCharsets.UTF_8);
+                new FourLetterWords(status, config).answer(code, 0), StandardCharsets.UTF_8);
     }
 
     @Test
     void srvrOfALeaderTellsTheSizesOfProposals() {
-        facts.mode = "leader";
-        member.leader = Optional.of(new MemberFacts.Leader(2, 1, 0, 1, 0, 87039));
+        status.mode = "leader";
+        member.leader = Optional.of(new QuorumStatus.Leader(2, 1, 0, 1, 0, 87039));
         assertThat(ask("srvr", 2))
                 .endsWith("Mode: leader\nNode count: 7\nProposal sizes last/min/max: 48/48/212\n");
         member.leader = Optional.empty();
-        facts.mode = "follower";
+        status.mode = "follower";
         assertThat(ask("srvr", 2)).endsWith("Mode: follower\nNode count: 7\n");
     }
 
@@ -110,8 +114,8 @@ class MemberWordsTest {
 
     @Test
     void mntrOfALeaderTellsWhoFollows() {
-        facts.mode = "leader";
-        member.leader = Optional.of(new MemberFacts.Leader(2, 1, 0, 1, 0, 87039));
+        status.mode = "leader";
+        member.leader = Optional.of(new QuorumStatus.Leader(2, 1, 0, 1, 0, 87039));
         assertThat(ask("mntr", 2).lines().toList())
                 .contains(
                         "zk_server_state\tleader",
@@ -135,7 +139,7 @@ class MemberWordsTest {
 
     @Test
     void mntrOfAFollowerTellsNothingThatOnlyALeaderKnows() {
-        facts.mode = "follower";
+        status.mode = "follower";
         assertThat(ask("mntr", 2))
                 .contains("zk_quorum_size\t3\n")
                 .doesNotContain("learners", "synced", "pending_syncs", "proposal_size");
@@ -154,11 +158,11 @@ class MemberWordsTest {
                         0x200001b73910000\t4000ms
                         ephemeral nodes dump:
                         """);
-        member.leader = Optional.of(new MemberFacts.Leader(0, 0, 0, 0, 0, 0));
+        member.leader = Optional.of(new QuorumStatus.Leader(0, 0, 0, 0, 0, 0));
         assertThat(ask("dump", 2)).startsWith("SessionTracker dump:\nSession Sets (0)/(0):\n");
     }
 
-    private static final class FakeMember implements MemberFacts {
+    private static final class FakeMember implements QuorumStatus {
         private final SortedMap<Long, Integer> timeouts = new TreeMap<>();
         private Optional<Leader> leader = Optional.empty();
         private Membership membership = Membership.parse(SERVERS);
@@ -194,7 +198,7 @@ class MemberWordsTest {
         }
 
         @Override
-        public List<LearnerFacts> learners() {
+        public List<LearnerStatus> learners() {
             return List.of();
         }
 
@@ -212,12 +216,12 @@ class MemberWordsTest {
         }
 
         @Override
-        public Optional<ServerFacts.Sizes> proposalBytes() {
-            return leader.map(_ -> new ServerFacts.Sizes(48, 48, 212));
+        public Optional<ServerStatus.Sizes> proposalBytes() {
+            return leader.map(_ -> new ServerStatus.Sizes(48, 48, 212));
         }
 
         @Override
-        public void disconnect(LearnerFacts learner) {}
+        public void disconnect(LearnerStatus learner) {}
 
         @Override
         public SortedMap<Long, Integer> globalSessionTimeouts() {

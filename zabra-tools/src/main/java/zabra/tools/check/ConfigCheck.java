@@ -10,11 +10,11 @@ import java.util.Optional;
 import java.util.Set;
 import zabra.network.tls.Certificates;
 import zabra.network.tls.TlsException;
-import zabra.server.Occupant;
 import zabra.server.config.ConfigException;
 import zabra.server.config.ConfigReader;
 import zabra.server.config.LoadedConfig;
 import zabra.server.config.ServerConfig;
+import zabra.server.data.OwnerProcess;
 
 /** Checks whether a server would start with a {@code zoo.cfg}. */
 final class ConfigCheck {
@@ -116,8 +116,8 @@ final class ConfigCheck {
 
     /** Reports settings that a running ZooKeeper has only on its command line. */
     private void flags(LoadedConfig loaded) {
-        Optional<Occupant> occupant =
-                Occupant.of(loaded.config().dirs()).filter(Occupant::isZooKeeper);
+        Optional<OwnerProcess> occupant =
+                OwnerProcess.of(loaded.config().dirs()).filter(OwnerProcess::isZooKeeper);
         if (occupant.isEmpty()) {
             return;
         }

@@ -13,10 +13,10 @@ import zabra.peer.durable.RecoveredState;
 import zabra.protocol.Zxid;
 import zabra.protocol.snapshot.StateVisitor;
 import zabra.protocol.txn.LoggedTxn;
-import zabra.server.Occupant;
 import zabra.server.PeerLimits;
 import zabra.server.config.DataDirs;
 import zabra.server.config.ServerConfig;
+import zabra.server.data.OwnerProcess;
 import zabra.storage.EpochFiles;
 import zabra.storage.FileSystemDisk;
 import zabra.storage.Recovery;
@@ -43,7 +43,7 @@ final class DirectoryCheck {
 
     private final DataDirs dirs;
     private final Optional<ServerConfig> config;
-    private final Optional<Occupant> occupant;
+    private final Optional<OwnerProcess> occupant;
     private final CheckReport report;
 
     /**
@@ -52,7 +52,7 @@ final class DirectoryCheck {
     DirectoryCheck(
             DataDirs dirs,
             Optional<ServerConfig> config,
-            Optional<Occupant> occupant,
+            Optional<OwnerProcess> occupant,
             CheckReport report) {
         this.dirs = dirs;
         this.config = config;

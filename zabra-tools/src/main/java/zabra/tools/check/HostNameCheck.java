@@ -3,8 +3,8 @@ package zabra.tools.check;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import zabra.server.Occupant;
 import zabra.server.config.LoadedConfig;
+import zabra.server.data.OwnerProcess;
 
 /** Reports a blocker if ZooKeeper verifies the host names of other servers and Zabra would not. */
 final class HostNameCheck {
@@ -26,7 +26,7 @@ final class HostNameCheck {
             return;
         }
         Stream<String> local =
-                Occupant.of(loaded.config().dirs()).filter(Occupant::isZooKeeper).stream()
+                OwnerProcess.of(loaded.config().dirs()).filter(OwnerProcess::isZooKeeper).stream()
                         .flatMap(process ->
                                 JAR.matcher(String.join(" ", process.arguments())).results())
                         .map(jar -> jar.group(1));

@@ -7,11 +7,11 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import zabra.consensus.quorum.Membership;
-import zabra.server.Occupant;
 import zabra.server.config.DataDirs;
 import zabra.server.config.EnsembleConfig;
 import zabra.server.config.LoadedConfig;
 import zabra.server.config.ServerConfig;
+import zabra.server.data.OwnerProcess;
 import zabra.tools.connect.ClientSettings;
 import zabra.tools.connect.Connector;
 import zabra.tools.connect.ServerAddress;
@@ -37,7 +37,7 @@ public final class Preflight {
         if (loaded.isPresent()) {
             ServerConfig config = loaded.get().config();
             DataDirs dirs = config.dirs();
-            new DirectoryCheck(dirs, Optional.of(config), Occupant.of(dirs), report).check();
+            new DirectoryCheck(dirs, Optional.of(config), OwnerProcess.of(dirs), report).check();
             List<String> versions =
                     offline || ServerAddress.of(config).isEmpty()
                             ? List.of()
@@ -73,7 +73,7 @@ public final class Preflight {
     /** Checks a dataDir and its dataLogDir. */
     public CheckReport checkData(Path data, Path log) {
         DataDirs dirs = new DataDirs(data, log, false);
-        new DirectoryCheck(dirs, Optional.empty(), Occupant.of(dirs), report).check();
+        new DirectoryCheck(dirs, Optional.empty(), OwnerProcess.of(dirs), report).check();
         return report;
     }
 

@@ -1,0 +1,110 @@
+package zabra.cli.launcher;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.spi.IThrowableProxy;
+import ch.qos.logback.classic.spi.LoggerContextListener;
+import ch.qos.logback.classic.spi.LoggingEvent;
+import ch.qos.logback.classic.spi.StackTraceElementProxy;
+import ch.qos.logback.classic.turbo.TurboFilter;
+import ch.qos.logback.core.spi.FilterReply;
+import java.util.Arrays;
+import org.slf4j.Marker;
+import zabra.protocol.Printable;
+import zabra.server.audit.AuditLog;
+
+/**
+ * Escapes control characters in every message and exception before an appender gets them. So no log
+ * statement has to know which of its values come from a client, and the rule also holds with an
+ * operator's {@code logback.xml}. Any thread.
+ */
+final class EscapingFilter extends TurboFilter implements LoggerContextListener {
+    private EscapingFilter() {}
+
+    static void install(LoggerContext context) {
+        EscapingFilter filter = new EscapingFilter();
+        context.addListener(filter);
+        filter.onReset(context);
+    }
+
+    @Override
+    public FilterReply decide(
+            Marker marker,
+            Logger logger,
+            Level level,
+            String format,
+            Object[] values,
+            Throwable thrown) {
+        // The audit log escapes each field, and needs the tabs between them.
+        if ((format == null && thrown == null)
+                || !level.isGreaterOrEqual(logger.getEffectiveLevel())
+                || logger.getName().equals(AuditLog.LOGGER)) {
+            return FilterReply.NEUTRAL;
+        }
+        LoggingEvent event = new LoggingEvent(Logger.FQCN, logger, level, format, thrown, values);
+        String message = String.valueOf(event.getFormattedMessage());
+        if (isSafe(message) && isSafe(event.getThrowableProxy())) {
+            return FilterReply.NEUTRAL;
+        }
+        logger.callAppenders(
+                new LoggingEvent(
+                        Logger.FQCN,
+                        logger,
+                        level,
+                        Printable.line(message),
+                        escaped(event.getThrowableProxy()),
+                        null));
+        return FilterReply.DENY;
+    }
+
+    private static boolean isSafe(String text) {
+        return text == null || Printable.line(text).equals(text);
+    }
+
+    private static boolean isSafe(IThrowableProxy thrown) {
+        return thrown == null
+                || (isSafe(thrown.getMessage())
+                        && isSafe(thrown.getCause())
+                        && Arrays.stream(thrown.getSuppressed()).allMatch(EscapingFilter::isSafe));
+    }
+
+    private static Throwable escaped(IThrowableProxy thrown) {
+        if (thrown == null) {
+            return null;
+        }
+        Throwable copy =
+                new Throwable(
+                        Printable.line(thrown.getClassName() + ": " + thrown.getMessage()),
+                        escaped(thrown.getCause()));
+        copy.setStackTrace(
+                Arrays.stream(thrown.getStackTraceElementProxyArray())
+                        .map(StackTraceElementProxy::getStackTraceElement)
+                        .toArray(StackTraceElement[]::new));
+        for (IThrowableProxy suppressed : thrown.getSuppressed()) {
+            copy.addSuppressed(escaped(suppressed));
+        }
+        return copy;
+    }
+
+    /** Logback removes all filters when it reads a changed {@code logback.xml}. */
+    @Override
+    public void onReset(LoggerContext context) {
+        start();
+        context.addTurboFilter(this);
+    }
+
+    @Override
+    public boolean isResetResistant() {
+        return true;
+    }
+
+    @Override
+    public void onStart(LoggerContext context) {}
+
+    @Override
+    public void onStop(LoggerContext context) {}
+
+    @Override
+    public void onLevelChange(Logger logger, Level level) {}
+}

@@ -1,0 +1,165 @@
+package zabra.cli.launcher;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.net.BindException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import zabra.cli.terminal.Failure;
+import zabra.network.client.ClientPortOptions;
+import zabra.network.client.EventLoops;
+import zabra.network.http.HttpBindException;
+import zabra.network.quorum.QuorumBindException;
+import zabra.server.PeerLimits;
+import zabra.server.config.ConfigException;
+import zabra.server.config.ConfigReader;
+import zabra.server.config.LoadedConfig;
+import zabra.server.config.ServerConfig;
+import zabra.server.run.ServerExit;
+import zabra.server.run.StartException;
+import zabra.server.status.ServerVersion;
+import zabra.storage.StorageException;
+
+/**
+ * The server of this process, from its configuration to the exit code. It knows nothing of options,
+ * because a start without any does not load what reads them: see {@code Main#execute}.
+ */
+public final class ForegroundServer {
+    private ForegroundServer() {}
+
+    /**
+     * Runs it until it ends, or the process does.
+     *
+     * @param file null where the overrides say everything
+     * @param overrides {@code KEY=VALUE}, over what the file says
+     * @param untilEof whether the end of standard input ends the process
+     * @return the exit code; where it did not start, the reason is in the log and in {@code err}
+     */
+    public static int run(Path file, List<String> overrides, boolean untilEof, PrintWriter err) {
+        ShutdownHook running = ShutdownHook.announced();
+        try {
+            return run(running, file, overrides, untilEof, err);
+        } finally {
+            running.forgetUnlessStarted();
+        }
+    }
+
+    private static int run(
+            ShutdownHook running,
+            Path file,
+            List<String> overrides,
+            boolean untilEof,
+            PrintWriter err) {
+        List<String> problems = new ArrayList<>();
+        LoadedConfig loaded = read(file, overrides, err, problems);
+        if (loaded == null) {
+            if (settleLog(file).isEmpty()) {
+                problems.forEach(LoggerFactory.getLogger(LogConfigurator.START_LOGGER)::error);
+            }
+            return ServerExit.INVALID.number();
+        }
+        if (untilEof) {
+            Thread watch = new Thread(ForegroundServer::exitAtEof, "standard input");
+            watch.setDaemon(true);
+            watch.start();
+        }
+        // LogConfigurator reads it when something is logged first.
+        loaded.config()
+                .ensemble()
+                .ifPresent(member -> System.setProperty("zabra.myid", Long.toString(member.sid())));
+        Optional<String> trouble = settleLog(file);
+        if (trouble.isPresent()) {
+            // There is no log that could tell it.
+            err.println("zabra: " + trouble.get());
+            return ServerExit.INVALID.number();
+        }
+        return serve(running, loaded, err);
+    }
+
+    private static Optional<String> settleLog(Path file) {
+        return LogSettings.settle(file, System.getenv(LogConfigurator.DIRECTORY));
+    }
+
+    /**
+     * The configuration; null where there are mistakes in it, which {@code err} was told.
+     *
+     * @param problems takes the mistakes, too
+     */
+    public static LoadedConfig read(
+            Path file, List<String> overrides, PrintWriter err, List<String> problems) {
+        try {
+            return ConfigReader.ofThisProcess().read(file, overrides);
+        } catch (ConfigException e) {
+            err.println("Invalid config, exiting abnormally");
+            e.problems().forEach(problem -> err.println("  " + problem));
+            problems.addAll(e.problems());
+            return null;
+        }
+    }
+
+    /** The shutdown hook closes the server, and says with which code the process ends. */
+    private static void exitAtEof() {
+        try {
+            while (System.in.read() >= 0) {
+                // What comes is nobody's.
+            }
+        } catch (IOException e) {
+            LoggerFactory.getLogger(ForegroundServer.class).debug("Standard input broke", e);
+        }
+        System.exit(ServerExit.STOPPED.number());
+    }
+
+    private static int serve(ShutdownHook running, LoadedConfig loaded, PrintWriter err) {
+        Logger log = LoggerFactory.getLogger(ForegroundServer.class);
+        log.info("Zabra {}", ServerVersion.CURRENT.asReference());
+        loaded.warnings().forEach(log::warn);
+        PeerLimits.warnings(loaded.config(), Runtime.getRuntime().maxMemory()).forEach(log::warn);
+        loaded.settings().forEach(log::info);
+        ServerConfig config = loaded.withFile();
+        DnsCache.off();
+        EventLoops.disableLeakDetection();
+        try {
+            config.dirs().create();
+            return running.run(config);
+        } catch (StartException e) {
+            return failed(err, e.getMessage(), e.exit());
+        } catch (QuorumBindException e) {
+            return failed(err, e.getMessage(), ServerExit.QUORUM_PORT);
+        } catch (HttpBindException e) {
+            return failed(err, e.getMessage(), ServerExit.PAGES_PORT);
+        } catch (BindException e) {
+            return failed(err, bindFailure(config.clientPort(), e.getMessage()), ServerExit.FAILED);
+        } catch (StorageException e) {
+            log.debug("The files cannot be used", e);
+            return failed(err, e.getMessage(), ServerExit.FAILED);
+        } catch (IOException e) {
+            log.debug("The files cannot be read or written", e);
+            return failed(err, Failure.text(e), ServerExit.FAILED);
+        } catch (RuntimeException e) {
+            log.error("Unexpected exception, exiting abnormally", e);
+            return failed(err, "a bug, see its stack trace: " + e, ServerExit.FAILED);
+        }
+    }
+
+    public static String bindFailure(ClientPortOptions port, String reason) {
+        return "client port "
+                + (port.host().isEmpty() ? "" : port.host() + ":")
+                + port.port()
+                + ": "
+                + reason
+                + "; choose another clientPort, or stop the process that uses this one (ss -ltnp"
+                + " \"sport = :"
+                + port.port()
+                + "\" names it)";
+    }
+
+    private static int failed(PrintWriter err, String message, ServerExit exit) {
+        LoggerFactory.getLogger(LogConfigurator.START_LOGGER).error(message);
+        err.println("zabra: " + message);
+        return exit.number();
+    }
+}

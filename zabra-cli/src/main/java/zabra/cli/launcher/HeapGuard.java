@@ -1,0 +1,75 @@
+package zabra.cli.launcher;
+
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import zabra.server.run.HeapMonitor;
+
+/**
+ * Stops the growth of the tree if the heap is full of something that the memory budget does not
+ * know. Only a collection of the whole heap proves that. It starts collections and tunes the heap,
+ * so it is only for a process that runs nothing but the server.
+ */
+final class HeapGuard implements HeapMonitor.Policy {
+    private static final Logger LOG = LoggerFactory.getLogger(HeapGuard.class);
+
+    /** The default budget never takes more. */
+    private static final int FULL_PERCENT = 92;
+
+    /** Lower, so that the decision does not change with every collection. */
+    private static final int ROOM_PERCENT = 88;
+
+    /** While the heap is full, it is collected this often, or sooner after data was deleted. */
+    private static final int COLLECT_SECONDS = 60;
+
+    private Thread collecting;
+    private final HeapFreeRatio spare = new HeapFreeRatio();
+    private boolean isFull;
+
+    @Override
+    public synchronized boolean isFull(
+            long used, long max, boolean whole, LongSupplier storedBytes) {
+        spare.used(used);
+        long percent = used * 100 / max;
+        if (!isFull && whole && percent >= FULL_PERCENT) {
+            isFull = true;
+            LOG.warn(
+                    "The heap is nearly full: {} of {} MiB in use after a collection. While this"
+                            + " server leads or stands alone, it refuses creates and larger data"
+                            + " (SystemError) until less than {} % are in use. Delete data, or give"
+                            + " this server more memory",
+                    used >> 20, max >> 20, ROOM_PERCENT);
+
+            collecting =
+                    Thread.ofVirtual()
+                            .name("zabra-heap")
+                            .start(() -> collectAfterDeletes(storedBytes, max / 50));
+        } else if (isFull && percent < ROOM_PERCENT) {
+            isFull = false;
+            LOG.warn("The heap has room again: {} of {} MiB", used >> 20, max >> 20);
+            collecting.interrupt();
+        }
+        return isFull;
+    }
+
+    /**
+     * A server that refuses writes makes little garbage, so no collection would show that there is
+     * room again.
+     */
+    private static void collectAfterDeletes(LongSupplier storedBytes, long deletedBytes) {
+        try {
+            while (true) {
+                long before = storedBytes.getAsLong();
+                for (int i = 0;
+                        i < COLLECT_SECONDS && before - storedBytes.getAsLong() < deletedBytes;
+                        i++) {
+                    TimeUnit.SECONDS.sleep(1);
+                }
+                System.gc();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

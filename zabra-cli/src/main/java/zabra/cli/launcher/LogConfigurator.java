@@ -1,0 +1,133 @@
+package zabra.cli.launcher;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.encoder.JsonEncoder;
+import ch.qos.logback.classic.filter.ThresholdFilter;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.classic.util.DefaultJoranConfigurator;
+import ch.qos.logback.core.ConsoleAppender;
+import ch.qos.logback.core.OutputStreamAppender;
+import ch.qos.logback.core.encoder.Encoder;
+import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
+import ch.qos.logback.core.rolling.FixedWindowRollingPolicy;
+import ch.qos.logback.core.rolling.RollingFileAppender;
+import ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy;
+import ch.qos.logback.core.status.NopStatusListener;
+import ch.qos.logback.core.util.FileSize;
+
+/**
+ * How a server logs unless there is a {@code logback.xml}; docs/operations.md lists the settings.
+ * Logback finds this class as a service.
+ *
+ * <p>It does what a {@code logback.xml} could. But to read one takes a third of a second, in which
+ * the server does nothing else.
+ */
+public final class LogConfigurator extends DefaultJoranConfigurator {
+    /** Has why a server did not start. The console has it from standard error already. */
+    public static final String START_LOGGER = "zabra.start";
+
+    /** Where files of the log are written, besides the console. */
+    public static final String DIRECTORY = "ZOO_LOG_DIR";
+
+    private static final String FILE_SIZE_MAX = "50MB";
+    private static final int OLD_FILES = 10;
+
+    @Override
+    public ExecutionStatus configure(LoggerContext context) {
+        EscapingFilter.install(context);
+        if (performMultiStepConfigurationFileSearch(false) != null) {
+            return super.configure(context);
+        }
+        // Logback would tell the console about itself.
+        context.getStatusManager().add(new NopStatusListener());
+        Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
+        root.setLevel(Level.toLevel(setting("zabra.log.level", "INFO")));
+        context.getLogger("io.netty").setLevel(Level.WARN);
+        Logger start = context.getLogger(START_LOGGER);
+        start.setAdditive(false);
+        root.addAppender(console());
+        String directory = setting(DIRECTORY, "");
+        if (!directory.isEmpty()) {
+            OutputStreamAppender<ILoggingEvent> file =
+                    file(directory + "/" + setting("ZOO_LOG_FILE", "zabra.log"));
+            root.addAppender(file);
+            start.addAppender(file);
+        }
+        return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
+    }
+
+    private ConsoleAppender<ILoggingEvent> console() {
+        ConsoleAppender<ILoggingEvent> console = new ConsoleAppender<>();
+        // Where there are files of the log, the system's journal need not have all of it, too.
+        String least = setting("ZABRA_CONSOLE_LEVEL", "");
+        if (!least.isEmpty()) {
+            ThresholdFilter filter = new ThresholdFilter();
+            filter.setLevel(least);
+            filter.start();
+            console.addFilter(filter);
+        }
+        start(console, "CONSOLE");
+        return console;
+    }
+
+    private RollingFileAppender<ILoggingEvent> file(String path) {
+        RollingFileAppender<ILoggingEvent> file = new RollingFileAppender<>();
+        file.setFile(path);
+        SizeBasedTriggeringPolicy<ILoggingEvent> size = new SizeBasedTriggeringPolicy<>();
+        size.setContext(getContext());
+        size.setMaxFileSize(FileSize.valueOf(FILE_SIZE_MAX));
+        size.start();
+        file.setTriggeringPolicy(size);
+        FixedWindowRollingPolicy names = new FixedWindowRollingPolicy();
+        names.setContext(getContext());
+        names.setParent(file);
+        names.setFileNamePattern(path + ".%i");
+        names.setMaxIndex(OLD_FILES);
+        names.start();
+        file.setRollingPolicy(names);
+        start(file, "FILE");
+        return file;
+    }
+
+    private void start(OutputStreamAppender<ILoggingEvent> appender, String name) {
+        appender.setContext(getContext());
+        appender.setName(name);
+        appender.setEncoder(encoder());
+        appender.start();
+    }
+
+    private Encoder<ILoggingEvent> encoder() {
+        if (setting("zabra.log.format", "").equals("json")) {
+            JsonEncoder json = new JsonEncoder();
+            json.setContext(getContext());
+            json.setWithFormattedMessage(true);
+            json.setWithArguments(false);
+            json.setWithContext(false);
+            json.setWithSequenceNumber(false);
+            json.start();
+            return json;
+        }
+        LogLayout line = new LogLayout(setting("zabra.myid", ""));
+        line.setContext(getContext());
+        line.start();
+        LayoutWrappingEncoder<ILoggingEvent> text = new LayoutWrappingEncoder<>();
+        text.setContext(getContext());
+        text.setLayout(line);
+        text.start();
+        return text;
+    }
+
+    /** A property of the context or of the system, or a variable of the environment. */
+    private String setting(String name, String otherwise) {
+        String value = getContext().getProperty(name);
+        if (value == null) {
+            value = System.getProperty(name);
+        }
+        if (value == null) {
+            value = System.getenv(name);
+        }
+        return value == null ? otherwise : value;
+    }
+}

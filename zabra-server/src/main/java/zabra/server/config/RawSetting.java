@@ -1,0 +1,34 @@
+package zabra.server.config;
+
+/**
+ * A key and its trimmed value, with the place where it was set.
+ *
+ * @param origin for messages: {@code zoo.cfg:12}, {@code environment}
+ * @param note a surprising property of this line; empty for none
+ * @param behindMark whether a byte-order mark hides the key from ZooKeeper
+ */
+record RawSetting(String name, String value, String origin, String note, boolean behindMark) {
+    RawSetting(String name, String value, String origin) {
+        this(name, value, origin, "", false);
+    }
+
+    /** The value without passwords, for messages. */
+    String shown() {
+        return Secrets.setting(name, value);
+    }
+
+    /** Why a parser refused the value. Its message may quote a password. */
+    String mistake(Exception refusal) {
+        return shown().equals(value) ? refusal.getMessage() : "not of that form";
+    }
+
+    /** Where it was given, and the key. */
+    String place() {
+        return origin + ": " + name;
+    }
+
+    /** Ends a complaint about the line: what may be the reason. */
+    String hint() {
+        return note.isEmpty() ? "" : "; " + note;
+    }
+}

@@ -1,0 +1,67 @@
+package zabra.server.data;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import zabra.server.config.DataDirs;
+import zabra.storage.DirectoryLock;
+import zabra.storage.FileSystemDisk;
+import zabra.storage.StorageException;
+
+/** Locks the data directories, so that no second server can use them. */
+public final class DirectoryLocks implements Closeable {
+    private final List<DirectoryLock> locks = new ArrayList<>();
+
+    private DirectoryLocks() {}
+
+    /**
+     * Takes the directories of snapshots and logs; makes them where they are missing and may be
+     * made.
+     *
+     * @throws StorageException where another server has one
+     */
+    public static DirectoryLocks take(DataDirs dirs) throws IOException {
+        Optional<OwnerProcess> zooKeeper = OwnerProcess.zooKeeper(dirs);
+        if (zooKeeper.isPresent()) {
+            throw new StorageException(
+                    StorageException.Kind.MISPLACED,
+                    dirs.data()
+                            + ": "
+                            + zooKeeper.get()
+                            + " uses this directory. Stop it first: two servers would spoil each"
+                            + " other's log");
+        }
+        DirectoryLocks taken = new DirectoryLocks();
+        Set<Path> directories = new LinkedHashSet<>();
+        directories.add(dirs.snapshotFiles());
+        directories.add(dirs.logFiles());
+        boolean done = false;
+        try {
+            for (Path directory : directories) {
+                taken.locks.add(
+                        DirectoryLock.take(
+                                new FileSystemDisk(directory, dirs.autocreate()).directory()));
+            }
+            taken.locks.getFirst().noteLogs(dirs.logFiles());
+            done = true;
+            return taken;
+        } finally {
+            if (!done) {
+                taken.close();
+            }
+        }
+    }
+
+    /** Lets others in; when nothing writes any more. Idempotent. */
+    @Override
+    public void close() throws IOException {
+        for (DirectoryLock lock : locks.reversed()) {
+            lock.close();
+        }
+    }
+}

@@ -1,0 +1,324 @@
+package zabra.server.data;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicLong;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import zabra.consensus.quorum.Membership;
+import zabra.consensus.zab.ZabState;
+import zabra.peer.durable.DurableStep;
+import zabra.peer.durable.DurableSteps;
+import zabra.peer.durable.RecoveredMembership;
+import zabra.peer.durable.RecoveredState;
+import zabra.peer.durable.StepResult;
+import zabra.peer.exchange.TreeLock;
+import zabra.peer.network.DiskSyncStorage;
+import zabra.peer.replica.Replica;
+import zabra.protocol.Zxid;
+import zabra.server.config.ConfigUpdate;
+import zabra.server.config.EnsembleConfig;
+import zabra.server.config.ServerConfig;
+import zabra.server.events.ServerEvents;
+import zabra.server.run.DiskStats;
+import zabra.server.run.Fatal;
+import zabra.server.run.HeapLayout;
+import zabra.server.run.JournalThread;
+import zabra.server.run.ParallelRecovery;
+import zabra.server.run.ServerExit;
+import zabra.server.run.SnapshotThread;
+import zabra.server.run.StartException;
+import zabra.storage.Disk;
+import zabra.storage.EpochFiles;
+import zabra.storage.MembershipFiles;
+import zabra.storage.Recovery;
+import zabra.storage.ReplacedData;
+import zabra.storage.Snapshots;
+import zabra.storage.StorageException;
+import zabra.storage.TxnLog;
+import zabra.storage.UnfinishedCopy;
+import zabra.tree.ChunkLayout;
+import zabra.tree.DataTree;
+
+/** Recovers the tree from disk, and owns the threads that write the log and the snapshots. */
+public final class ServerStorage {
+    private static final Logger LOG = LoggerFactory.getLogger(ServerStorage.class);
+
+    private final ServerConfig config;
+    private final DiskFactory disks;
+    private final DiskStats stats = new DiskStats();
+    private final Disk snapshotDisk;
+    private final Disk logDisk;
+    private final Snapshots files;
+    private final EpochFiles epochs;
+    private final MembershipFiles memberships;
+    private final DataTree tree;
+    private final ChunkLayout chunks;
+    private final long seed;
+    private final Recovery.Recovered recovered;
+    private final JournalThread journal;
+    private final SnapshotThread snapshots;
+    private boolean writing;
+    private boolean journalStopped;
+
+    /** The last transaction that is safe: the journal's thread writes it, any reads it. */
+    private final AtomicLong durable = new AtomicLong();
+
+    /**
+     * Recovers.
+     *
+     * @throws IOException where a disk cannot be read or written
+     * @throws StorageException where files are damaged, or contradict each other
+     */
+    public ServerStorage(ServerConfig config, DiskFactory disks, ServerEvents events, Fatal fatal)
+            throws IOException {
+        this.config = config;
+        this.disks = disks;
+        config.storage().compression().load();
+        snapshotDisk = disk(config.dirs().snapshotFiles());
+        boolean oneDirectory = config.dirs().logFiles().equals(config.dirs().snapshotFiles());
+        logDisk = oneDirectory ? snapshotDisk : disk(config.dirs().logFiles());
+        epochs = new EpochFiles(snapshotDisk);
+        memberships = new MembershipFiles(snapshotDisk);
+        chunks = HeapLayout.ofThisJvm();
+        // A seed that clients cannot know: names cannot be made to collide.
+        seed = ThreadLocalRandom.current().nextLong();
+        tree = emptyTree();
+        boolean digests = config.tree().tree().digest();
+        Path data = config.dirs().data();
+        Disk home = Files.isWritable(data) ? disk(data) : snapshotDisk;
+        ReplacedData replaced = new ReplacedData(snapshotDisk, logDisk, home, LOG::warn);
+        UnfinishedCopy.discard(
+                snapshotDisk,
+                logDisk,
+                () -> replaced.save("The file \"copying\" marks the data as incomplete"));
+        Recovery recovery =
+                new Recovery(
+                        snapshotDisk,
+                        logDisk,
+                        disk(config.dirs().log()),
+                        config.storage().recovery());
+        RecoveredState state = new RecoveredState(tree, digests);
+        recovered = recover(recovery, state);
+        durable.set(recovered.lastZxid());
+        events.countDigestMismatches(state.mismatches());
+        stats.snapshotsDamaged(state.damagedSnapshots());
+        files = new Snapshots(snapshotDisk, logDisk, config.storage().compression(), digests);
+        TxnLog log = new TxnLog(logDisk, config.storage().log());
+        journal =
+                new JournalThread(
+                        log,
+                        new DurableSteps(
+                                log,
+                                files,
+                                replaced,
+                                epochs,
+                                memberships,
+                                recovery,
+                                digests,
+                                this::emptyTree),
+                        config.storage().fsyncWarningMillis(),
+                        stats,
+                        fatal);
+        snapshots =
+                new SnapshotThread(
+                        files,
+                        config.purge().retain(),
+                        config.purge().intervalHours() * 3_600_000L,
+                        stats,
+                        fatal);
+    }
+
+    private Disk disk(Path directory) throws IOException {
+        return disks.open(directory, config.dirs().autocreate());
+    }
+
+    private Recovery.Recovered recover(Recovery recovery, RecoveredState state) throws IOException {
+        long start = System.nanoTime();
+        TimedRecovery timed = new TimedRecovery(state);
+        Recovery.Recovered found = ParallelRecovery.recover(recovery, timed);
+        stats.recovered(timed.snapshotNanos(), timed.logNanos(), found.txnCount());
+        LOG.info(
+                "Recovered {} from snapshot {} and {} transactions: {} znodes, {} sessions, {} ms",
+                Zxid.toString(found.lastZxid()),
+                found.snapshotZxid() < 0 ? "none" : Zxid.toString(found.snapshotZxid()),
+                found.txnCount(),
+                tree.znodeCount(),
+                tree.sessions().size(),
+                (System.nanoTime() - start) / 1_000_000);
+        return found;
+    }
+
+    /** Prepares what a server that stands alone must find: all that was recovered is history. */
+    public void beginAlone() throws IOException {
+        if (recovered.lastZxid() < 0) {
+            throw new StorageException(
+                    StorageException.Kind.MISSING,
+                    config.dirs().data()
+                            + " holds no data and db.autocreate is false: restore the data, or"
+                            + " create an empty file named initialize in "
+                            + config.dirs().log()
+                            + " to begin with an empty database");
+        }
+        if (recovered.snapshotZxid() < 0) {
+            writeFirst(tree);
+        } else if (recovered.txnCount() > 0) {
+            snapshots.save(tree.image());
+        }
+    }
+
+    /** Logs must never lie beside no snapshot at all, so this one cannot wait. */
+    private void writeFirst(DataTree state) throws IOException {
+        try {
+            files.write(state.image());
+        } catch (IOException e) {
+            throw new StartException(
+                    ServerExit.SNAPSHOT,
+                    "the first snapshot cannot be written: " + e.getMessage(),
+                    e);
+        }
+    }
+
+    /**
+     * Prepares what a member of an ensemble must find. What its log ends with may not be history,
+     * so it is in no snapshot yet.
+     *
+     * @return what it brings along
+     */
+    public ZabState beginMember(EnsembleConfig member) throws IOException {
+        if (recovered.lastZxid() >= 0) {
+            if (recovered.snapshotZxid() < 0) {
+                writeFirst(emptyTree());
+            }
+        } else if (!member.observer()) {
+            files.expectCopy();
+            LOG.warn(
+                    "No data: this server does not vote until it has copied the state of the"
+                            + " others{}",
+                    member.mayBegin()
+                            ? ", or until every voter has reported that it has no data"
+                            : "");
+        }
+        EpochFiles.Epochs found = epochs.load(recovered.lastZxid());
+        Optional<Membership> proposed = proposed(member);
+        long epoch = Zxid.epoch(proposed.orElse(member.membership()).version());
+        if (epoch > found.accepted()) {
+            // The data was lost, and the list of members was not. Versions of that list must grow.
+            epochs.writeAccepted(epoch);
+        }
+        return new ZabState(
+                recovered.lastZxid(),
+                tree.lastZxid(),
+                Math.max(found.accepted(), epoch),
+                found.current(),
+                member.mayBegin(),
+                proposed);
+    }
+
+    /**
+     * A change of the members that was logged, and was not known to be committed. Data that comes
+     * from a ZooKeeper has it beside the configuration.
+     */
+    private Optional<Membership> proposed(EnsembleConfig member) throws IOException {
+        return memberships.read().isPresent() || member.update().isEmpty()
+                ? RecoveredMembership.proposed(memberships, recovered.lastZxid())
+                : ConfigUpdate.proposed(member.update().get(), member.membership());
+    }
+
+    /** The state recovered. */
+    public DataTree tree() {
+        return tree;
+    }
+
+    public JournalThread journal() {
+        return journal;
+    }
+
+    public SnapshotThread snapshots() {
+        return snapshots;
+    }
+
+    /** Where the snapshot of this transaction is, once it is written. */
+    Path snapshotFile(long zxid) {
+        return config.dirs().snapshotFiles().resolve(files.fileName(zxid));
+    }
+
+    /** A tree that may take the place of the one that serves. */
+    DataTree emptyTree() {
+        return new DataTree(config.tree().tree(), chunks, seed);
+    }
+
+    /**
+     * What is read for learners.
+     *
+     * @param treeLock of the tree that serves
+     */
+    public DiskSyncStorage syncStorage(double historyShare, TreeLock treeLock) {
+        int znodeBytesMax = config.tree().prepare().txnBytesMax();
+        return new DiskSyncStorage(
+                snapshotDisk,
+                logDisk,
+                files,
+                historyShare,
+                () -> treeLock.read(tree::snapshotBytes),
+                durable::get,
+                this::emptyTree,
+                znodeBytesMax);
+    }
+
+    public DiskStats stats() {
+        return stats;
+    }
+
+    /** Starts the threads that write. */
+    public void start(Replica replica) {
+        writing = true;
+        journal.start(
+                zxid -> {
+                    durable.set(zxid);
+                    replica.durable(zxid);
+                },
+                (step, result) -> {
+                    performed(step, result);
+                    replica.performed(step, result);
+                });
+        snapshots.start();
+    }
+
+    /** Finishes the log, unless its disk hangs. The replica must have stopped. */
+    public void stopJournal() throws InterruptedException {
+        journalStopped = journal.stop();
+        if (!journalStopped) {
+            LOG.error(
+                    "Stopping without the last writes to the transaction log, because its disk"
+                            + " stands still. Nothing that was acknowledged is lost");
+        }
+    }
+
+    /** Lets a running snapshot finish. It does not wait for a disk that hangs. */
+    public void stopSnapshots() throws InterruptedException {
+        if (journalStopped) {
+            snapshots.stop();
+            writing = false;
+        }
+    }
+
+    /** Whether a thread may still write. The directories must then stay locked. */
+    public boolean isWriting() {
+        return writing;
+    }
+
+    private void performed(DurableStep step, StepResult outcome) {
+        switch (step) {
+            case DurableStep.Truncate(long zxid, _) when outcome.done() -> durable.set(zxid);
+            case DurableStep.Install(long zxid, _, _, _) -> durable.set(zxid);
+            case DurableStep.Admit _ -> durable.compareAndSet(-1, 0);
+            default -> {
+                // The history is what it was.
+            }
+        }
+    }
+}

@@ -1,0 +1,2 @@
+/** The data directories: locks, ownership, recovery, and snapshots on request. */
+package zabra.server.data;

@@ -1,0 +1,115 @@
+package zabra.server.ensemble;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import zabra.network.client.ClientListener;
+import zabra.peer.Peer;
+import zabra.peer.connection.ClientConnection;
+import zabra.peer.ensemble.LiveMembership;
+import zabra.peer.port.Clock;
+
+/**
+ * Disconnects the clients that {@link RebalancePolicy} says should move, once a second: always, or
+ * after an operator has asked for it, until no more have to move.
+ */
+public final class ClientRebalancer implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ClientRebalancer.class);
+
+    private final RebalancePolicy spread = new RebalancePolicy();
+    private final ClientListener listener;
+    private final Peer peer;
+    private final LiveMembership members;
+    private final Clock clock;
+    private final boolean always;
+    private volatile boolean asked;
+    private int movedSoFar;
+    private final ScheduledExecutorService timer =
+            Executors.newSingleThreadScheduledExecutor(
+                    Thread.ofPlatform().name("client spread").daemon().factory());
+
+    /**
+     * @param always whether it needs no operator to ask
+     */
+    public ClientRebalancer(
+            ClientListener listener,
+            Peer peer,
+            LiveMembership members,
+            Clock clock,
+            boolean always) {
+        this.listener = listener;
+        this.peer = peer;
+        this.members = members;
+        this.clock = clock;
+        this.always = always;
+    }
+
+    public void start() {
+        timer.scheduleWithFixedDelay(this::work, 1, 1, TimeUnit.SECONDS);
+    }
+
+    /** An operator asks for it. Returns how many clients are here, and how many would be fair. */
+    public Map<String, Integer> ask() {
+        asked = true;
+        return Map.of("clients", movable().size(), "share", sessions() / Math.max(1, servers()));
+    }
+
+    /** Those whose sessions all servers know. A local session would be lost. */
+    private List<ClientConnection> movable() {
+        return peer.readTree(tree -> {
+            Map<Long, Integer> known = tree.sessions();
+            return listener.connections().stream()
+                    .filter(one -> known.containsKey(one.sessionId()))
+                    .toList();
+        });
+    }
+
+    private void work() {
+        if (!always && !asked) {
+            return;
+        }
+        long now = clock.monotonicMillis();
+        List<ClientConnection> clients = movable();
+        int own = clients.size();
+        int due = spread.due(now, peer.view().serving(), own, sessions(), servers(), asked);
+        int moved = 0;
+        for (ClientConnection connection : clients) {
+            if (moved == due) {
+                break;
+            }
+            if (spread.move(connection.sessionId(), now)) {
+                listener.finish(connection);
+                moved++;
+            }
+        }
+        if (moved > 0) {
+            if (movedSoFar == 0) {
+                LOG.info("Clients move to other servers, which have fewer than the {} here", own);
+            }
+            movedSoFar += moved;
+            return;
+        }
+        asked = false;
+        if (movedSoFar > 0) {
+            LOG.info("{} clients have moved with their sessions, {} stay", movedSoFar, own);
+            movedSoFar = 0;
+        }
+    }
+
+    private int servers() {
+        return members.current().members().size();
+    }
+
+    private int sessions() {
+        return peer.readTree(tree -> tree.sessions().size());
+    }
+
+    @Override
+    public void close() {
+        timer.shutdownNow();
+    }
+}

@@ -1,0 +1,67 @@
+package zabra.server.ensemble;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import zabra.consensus.quorum.Membership;
+import zabra.server.config.ConfigUpdate;
+import zabra.server.config.EnsembleConfig;
+
+/**
+ * Writes the members of the ensemble into {@code zoo.cfg} when they change. The server also stores
+ * them in its data directory, so a failure is only logged.
+ */
+public final class ConfigFileUpdater implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ConfigFileUpdater.class);
+
+    private final Path file;
+    private final ConfigUpdate update;
+
+    /** A directory of another machine may hang. */
+    private final ExecutorService writer =
+            Executors.newSingleThreadExecutor(
+                    Thread.ofPlatform().name("zabra-config").daemon().factory());
+
+    private boolean failed;
+
+    /**
+     * @param file {@code zoo.cfg}
+     */
+    public ConfigFileUpdater(EnsembleConfig ensemble, Path file) {
+        this.file = file;
+        update = new ConfigUpdate(file, ensemble.sid(), ensemble.advertised());
+    }
+
+    /** These members are in force. Any thread; does not wait. */
+    public void changed(Membership now) {
+        writer.execute(() -> write(now));
+    }
+
+    private void write(Membership now) {
+        try {
+            if (update.write(now)) {
+                LOG.info(
+                        "{} names the members of version {}",
+                        file,
+                        Long.toHexString(now.version()));
+            }
+        } catch (IOException e) {
+            if (!failed) {
+                failed = true;
+                LOG.info(
+                        "{} stays as it is, because it cannot be changed: {}. The members of the"
+                                + " ensemble are stored in the dataDir",
+                        file,
+                        e.toString());
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        writer.shutdown();
+    }
+}

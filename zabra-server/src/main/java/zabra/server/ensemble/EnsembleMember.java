@@ -1,0 +1,252 @@
+package zabra.server.ensemble;
+
+import java.io.IOException;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import zabra.consensus.quorum.Member;
+import zabra.consensus.quorum.Membership;
+import zabra.consensus.quorum.Memberships;
+import zabra.consensus.zab.Role;
+import zabra.consensus.zab.ZabOptions;
+import zabra.consensus.zab.ZabState;
+import zabra.network.client.ClientListener;
+import zabra.network.quorum.QuorumBindException;
+import zabra.network.quorum.QuorumNetwork;
+import zabra.network.quorum.QuorumOptions;
+import zabra.network.quorum.QuorumSasl;
+import zabra.network.quorum.QuorumTls;
+import zabra.network.quorum.QuorumTlsOptions;
+import zabra.network.sasl.QuorumLogins;
+import zabra.network.sasl.QuorumSaslOptions;
+import zabra.network.tls.Certificates;
+import zabra.network.tls.TlsContext;
+import zabra.peer.Peer;
+import zabra.peer.ensemble.Ensemble;
+import zabra.peer.ensemble.LiveMembership;
+import zabra.peer.ensemble.MemberView;
+import zabra.peer.exchange.TreeLock;
+import zabra.peer.limits.MemoryLimits;
+import zabra.peer.network.ElectionOptions;
+import zabra.peer.network.LinkOptions;
+import zabra.peer.network.NetworkOptions;
+import zabra.peer.network.StrangerOptions;
+import zabra.peer.port.Clock;
+import zabra.server.config.EnsembleConfig;
+import zabra.server.config.QuorumPortsConfig;
+import zabra.server.config.ServerConfig;
+import zabra.server.data.ServerStorage;
+import zabra.server.events.QuorumMonitor;
+import zabra.server.events.ServerEvents;
+import zabra.server.run.Fatal;
+import zabra.server.run.ServerExit;
+import zabra.server.run.StartException;
+
+/** Connects a server to its ensemble: the options of Zab, the quorum port and the election port. */
+public final class EnsembleMember {
+    private static final Logger LOG = LoggerFactory.getLogger(EnsembleMember.class);
+
+    /** An election in which not every voter has spoken ends after such a silence. */
+    private static final int ELECTION_WAIT_MILLIS = 200;
+
+    /**
+     * Learners that missed more are served from the log, mostly from memory, too. What is kept here
+     * outlives the young generation where it is more than comes between two collections: each
+     * transaction is then copied twice, and has the old one marked.
+     */
+    private static final long WINDOW_BYTES_MAX = 4L << 20;
+
+    private final boolean leaderServes;
+    private final Ensemble ensemble;
+    private final QuorumNetwork network;
+
+    public EnsembleMember(
+            ServerConfig config,
+            MemoryLimits memory,
+            ServerStorage disks,
+            TreeLock treeLock,
+            ServerEvents events,
+            Certificates certificates,
+            Clock clock,
+            Fatal fatal)
+            throws IOException {
+        EnsembleConfig member = config.ensemble().orElseThrow();
+        leaderServes = member.leaderServes();
+        disks.tree()
+                .describeEnsemble(
+                        member.membership().text(),
+                        member.membership().version(),
+                        clock.wallMillis());
+        ZabState state = disks.beginMember(member);
+        LiveMembership live =
+                new LiveMembership(
+                        member.self(), new Memberships(member.membership(), state.proposed()));
+        network =
+                new QuorumNetwork(
+                        member.sid(),
+                        live::everybody,
+                        networkOptions(config, member, memory),
+                        tls(member, certificates),
+                        sasl(config, member, live),
+                        disks.syncStorage(member.historyShare(), treeLock),
+                        fatal::end);
+        events.watch(
+                new QuorumMonitor(
+                        clock,
+                        config.sessions().tickMillis(),
+                        member.sid(),
+                        live::current,
+                        network::contacts),
+                live);
+        ensemble =
+                new Ensemble(zabOptions(config, member, memory), state, network, member.clients());
+    }
+
+    private static QuorumTls tls(EnsembleConfig member, Certificates certificates) {
+        if (member.ports().tls().isEmpty()) {
+            return QuorumTls.OFF;
+        }
+        QuorumTlsOptions tls = member.ports().tls().get();
+        Supplier<TlsContext> context = certificates.of(tls.options());
+        context.get().faults(member.ownHosts()).forEach(LOG::warn);
+        return QuorumTls.of(context, tls.calls(), tls.accepts());
+    }
+
+    private static ZabOptions zabOptions(
+            ServerConfig config, EnsembleConfig member, MemoryLimits memory) {
+        return new ZabOptions(
+                member.sid(),
+                member.membership(),
+                new ZabOptions.Reconfig(
+                        member.reconfiguration(),
+                        member.votersMin(),
+                        member.ports().multiAddress()),
+                new ZabOptions.Timing(
+                        config.sessions().tickMillis(),
+                        member.initLimit(),
+                        member.syncLimit(),
+                        ELECTION_WAIT_MILLIS),
+                new ZabOptions.Sync(
+                        member.windowTxns(),
+                        WINDOW_BYTES_MAX,
+                        memory.windowBytesMax(),
+                        member.alwaysSnapshot()),
+                ZabOptions.COUNTER_MAX);
+    }
+
+    /**
+     * How servers prove who they are.
+     *
+     * @throws StartException where this server cannot prove who it is
+     */
+    private static QuorumSasl sasl(ServerConfig config, EnsembleConfig member, LiveMembership live)
+            throws StartException {
+        Optional<QuorumSaslOptions> sasl = member.ports().sasl();
+        if (sasl.isEmpty()) {
+            return QuorumSasl.OFF;
+        }
+        try {
+            return QuorumSasl.of(
+                    QuorumLogins.start(sasl.get(), () -> hosts(live.everybody())),
+                    silenceMillis(config, member));
+        } catch (IOException e) {
+            throw new StartException(ServerExit.FAILED, e.getMessage(), e);
+        }
+    }
+
+    private static Set<String> hosts(Membership membership) {
+        return membership.members().values().stream()
+                .flatMap(each -> each.endpoints().stream())
+                .map(each -> each.quorumAddress().host().toLowerCase(Locale.ROOT))
+                .collect(Collectors.toSet());
+    }
+
+    private static int silenceMillis(ServerConfig config, EnsembleConfig member) {
+        return saturated((long) config.sessions().tickMillis() * member.syncLimit());
+    }
+
+    static QuorumOptions networkOptions(
+            ServerConfig config, EnsembleConfig member, MemoryLimits memory) {
+        QuorumPortsConfig ports = member.ports();
+        int silenceMillis = silenceMillis(config, member);
+        QuorumOptions all =
+                QuorumOptions.defaults(
+                        silenceMillis,
+                        saturated(
+                                (long) config.requests().frameBytesMax()
+                                        + config.requests().recordBytesExtra()));
+        NetworkOptions defaults = all.connections();
+        ElectionOptions election = defaults.election();
+        LinkOptions links = defaults.links();
+
+        return new QuorumOptions(
+                ports.listenOnAll(),
+                ports.bindRetries(),
+                all.bindPauseMillis(),
+                ports.connectTimeoutMillis(),
+                new NetworkOptions(
+                        new StrangerOptions(
+                                defaults.electionStrangers().max(),
+                                ports.handshakeTimeoutMillis() > 0
+                                        ? ports.handshakeTimeoutMillis()
+                                        : silenceMillis),
+                        defaults.quorumStrangers(),
+                        new ElectionOptions(
+                                ports.multiAddress(),
+                                ports.connectTimeoutMillis(),
+                                silenceMillis,
+                                election.redialMinMillis(),
+                                election.redialMaxMillis(),
+                                election.unknownServersMax()),
+                        new LinkOptions(
+                                links.linksMax(),
+                                links.messageBytesMax(),
+                                memory.linkBytesMax(),
+                                Math.min(links.syncQueuedBytesMax(), memory.directBytes() / 4),
+                                Math.min(links.unreadBytesMax(), memory.linkInputBytesMax()))));
+    }
+
+    private static int saturated(long value) {
+        return (int) Math.min(value, Integer.MAX_VALUE);
+    }
+
+    /** What the peer is made of. */
+    public Ensemble ensemble() {
+        return ensemble;
+    }
+
+    /**
+     * Listens for the other servers; before the replica thread runs.
+     *
+     * @throws QuorumBindException where one of the two ports cannot be bound
+     */
+    public void start(Peer peer) throws QuorumBindException {
+        network.start(peer.ensemble());
+    }
+
+    /** Listens for the other servers at other addresses. */
+    void move(Member self) {
+        network.move(self);
+    }
+
+    /** It plays another part: with {@code leaderServes=no} a leader has no clients. */
+    public void changed(MemberView view, ClientListener listener) {
+        boolean alone = !leaderServes && view.role() == Role.LEADING;
+        if (alone && view.serving()) {
+            LOG.info("Clients connect to other servers, because this one leads (leaderServes=no)");
+        }
+        listener.turnAway(alone);
+        if (view.serving()) {
+            FailoverWarmUp.begin();
+        }
+    }
+
+    /** Closes all connections to other servers; after the replica thread has ended. */
+    public void stop() {
+        network.stop();
+    }
+}

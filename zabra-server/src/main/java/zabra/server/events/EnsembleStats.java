@@ -1,0 +1,191 @@
+package zabra.server.events;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import zabra.consensus.zab.Role;
+import zabra.peer.ensemble.MemberView;
+import zabra.peer.port.Clock;
+import zabra.peer.stats.Distribution;
+import zabra.server.status.Metric;
+import zabra.server.status.ServerStatus.Sizes;
+
+/**
+ * Counts and logs the elections, outages and proposals of a member. The replica thread writes. Any
+ * thread reads, and may see numbers of slightly different moments.
+ */
+public final class EnsembleStats {
+    private static final Logger LOG = LoggerFactory.getLogger(EnsembleStats.class);
+
+    private final Clock clock;
+    private final Distribution elections = new Distribution();
+    private final Distribution unavailable = new Distribution();
+    private final Distribution leaderUnavailable = new Distribution();
+    private final Distribution followerSyncs = new Distribution();
+    private final Distribution observerSyncs = new Distribution();
+    private MemberView known = MemberView.LOOKING;
+    private long lookingSince;
+    private volatile long electionMillis;
+    private long roleSince;
+    private long idleSince;
+    private volatile long servingSince;
+    private final LongAdder lostLearners = new LongAdder();
+    private final CountSinceReset lostLearnerCount = new CountSinceReset(lostLearners::sum);
+    private final LongAdder lookings = new LongAdder();
+    private final CountSinceReset lookingCount = new CountSinceReset(lookings::sum);
+    private final CountByRole commits = new CountByRole();
+    private final CountByRole logged = new CountByRole();
+    private final LongAdder proposalCount = new LongAdder();
+    private volatile Sizes proposals = Sizes.NONE;
+    private volatile boolean resetWanted;
+
+    EnsembleStats(Clock clock) {
+        this.clock = clock;
+        lookingSince = clock.monotonicMillis();
+        idleSince = lookingSince;
+    }
+
+    /** This server is a member of an ensemble: it looks for a leader. */
+    void begin() {
+        lookings.increment();
+    }
+
+    /** Transactions applied, by the role in which. */
+    public CountByRole commits() {
+        return commits;
+    }
+
+    /** Transactions logged, by the same. */
+    public CountByRole logged() {
+        return logged;
+    }
+
+    /** As {@link zabra.peer.port.PeerEvents#memberChanged}. */
+    void changed(MemberView now, String because) {
+        commits.changed(now.role() == Role.LEADING);
+        logged.changed(now.role() == Role.LEADING);
+        MemberView before = known;
+        known = now;
+        long millis = clock.monotonicMillis();
+        if (before.serving() && !now.serving()) {
+            idleSince = millis;
+        }
+        if (now.role() == Role.LOOKING) {
+            looking(millis, because);
+        } else if (before.role() == Role.LOOKING) {
+            decided(now, millis);
+        }
+        if (now.serving() && !before.serving()) {
+            serving(now, millis);
+        }
+    }
+
+    private void looking(long millis, String because) {
+        lookingSince = millis;
+        lookings.increment();
+        LOG.info("LOOKING: {}", because);
+    }
+
+    private void decided(MemberView now, long millis) {
+        roleSince = millis;
+        electionMillis = millis - lookingSince;
+        if (now.role() != Role.OBSERVING) {
+            elections.add(electionMillis);
+        }
+        LOG.info(
+                "{} - LEADER ELECTION TOOK - {} MS; server {} was elected",
+                now.role(),
+                electionMillis,
+                now.leader());
+    }
+
+    private void serving(MemberView now, long millis) {
+        servingSince = millis;
+        unavailable.add(millis - idleSince);
+        switch (now.role()) {
+            case LEADING -> leaderUnavailable.add(millis - idleSince);
+            case FOLLOWING -> followerSyncs.add(millis - roleSince);
+            case OBSERVING -> observerSyncs.add(millis - roleSince);
+            case LOOKING -> throw new IllegalStateException("serving, and " + now);
+        }
+        LOG.info(
+                "Serving clients as {}, epoch {}, after {} ms without service",
+                now.role() == Role.LEADING
+                        ? "leader"
+                        : (now.role() == Role.FOLLOWING ? "follower" : "observer")
+                                + " of server "
+                                + now.leader(),
+                now.epoch(),
+                millis - idleSince);
+    }
+
+    /** How long this server looked for a leader the last time; 0 before the first. */
+    public long electionMillis() {
+        return electionMillis;
+    }
+
+    /** A leader lost a learner that nobody had asked to stop. */
+    void lostLearner() {
+        lostLearners.increment();
+    }
+
+    /** A leader has proposed so many bytes. */
+    void proposed(int bytes) {
+        Sizes known = proposals;
+        if (resetWanted) {
+            resetWanted = false;
+            known = Sizes.NONE;
+            proposalCount.reset();
+        }
+        proposalCount.increment();
+        boolean first = known.equals(Sizes.NONE);
+        if (first || bytes != known.last() || bytes < known.min() || bytes > known.max()) {
+            proposals =
+                    new Sizes(
+                            bytes,
+                            first ? bytes : Math.min(known.min(), bytes),
+                            first ? bytes : Math.max(known.max(), bytes));
+        }
+    }
+
+    /** Sizes of proposals in bytes. */
+    public Sizes proposalBytes() {
+        return resetWanted ? Sizes.NONE : proposals;
+    }
+
+    /** How long it has served in this role. */
+    public long servingMillis() {
+        return clock.monotonicMillis() - servingSince;
+    }
+
+    public List<Metric> metrics() {
+        List<Metric> all = new ArrayList<>();
+        all.add(new Metric.Count("proposal_count", resetWanted ? 0 : proposalCount.sum()));
+        all.add(new Metric.Count("commit_count", commits.asLeader()));
+        all.add(new Metric.Count("learner_commit_received_count", commits.asLearner()));
+        all.add(new Metric.Count("learner_proposal_received_count", logged.asLearner()));
+        all.add(new Metric.Count("looking_count", lookingCount.get()));
+        all.add(new Metric.Count("lost_learner_count", lostLearnerCount.get()));
+        all.add(Metric.Summary.of("election_time", elections));
+        all.add(Metric.Summary.of("unavailable_time", unavailable));
+        all.add(Metric.Summary.of("leader_unavailable_time", leaderUnavailable));
+        all.add(Metric.Summary.of("follower_sync_time", followerSyncs));
+        all.add(Metric.Summary.of("observer_sync_time", observerSyncs));
+        return all;
+    }
+
+    /** Starts anew. Any thread. */
+    public void requestReset() {
+        resetWanted = true;
+        commits.reset();
+        logged.reset();
+        lookingCount.reset();
+        lostLearnerCount.reset();
+        for (Distribution stats :
+                List.of(elections, unavailable, leaderUnavailable, followerSyncs, observerSyncs)) {
+            stats.requestReset();
+        }
+    }
+}

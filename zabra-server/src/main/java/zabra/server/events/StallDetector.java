@@ -1,0 +1,63 @@
+package zabra.server.events;
+
+import java.lang.management.GarbageCollectorMXBean;
+import java.lang.management.ManagementFactory;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import zabra.peer.port.Clock;
+
+/**
+ * Detects that the replica did not run for seconds. Other servers and clients may have given up on
+ * it meanwhile. Replica thread only.
+ */
+final class StallDetector {
+    /** Beyond the second that may pass between two calls. */
+    private static final long NORMAL_MILLIS = 3_000;
+
+    private final Clock clock;
+    private final LongSupplier collectionMillis;
+    private boolean ticked;
+    private long lastMillis;
+    private long lastCollectionMillis;
+
+    /**
+     * @param collectionMillis how long garbage collections took so far
+     */
+    StallDetector(Clock clock, LongSupplier collectionMillis) {
+        this.clock = clock;
+        this.collectionMillis = collectionMillis;
+    }
+
+    /** For all collectors of this process. */
+    static long collectionMillis() {
+        return ManagementFactory.getGarbageCollectorMXBeans().stream()
+                .mapToLong(GarbageCollectorMXBean::getCollectionTime)
+                .sum();
+    }
+
+    /** To be called once a second; what to tell operators if it was not. */
+    Optional<String> tick() {
+        long now = clock.monotonicMillis();
+        long collected = collectionMillis.getAsLong();
+        long millis = ticked ? now - lastMillis : 0;
+        long collecting = Math.min(millis, collected - lastCollectionMillis);
+        ticked = true;
+        lastMillis = now;
+        lastCollectionMillis = collected;
+        return millis <= NORMAL_MILLIS
+                ? Optional.empty()
+                : Optional.of(
+                        "This server stood still for "
+                                + seconds(millis)
+                                + " s, "
+                                + seconds(collecting)
+                                + " s of them in garbage collections. If that is not why: was the"
+                                + " process or the machine suspended, swapped out, or without"
+                                + " CPU?");
+    }
+
+    private static String seconds(long millis) {
+        return String.format(Locale.ROOT, "%.1f", millis / 1000.0);
+    }
+}

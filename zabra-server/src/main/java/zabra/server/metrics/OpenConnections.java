@@ -1,0 +1,160 @@
+package zabra.server.metrics;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import zabra.network.client.ClientListener;
+import zabra.peer.connection.ClientConnection;
+import zabra.peer.port.Clock;
+import zabra.peer.stats.ConnectionStats;
+import zabra.protocol.Id;
+import zabra.protocol.OpCode;
+import zabra.server.config.ServerConfig;
+import zabra.server.status.ClientControl;
+import zabra.server.status.ConnectionStatus;
+import zabra.server.status.ServerStatus.Uncertified;
+import zabra.tree.acl.X509AuthProvider;
+
+/** Reads the status of the open client connections. Any thread. */
+final class OpenConnections {
+    /** How the addresses of clients on this machine begin. */
+    private static final List<String> LOCAL =
+            List.of("/127.", "/0:0:0:0:0:0:0:1", "/[0:0:0:0:0:0:0:1", "/::1", "/[::1");
+
+    private final ClientListener listener;
+    private final Clock clock;
+    private final ServerConfig config;
+
+    OpenConnections(ClientListener listener, Clock clock, ServerConfig config) {
+        this.listener = listener;
+        this.clock = clock;
+        this.config = config;
+    }
+
+    /** Those that are open, plaintext ones first. */
+    List<ConnectionStatus> all() {
+        List<ConnectionStatus> all = new ArrayList<>();
+        for (ClientConnection connection : listener.connections()) {
+            all.add(status(connection));
+        }
+        return all;
+    }
+
+    /** Of those with a session, at most so many. */
+    List<ClientControl> handles(int max) {
+        return listener.connections().stream()
+                .filter(connection -> connection.session() != null)
+                .limit(max)
+                .<ClientControl>map(connection -> new Handle(listener, connection))
+                .toList();
+    }
+
+    /** Equal where it is of the same connection. */
+    private record Handle(ClientListener listener, ClientConnection connection)
+            implements ClientControl {
+        @Override
+        public ConnectionStatus status() {
+            return OpenConnections.status(connection);
+        }
+
+        @Override
+        public void closeSession() {
+            listener.onLane(connection, ClientConnection::closeSession);
+        }
+
+        @Override
+        public void closeConnection() {
+            listener.finish(connection);
+        }
+
+        @Override
+        public void resetCounters() {
+            connection.stats().requestReset();
+        }
+    }
+
+    private static ConnectionStatus status(ClientConnection connection) {
+        ConnectionStats stats = connection.stats();
+        var session = connection.session();
+        OpCode last = stats.lastOperation();
+        return new ConnectionStatus(
+                connection.remoteAddress(),
+                new ConnectionStatus.Traffic(
+                        connection.flow().isPaused() ? 0 : 1,
+                        connection.flow().inFlight(),
+                        stats.received(),
+                        stats.sent()),
+                new ConnectionStatus.Session(
+                        connection.sessionId(),
+                        stats.establishedMillis(),
+                        session == null ? 0 : session.timeoutMillis()),
+                new ConnectionStatus.LastRequest(
+                        last == null ? "NA" : OperationName.of(last),
+                        stats.lastCxid(),
+                        stats.lastZxid(),
+                        stats.lastResponseMillis()),
+                new ConnectionStatus.LatencyMillis(
+                        stats.lastLatency(),
+                        stats.minLatency(),
+                        stats.averageLatency(),
+                        stats.maxLatency()),
+                stats.isSecure(),
+                certificate(connection));
+    }
+
+    private static Optional<String> certificate(ClientConnection connection) {
+        // No stream: there may be a hundred thousand connections.
+        for (Id identity : connection.identities()) {
+            if (identity.scheme().equals(X509AuthProvider.SCHEME)) {
+                return Optional.of(identity.id());
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Those whose client showed no certificate. */
+    Uncertified uncertified() {
+        long remote = 0;
+        long local = 0;
+        for (ClientConnection connection : listener.connections()) {
+            if (certificate(connection).isPresent()) {
+                continue;
+            }
+            if (isLocal(connection.remoteAddress())) {
+                local++;
+            } else {
+                remote++;
+            }
+        }
+        return new Uncertified(remote, local);
+    }
+
+    private static boolean isLocal(String address) {
+        for (String begin : LOCAL) {
+            if (address.startsWith(begin)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** By the wall-clock time when they count as idle, per bucket. */
+    SortedMap<Long, List<ConnectionStatus>> expiryBuckets() {
+        int tick = config.sessions().tickMillis();
+        long wallMinusMonotonic = clock.wallMillis() - clock.monotonicMillis();
+        SortedMap<Long, List<ConnectionStatus>> buckets = new TreeMap<>();
+        for (ConnectionStatus connection : all()) {
+            long heard = Math.max(connection.last().responseMillis() + wallMinusMonotonic, 0);
+            long since = Math.max(heard, connection.session().establishedMillis());
+            long timeout =
+                    connection.hasSession()
+                            ? connection.session().timeoutMillis()
+                            : config.connections().sessionlessTimeoutMillis();
+            long deadline = ((since + timeout) / tick + 1) * tick;
+            buckets.computeIfAbsent(deadline, _ -> new ArrayList<>()).add(connection);
+        }
+        return buckets;
+    }
+}

@@ -1,0 +1,85 @@
+package zabra.server.ports;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.function.Consumer;
+import zabra.network.sasl.SaslServers;
+import zabra.peer.exchange.TreeLock;
+import zabra.server.config.AuthConfig;
+import zabra.server.run.ServerExit;
+import zabra.server.run.StartException;
+import zabra.tree.DataTree;
+import zabra.tree.ZnodeView;
+import zabra.tree.acl.Acls;
+import zabra.tree.acl.AuthProvider;
+import zabra.tree.acl.DigestAuthProvider;
+import zabra.tree.acl.EnsembleAuthProvider;
+import zabra.tree.acl.IpAuthProvider;
+import zabra.tree.acl.KeyAuthProvider;
+import zabra.tree.acl.SaslAuthProvider;
+import zabra.tree.acl.X509AuthProvider;
+
+/** Creates the authentication providers and the SASL server that the configuration asks for. */
+public final class AuthProviders {
+    private AuthProviders() {}
+
+    /**
+     * @param x509 is among them where the configuration asks for it
+     * @param ensembles told which ensemble each client means that says so
+     */
+    public static Acls acls(
+            AuthConfig config,
+            X509AuthProvider x509,
+            DataTree tree,
+            TreeLock treeLock,
+            Consumer<EnsembleAuthProvider.Meant> ensembles) {
+        List<AuthProvider> providers = new ArrayList<>();
+        providers.add(new IpAuthProvider());
+        if (config.digestEnabled()) {
+            providers.add(
+                    new DigestAuthProvider(
+                            config.digestAlgorithm(),
+                            config.superDigest().isEmpty() ? null : config.superDigest()));
+        }
+        if (config.ensembleEnabled()) {
+            providers.add(new EnsembleAuthProvider(config.ensembleNames(), ensembles));
+        }
+        if (config.keyEnabled()) {
+            providers.add(new KeyAuthProvider(path -> treeLock.read(() -> data(tree, path))));
+        }
+        if (config.x509Enabled()) {
+            providers.add(x509);
+        }
+        if (config.saslEnabled()) {
+            providers.add(new SaslAuthProvider(config.anySaslUser()));
+        }
+        return new Acls(providers, config.skipAcl());
+    }
+
+    /**
+     * What logs clients in by SASL; null where no JAAS file says how.
+     *
+     * @throws StartException where the file cannot be used, or Kerberos refuses this server
+     */
+    public static SaslServers sasl(AuthConfig config) throws StartException {
+        if (config.sasl().isEmpty()) {
+            return null;
+        }
+        try {
+            return SaslServers.start(config.sasl().get());
+        } catch (IOException e) {
+            throw new StartException(ServerExit.FAILED, e.getMessage(), e);
+        }
+    }
+
+    private static byte[] data(DataTree tree, String path) {
+        ZnodeView view = new ZnodeView();
+        if (!tree.find(path, view) || view.dataLength() < 0) {
+            return null;
+        }
+        int start = view.dataOffset();
+        return Arrays.copyOfRange(view.dataArray(), start, start + view.dataLength());
+    }
+}

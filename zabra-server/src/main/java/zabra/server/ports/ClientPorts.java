@@ -1,0 +1,120 @@
+package zabra.server.ports;
+
+import java.io.IOException;
+import java.net.BindException;
+import java.util.ArrayList;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import zabra.network.client.ClientListener;
+import zabra.network.client.ClientPortOptions;
+import zabra.network.tls.Caller;
+import zabra.network.tls.Certificates;
+import zabra.network.tls.Handshakes;
+import zabra.network.tls.PortMode;
+import zabra.network.tls.TlsPort;
+import zabra.protocol.quorum.PeerAddress;
+import zabra.server.config.TlsConfig;
+import zabra.server.run.ServerExit;
+import zabra.server.run.StartException;
+import zabra.server.status.Metric;
+
+/** The ports where clients connect, by plain text and by TLS. */
+public final class ClientPorts {
+    private static final Logger LOG = LoggerFactory.getLogger(ClientPorts.class);
+
+    private final ClientPortOptions plain;
+    private final TlsConfig tls;
+    private final Certificates certificates;
+    private final Handshakes handshakes;
+
+    /** Opens no port. */
+    public ClientPorts(ClientPortOptions plain, TlsConfig tls, Certificates certificates) {
+        this.plain = plain;
+        this.tls = tls;
+        this.certificates = certificates;
+        this.handshakes = new Handshakes(tls.handshakesMax());
+    }
+
+    /**
+     * Opens them.
+     *
+     * @param serving whether clients are served at once, or wait for a quorum
+     * @throws BindException where one is taken
+     */
+    public void open(ClientListener listener, boolean serving) throws IOException {
+        String line =
+                serving
+                        ? "Serving clients on port {}{}"
+                        : "Listening for clients on port {}{}, waiting for a quorum";
+        if (plain.isListening()) {
+            PortMode mode = tls.clientPort();
+            if (mode.takesTls()) {
+                listener.start(plain, port(mode));
+            } else {
+                listener.start(plain);
+            }
+            LOG.info(
+                    line,
+                    listener.port(),
+                    switch (mode) {
+                        case PLAIN -> "";
+                        case TLS -> " by TLS";
+                        case BOTH -> " by TLS or plain text";
+                    });
+        }
+        if (tls.securePort().isListening()) {
+            try {
+                listener.startSecure(tls.securePort(), port(PortMode.TLS));
+            } catch (BindException e) {
+                throw new StartException(
+                        ServerExit.FAILED,
+                        "secureClientPort "
+                                + tls.securePort().port()
+                                + ": "
+                                + e.getMessage()
+                                + "; set another secureClientPort, or stop what listens there",
+                        e);
+            }
+            LOG.info(line, listener.securePort(), " by TLS");
+        }
+    }
+
+    /**
+     * Listens for clients at another address, and not at the old one, which may be another server's
+     * now. Clients that are connected stay.
+     *
+     * @throws IOException where that is not possible; may be tried again
+     */
+    public void move(ClientListener listener, PeerAddress address) throws IOException {
+        ClientPortOptions port =
+                new ClientPortOptions(address.port(), address.host(), plain.backlog());
+        PortMode mode = tls.clientPort();
+        if (mode.takesTls()) {
+            listener.move(port, port(mode));
+        } else {
+            listener.move(port);
+        }
+        LOG.info("Serving clients on port {}", listener.port());
+    }
+
+    private TlsPort port(PortMode mode) {
+        return new TlsPort(
+                certificates.of(tls.clients().orElseThrow()),
+                handshakes,
+                mode.takesPlain(),
+                Caller.CLIENT);
+    }
+
+    /** What there is to tell of TLS. */
+    public List<Metric> metrics() {
+        List<Metric> all = new ArrayList<>();
+        all.add(new Metric.Gauge("outstanding_tls_handshake", handshakes.outstanding()));
+        all.add(new Metric.Count("unsuccessful_handshake", handshakes.failedCount()));
+        all.add(new Metric.Count("tls_handshake_exceeded", handshakes.exceededCount()));
+        if (!certificates.isEmpty()) {
+            all.add(new Metric.Gauge("tls_certificate_days_left", certificates.daysLeft()));
+        }
+        return all;
+    }
+}

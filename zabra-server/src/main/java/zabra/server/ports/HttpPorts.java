@@ -1,0 +1,224 @@
+package zabra.server.ports;
+
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import zabra.consensus.quorum.Membership;
+import zabra.network.client.EventLoops;
+import zabra.network.http.HttpAnswer;
+import zabra.network.http.HttpBindException;
+import zabra.network.http.HttpCall;
+import zabra.network.http.HttpClient;
+import zabra.network.http.HttpLimits;
+import zabra.network.http.HttpServer;
+import zabra.network.tls.Caller;
+import zabra.network.tls.Certificates;
+import zabra.network.tls.Handshakes;
+import zabra.network.tls.PortMode;
+import zabra.network.tls.TlsContext;
+import zabra.network.tls.TlsPort;
+import zabra.peer.replica.Replica;
+import zabra.server.admin.AdminPages;
+import zabra.server.config.AdminConfig;
+import zabra.server.config.EnsembleConfig;
+import zabra.server.config.HttpConfig;
+import zabra.server.config.ServerConfig;
+import zabra.server.config.TlsConfig;
+import zabra.server.health.HealthPages;
+import zabra.server.health.Liveness;
+import zabra.server.health.StopWait;
+import zabra.server.health.VoterLists;
+import zabra.server.health.VoterPages;
+import zabra.server.prometheus.PrometheusReport;
+import zabra.server.run.Fatal;
+import zabra.server.run.JournalThread;
+import zabra.server.status.ServerStatus;
+
+/**
+ * The HTTP ports: health, metrics and the admin server. The first two open before the data is
+ * loaded and close last, so a supervisor always gets an answer.
+ */
+public final class HttpPorts implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(HttpPorts.class);
+
+    /** Supervisors and monitors are few. */
+    private static final int HANDSHAKES_MAX = 64;
+
+    /** Below what a supervisor waits for an answer; far beyond any pause of a healthy process. */
+    private static final long LOOP_TIMEOUT_MILLIS = 4_000;
+
+    /** Disks behind a network stall for many seconds and come back. */
+    private static final long DISK_TIMEOUT_MILLIS = 60_000;
+
+    /** Null until a port is asked for. */
+    private HttpServer http;
+
+    /** Of both ports; empty for plain text. */
+    private final Optional<TlsPort> tls;
+
+    private final HttpClient client;
+
+    private final HealthPages health;
+    private final HttpConfig config;
+    private final Certificates certificates;
+    private int healthPort = -1;
+    private int metricsPort = -1;
+    private int adminPort = -1;
+    private volatile ServerStatus status;
+
+    /** Opens no port. */
+    public HttpPorts(ServerConfig server, Certificates certificates, Fatal fatal) {
+        this.config = server.http();
+        this.certificates = certificates;
+        TlsConfig tls = server.tls();
+        Optional<Supplier<TlsContext>> own = tls.readers().map(certificates::of);
+        this.client =
+                own.map(context -> HttpClient.secure(context, tls.pages().takesPlain()))
+                        .orElseGet(HttpClient::plain);
+        this.tls = own.map(context -> tlsPort(context, tls.pages()));
+        this.health =
+                new HealthPages(fatal::isEnding, server.ensemble().map(EnsembleConfig::membership));
+    }
+
+    /** Opens the health and metrics ports that are configured. */
+    public void open() throws HttpBindException {
+        if (config.health().isListening()) {
+            healthPort = server().start("health.port", config.health(), tls, health.pages());
+            LOG.info("Serving /livez, /readyz and /startupz on port {}", healthPort);
+        }
+        if (config.metrics().isListening()) {
+            metricsPort =
+                    server().start(
+                                    "metricsProvider.httpPort",
+                                    config.metrics(),
+                                    tls,
+                                    Map.of("/metrics", this::metrics));
+            LOG.info("Serving /metrics on port {}", metricsPort);
+        }
+    }
+
+    private static TlsPort tlsPort(Supplier<TlsContext> context, PortMode mode) {
+        return new TlsPort(
+                context, new Handshakes(HANDSHAKES_MAX), mode.takesPlain(), Caller.READER);
+    }
+
+    private HttpServer server() {
+        if (http == null) {
+            http = new HttpServer(HttpLimits.DEFAULT);
+        }
+        return http;
+    }
+
+    /**
+     * Opens the admin server's port. It is on unless it was switched off, so a port that somebody
+     * else has is no reason to end.
+     */
+    public void startAdmin(AdminPages commands) {
+        AdminConfig admin = config.admin();
+        if (!admin.port().isListening()) {
+            return;
+        }
+        Optional<TlsPort> port =
+                admin.tls().map(options -> tlsPort(certificates.of(options), admin.mode()));
+        try {
+            adminPort = server().start("admin.serverPort", admin.port(), port, commands.pages());
+            LOG.info("Serving {} on port {}", admin.url(), adminPort);
+        } catch (HttpBindException e) {
+            LOG.warn(
+                    "There is no admin server: {}; or set admin.enableServer=false",
+                    e.getMessage());
+        }
+    }
+
+    /** Where the admin server listens; -1 where it does not. */
+    public int adminPort() {
+        return adminPort;
+    }
+
+    private HttpAnswer metrics(HttpCall call) {
+        ServerStatus known = status;
+        return known == null
+                ? HttpAnswer.unavailable("no metrics yet: the server is loading its data\n")
+                : new HttpAnswer(
+                        200, PrometheusReport.CONTENT_TYPE, PrometheusReport.metrics(known));
+    }
+
+    public int healthPort() {
+        return healthPort;
+    }
+
+    public int metricsPort() {
+        return metricsPort;
+    }
+
+    /** The server has its data, and its threads run. */
+    public void running(EventLoops lanes, Replica replica, JournalThread journal, ServerStatus known) {
+        Map<String, Executor> loops = new LinkedHashMap<>(lanes.executors());
+        loops.put("the replica", replica::execute);
+        health.running(
+                new Liveness(loops, journal::busyMillis, LOOP_TIMEOUT_MILLIS, DISK_TIMEOUT_MILLIS),
+                () -> whyNotServing(known),
+                () ->
+                        known.refusesGrowth()
+                                ? "the heap is nearly full, so writes that add data are refused"
+                                : "");
+        known.member().ifPresent(member -> health.members(member::membership));
+        status = known;
+    }
+
+    private static Optional<String> whyNotServing(ServerStatus status) {
+        if (status.isReadOnly()) {
+            return Optional.of("only read-only clients are served, " + status.whyIdle());
+        }
+        return status.isServing() ? Optional.empty() : Optional.of(status.whyIdle());
+    }
+
+    /**
+     * Fails if another server runs with other voters, as {@link VoterLists} says. A server that has
+     * agreed with others on the members may just have missed a change.
+     *
+     * @throws IOException if one does
+     */
+    public void checkVoters(EnsembleConfig ensemble) throws IOException {
+        if (healthPort > 0 && !ensemble.observer() && ensemble.membership().version() == 0) {
+            Membership configured = ensemble.membership();
+            VoterLists.check(
+                    configured,
+                    ensemble.reconfiguration(),
+                    new VoterPages(ensemble.sid(), configured, healthPort, client));
+        }
+    }
+
+    /**
+     * Returns when a voter that was told to stop may do so, as {@link StopWait} says; at once where
+     * it has not begun to run.
+     *
+     * @param pause waits a moment; false where the server has waited long enough
+     */
+    public void awaitOtherVoters(EnsembleConfig ensemble, BooleanSupplier pause) {
+        if (status != null) {
+            Membership now = status.member().orElseThrow().membership();
+            VoterPages others = new VoterPages(ensemble.sid(), now, healthPort, client);
+            new StopWait(ensemble.sid(), now, others, health).await(pause);
+        }
+    }
+
+    /** The server stops. */
+    public void stopping() {
+        health.stopping();
+    }
+
+    /** Idempotent. */
+    @Override
+    public void close() {
+        if (http != null) {
+            http.close();
+        }
+    }
+}

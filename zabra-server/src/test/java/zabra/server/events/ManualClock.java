@@ -1,0 +1,18 @@
+package zabra.server.events;
+
+import zabra.peer.port.Clock;
+
+/** A clock that a test moves. */
+final class ManualClock implements Clock {
+    long millis = 5000;
+
+    @Override
+    public long wallMillis() {
+        return millis;
+    }
+
+    @Override
+    public long monotonicMillis() {
+        return millis;
+    }
+}
