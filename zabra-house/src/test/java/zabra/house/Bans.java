@@ -9,8 +9,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Calls that make a run differ from its repetition, and what to do instead. What a declared {@code
- * Map} or {@code Set} is made of cannot be seen here; reviewers look at its iteration.
+ * Forbidden calls, and what to do instead. What a declared {@code Map} or {@code Set} is made of
+ * cannot be seen here; reviewers look at its iteration.
  *
  * @param what the forbidden, for messages
  * @param instead what to do
@@ -101,7 +101,7 @@ record Bans(String what, String instead, Predicate<JavaAccess<?>> matches) {
                         instead);
     }
 
-    private static Bans calls(String owner, String instead, String... names) {
+    static Bans calls(String owner, String instead, String... names) {
         return calls(owner, instead, List.of(names));
     }
 
@@ -115,7 +115,7 @@ record Bans(String what, String instead, Predicate<JavaAccess<?>> matches) {
     }
 
     /** Anything whose type begins with {@code prefix}; only {@code names}, where there are any. */
-    private static Bans in(String prefix, String instead, String... names) {
+    static Bans in(String prefix, String instead, String... names) {
         List<String> listed = List.of(names);
         return new Bans(
                 prefix,

@@ -116,6 +116,8 @@ final class ModulesTest {
                                     "org.HdrHistogram",
                                     "javax.net.ssl",
                                     "org.slf4j",
+                                    "ch.qos.logback",
+                                    "com.sun.management",
                                     "org.jline",
                                     "picocli")));
 

@@ -1,9 +1,5 @@
 package zabra.server.metrics;
 
-import zabra.server.status.ServerStatus.Latency;
-import zabra.server.status.ServerStatus.Sizes;
-import zabra.tools.files.SnapshotFile;
-import zabra.server.status.ServerStatus.Uncertified;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -39,6 +35,10 @@ import zabra.server.status.QuorumStatus;
 import zabra.server.status.ReportTooLargeException;
 import zabra.server.status.RuntimeLimits;
 import zabra.server.status.ServerStatus;
+import zabra.server.status.ServerStatus.Latency;
+import zabra.server.status.ServerStatus.Sizes;
+import zabra.server.status.ServerStatus.Uncertified;
+import zabra.tools.files.SnapshotFile;
 import zabra.tree.DataTree;
 import zabra.tree.ZnodeView;
 import zabra.tree.watch.WatchSummary;

@@ -158,7 +158,8 @@ public final class HttpPorts implements AutoCloseable {
     }
 
     /** The server has its data, and its threads run. */
-    public void running(EventLoops lanes, Replica replica, JournalThread journal, ServerStatus known) {
+    public void running(
+            EventLoops lanes, Replica replica, JournalThread journal, ServerStatus known) {
         Map<String, Executor> loops = new LinkedHashMap<>(lanes.executors());
         loops.put("the replica", replica::execute);
         health.running(

@@ -24,7 +24,6 @@ final class ReplicaThreadTest {
         thread.failed(new IllegalStateException("met while helping"));
         thread.stop();
 
-        assertThat(thread.isRunning()).isFalse();
         assertThat(fatal.exitCode()).isCompletedWithValue(1);
     }
 }

@@ -244,7 +244,7 @@ final class FakeServerStatus implements ServerStatus {
     public WatchSummary watchSummary() {
         return new WatchSummary(
                 watches.size(),
-                WatchReport.sessionsByPath(watches).size(),
+                watchingSessionsByPath().size(),
                 watches.values().stream().mapToInt(List::size).sum());
     }
 
