@@ -9,17 +9,18 @@ import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import zabra.network.client.ClientPortOptions;
-import zabra.peer.port.Clock;
 import zabra.protocol.ErrorCode;
+import zabra.server.config.ConfigReader;
 import zabra.server.config.ServerConfig;
-import zabra.server.config.SessionConfig;
+import zabra.server.events.ManualClock;
 import zabra.storage.Disk;
 import zabra.storage.SimulatedDisk;
 
@@ -56,25 +57,23 @@ final class ServerEnvironmentTest {
     }
 
     @Test
-    void sessionsExpireByTheGivenClock() throws Exception {
-        AtomicLong millis = new AtomicLong(1_000_000);
-        Clock clock =
-                new Clock() {
-                    @Override
-                    public long wallMillis() {
-                        return millis.get();
-                    }
-
-                    @Override
-                    public long monotonicMillis() {
-                        return millis.get();
-                    }
-                };
-        ServerConfig hourLong = config().withSessions(new SessionConfig(100, 3_600_000, 3_600_000));
-        try (ZabraServer server = ZabraServer.start(hourLong, SYSTEM.withClock(clock));
-                WireClient client = WireClient.open(server.clientPort())) {
-            millis.addAndGet(4_000_000);
-            assertThat(client.readAll()).isEmpty();
+    void readsTheTimeFromTheGivenClock() throws Exception {
+        ServerConfig config =
+                ConfigReader.of(Map.of(), new Properties())
+                        .read(
+                                null,
+                                List.of(
+                                        "dataDir=" + directory,
+                                        "clientPort=2181",
+                                        "admin.enableServer=false",
+                                        "4lw.commands.whitelist=cons"))
+                        .config()
+                        .withClientPort(config().clientPort());
+        try (ZabraServer server = ZabraServer.start(config, SYSTEM.withClock(new ManualClock()));
+                WireClient _ = WireClient.open(server.clientPort());
+                WireClient operator = new WireClient(server.clientPort())) {
+            operator.send("cons");
+            assertThat(operator.readAll()).contains(",est=5000,");
         }
     }
 

@@ -40,7 +40,7 @@ public final class ForegroundServer {
      * @return the exit code; where it did not start, the reason is in the log and in {@code err}
      */
     public static int run(Path file, List<String> overrides, boolean untilEof, PrintWriter err) {
-        ShutdownHook running = ShutdownHook.announced();
+        RunningServer running = RunningServer.announced();
         try {
             return run(running, file, overrides, untilEof, err);
         } finally {
@@ -49,7 +49,7 @@ public final class ForegroundServer {
     }
 
     private static int run(
-            ShutdownHook running,
+            RunningServer running,
             Path file,
             List<String> overrides,
             boolean untilEof,
@@ -113,7 +113,7 @@ public final class ForegroundServer {
         System.exit(ServerExit.STOPPED.number());
     }
 
-    private static int serve(ShutdownHook running, LoadedConfig loaded, PrintWriter err) {
+    private static int serve(RunningServer running, LoadedConfig loaded, PrintWriter err) {
         Logger log = LoggerFactory.getLogger(ForegroundServer.class);
         log.info("Zabra {}", ServerVersion.CURRENT.asReference());
         loaded.warnings().forEach(log::warn);

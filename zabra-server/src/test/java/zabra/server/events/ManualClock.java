@@ -3,7 +3,7 @@ package zabra.server.events;
 import zabra.peer.port.Clock;
 
 /** A clock that a test moves. */
-final class ManualClock implements Clock {
+public final class ManualClock implements Clock {
     long millis = 5000;
 
     @Override

@@ -17,7 +17,7 @@ import zabra.tools.aot.TrainedMembers;
  * closed, ends the process itself with the code that is true: 0 for a stop that was asked for. The
  * hook is there before the server is, for whoever asks while it starts.
  */
-final class ShutdownHook {
+final class RunningServer {
     private final AtomicInteger code = new AtomicInteger(ServerExit.STOPPED.number());
     private final Thread hook = new Thread(this::stop, "shutdown");
     private boolean started;
@@ -25,11 +25,11 @@ final class ShutdownHook {
     /** Null until there is something to close. Guarded by this. */
     private ZabraServer server;
 
-    private ShutdownHook() {}
+    private RunningServer() {}
 
     /** From now on the process can be told to stop; until {@link #forgetUnlessStarted}. */
-    static ShutdownHook announced() {
-        ShutdownHook running = new ShutdownHook();
+    static RunningServer announced() {
+        RunningServer running = new RunningServer();
         Runtime.getRuntime().addShutdownHook(running.hook);
         return running;
     }
@@ -78,7 +78,7 @@ final class ShutdownHook {
         try {
             if (server == null) {
                 // What it did so far is what a crash may interrupt, and nobody was served.
-                LoggerFactory.getLogger(ShutdownHook.class).info("Stopped while starting");
+                LoggerFactory.getLogger(RunningServer.class).info("Stopped while starting");
             } else {
                 server.close();
             }
