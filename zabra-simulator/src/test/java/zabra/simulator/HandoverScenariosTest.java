@@ -46,7 +46,7 @@ final class HandoverScenariosTest {
                 new ScriptedEnsemble(seed) {
                     @Override
                     void sending(Tampered link, QuorumMessage message) {
-                        // As if no quorum had confirmed the sync yet.
+                        // This leader hands over before it answers the sync.
                         if (!(message instanceof QuorumMessage.Sync)) {
                             super.sending(link, message);
                         }

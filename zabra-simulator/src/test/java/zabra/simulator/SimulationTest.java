@@ -13,29 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import zabra.peer.ensemble.RareBranch;
+import zabra.protocol.quorum.QuorumMessage;
 import zabra.simulator.machine.MachineOptions;
-import zabra.simulator.machine.Tampering;
 
 class SimulationTest {
-    /** Epochs end all the time, disks are slow, and a learner that lags gets a snapshot. */
-    private static final Tampering SHORT_EPOCHS =
-            new Tampering() {
-                @Override
-                public MachineOptions options(MachineOptions drawn) {
-                    return new MachineOptions(
-                            drawn.tickMillis(),
-                            drawn.snapCount(),
-                            drawn.log(),
-                            drawn.compression(),
-                            3 * drawn.syncMicrosMax(),
-                            2,
-                            0,
-                            drawn.clients(),
-                            10,
-                            drawn.isShortOfMemory());
-                }
-            };
-
     /** In how many seeds of this test each branch was taken. */
     private final Map<RareBranch, Integer> reached = new ConcurrentSkipListMap<>();
 
@@ -53,7 +34,8 @@ class SimulationTest {
                 .containsKeys(
                         RareBranch.TRUNCATION,
                         RareBranch.TRUNCATION_WITH_RELOAD,
-                        RareBranch.SNAPSHOT_SYNC);
+                        RareBranch.SNAPSHOT_SYNC,
+                        RareBranch.READ_ONLY_UNTIL_ESTABLISHED);
     }
 
     /** With observers in some seeds, and weights in groups. */
@@ -67,7 +49,8 @@ class SimulationTest {
     @Test
     void manySeedsHoldAndReachEveryRareBranch() {
         hold(1_000, 3_000, options -> options);
-        hold(1, 1_000, options -> options.withTampering(SHORT_EPOCHS));
+        hold(1, 1_000, options -> options.withTampering(new ShortEpochs()));
+        hold(1, 100, options -> options.withTampering(new LateSyncAnswers()));
         hold(1, 100, options -> options.withLostDisks(true));
         assertThat(reached).containsKeys(RareBranch.values());
     }
@@ -109,6 +92,44 @@ class SimulationTest {
         assertThat(starts).isGreaterThan(100);
     }
 
+    /** Epochs end all the time, disks are slow, and a learner that lags gets a snapshot. */
+    private static class ShortEpochs extends TamperedLinks {
+        /** Each epoch renews all session timeouts. With fewer zxids, sessions expire too slowly. */
+        private static final int EPOCH_LENGTH = 20;
+
+        @Override
+        public MachineOptions options(MachineOptions drawn) {
+            return new MachineOptions(
+                    drawn.tickMillis(),
+                    drawn.snapCount(),
+                    drawn.log(),
+                    drawn.compression(),
+                    3 * drawn.syncMicrosMax(),
+                    2,
+                    0,
+                    drawn.clients(),
+                    EPOCH_LENGTH,
+                    drawn.isShortOfMemory());
+        }
+    }
+
+    /** Leaders answer syncs only with their next ping. A real one answers before later commits. */
+    private static final class LateSyncAnswers extends ShortEpochs {
+        private final List<Tampered> unanswered = new ArrayList<>();
+
+        @Override
+        void sending(Tampered link, QuorumMessage message) {
+            if (message instanceof QuorumMessage.Sync) {
+                unanswered.add(link);
+                return;
+            }
+            while (message instanceof QuorumMessage.Ping && unanswered.remove(link)) {
+                link.pass(new QuorumMessage.Sync());
+            }
+            link.pass(message);
+        }
+    }
+
     /** Runs the seeds in parallel. None may break a rule. */
     private void hold(long from, int seeds, UnaryOperator<SimulationOptions> mix) {
         LongStream.range(from, from + seeds)
@@ -116,10 +137,8 @@ class SimulationTest {
                 .forEach(seed -> {
                     Simulation simulation = new Simulation(mix.apply(SimulationOptions.of(seed)));
                     Outcome outcome = simulation.run();
-                    boolean plain = outcome.options().tampering().equals(Tampering.NONE);
-                    assertThat(outcome.isGood())
-                            .as("%s%s", outcome.report(), plain ? "" : " (only with SHORT_EPOCHS)")
-                            .isTrue();
+                    String tampering = outcome.options().tampering().getClass().getSimpleName();
+                    assertThat(outcome.isGood()).as("%s %s", tampering, outcome.report()).isTrue();
                     simulation
                             .branches()
                             .keySet()
