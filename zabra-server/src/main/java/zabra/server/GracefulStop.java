@@ -26,12 +26,10 @@ final class GracefulStop {
     /** The time that clients have to get their last answers. */
     private static final int FINISH_MILLIS_MAX = 2_000;
 
-    /**
-     * So long a server waits at least until the leader removes it, if its pod does not come back.
-     */
+    /** The minimum timeout for the leader to remove a server whose pod is deleted. */
     private static final int REMOVAL_SECONDS = 30;
 
-    /** Between questions to the other voters whether they can do without this one. */
+    /** The interval between readiness checks of the other voters. */
     private static final int STOP_WAIT_PAUSE_MILLIS = 500;
 
     private final ServerConfig config;
@@ -72,13 +70,13 @@ final class GracefulStop {
         }
     }
 
-    /** Each question waits a moment; false when this time is over, or the server must end. */
+    /** Each call pauses briefly, and returns false after the timeout or a fatal error. */
     private BooleanSupplier pauses(int seconds) {
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
         return () -> !mustEnd(STOP_WAIT_PAUSE_MILLIS) && System.nanoTime() < end;
     }
 
-    /** Whether the server has found, or finds within this time, that it must end. */
+    /** Whether a fatal error has occurred, or occurs within this time. */
     private boolean mustEnd(int millis) {
         try {
             fatal.exitCode().get(millis, TimeUnit.MILLISECONDS);
@@ -93,7 +91,7 @@ final class GracefulStop {
         }
     }
 
-    /** A step of letting another server lead; takes a tick at most. */
+    /** Waits at most a tick for a step of the leadership handover. */
     private void await(CompletableFuture<Void> step) throws InterruptedException {
         try {
             step.get(config.sessions().tickMillis(), TimeUnit.MILLISECONDS);

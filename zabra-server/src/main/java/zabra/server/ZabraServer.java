@@ -144,12 +144,11 @@ public final class ZabraServer implements AutoCloseable {
      * Starts a server in {@link ServerEnvironment#system}. A standalone server serves when this
      * returns. A member of an ensemble has opened its ports, and looks for a leader.
      *
-     * @throws java.net.BindException where a port for clients cannot be bound
-     * @throws zabra.network.http.HttpBindException where a port for pages cannot
-     * @throws zabra.network.quorum.QuorumBindException where a port for the other servers cannot
-     * @throws IOException where its data cannot be read or written
-     * @throws zabra.storage.StorageException where its files are damaged, or another server has
-     *     them
+     * @throws java.net.BindException if a port for clients cannot be bound
+     * @throws zabra.network.http.HttpBindException if an HTTP port cannot
+     * @throws zabra.network.quorum.QuorumBindException if a port for the other servers cannot
+     * @throws IOException if its data cannot be read or written
+     * @throws zabra.storage.StorageException if its files are damaged, or another server has them
      */
     public static ZabraServer start(ServerConfig config) throws IOException {
         return start(config, _ -> {});
@@ -339,12 +338,12 @@ public final class ZabraServer implements AutoCloseable {
         return pages.metricsPort();
     }
 
-    /** Where the admin server listens; -1 where it does not. */
+    /** The admin server's port; -1 if there is none. */
     public int adminPort() {
         return pages.adminPort();
     }
 
-    /** Completes with the process's exit code when the server must end, a failed disk for one. */
+    /** Completes with the process's exit code when the server must end, as after a disk error. */
     public CompletableFuture<Integer> exitCode() {
         return fatal.exitCode();
     }

@@ -25,8 +25,8 @@ import zabra.server.status.ServerVersion;
 import zabra.storage.StorageException;
 
 /**
- * The server of this process, from its configuration to the exit code. It knows nothing of options,
- * because a start without any does not load what reads them: see {@code Main#execute}.
+ * Runs the server of this process, from its configuration to the exit code. It parses no options,
+ * so that a start without any need not load the parser: see {@code Main#execute}.
  */
 public final class ForegroundServer {
     private ForegroundServer() {}
@@ -34,10 +34,10 @@ public final class ForegroundServer {
     /**
      * Runs it until it ends, or the process does.
      *
-     * @param file null where the overrides say everything
-     * @param overrides {@code KEY=VALUE}, over what the file says
+     * @param file null to use only the overrides
+     * @param overrides {@code KEY=VALUE} pairs that override the file
      * @param untilEof whether the end of standard input ends the process
-     * @return the exit code; where it did not start, the reason is in the log and in {@code err}
+     * @return the exit code; if it did not start, the reason is in the log and in {@code err}
      */
     public static int run(Path file, List<String> overrides, boolean untilEof, PrintWriter err) {
         RunningServer running = RunningServer.announced();
@@ -73,7 +73,7 @@ public final class ForegroundServer {
                 .ifPresent(member -> System.setProperty("zabra.myid", Long.toString(member.sid())));
         Optional<String> trouble = settleLog(file);
         if (trouble.isPresent()) {
-            // There is no log that could tell it.
+            // There is no log to report it in.
             err.println("zabra: " + trouble.get());
             return ServerExit.INVALID.number();
         }
@@ -85,9 +85,9 @@ public final class ForegroundServer {
     }
 
     /**
-     * The configuration; null where there are mistakes in it, which {@code err} was told.
+     * Reads the configuration; if it is invalid, prints the errors and returns null.
      *
-     * @param problems takes the mistakes, too
+     * @param problems also receives the errors
      */
     public static LoadedConfig read(
             Path file, List<String> overrides, PrintWriter err, List<String> problems) {
@@ -101,11 +101,11 @@ public final class ForegroundServer {
         }
     }
 
-    /** The shutdown hook closes the server, and says with which code the process ends. */
+    /** The shutdown hook closes the server, and sets the exit code. */
     private static void exitAtEof() {
         try {
             while (System.in.read() >= 0) {
-                // What comes is nobody's.
+                // The input is discarded.
             }
         } catch (IOException e) {
             LoggerFactory.getLogger(ForegroundServer.class).debug("Standard input broke", e);

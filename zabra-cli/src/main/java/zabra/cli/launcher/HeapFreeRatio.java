@@ -17,13 +17,13 @@ final class HeapFreeRatio {
     private static final String LEAST = "MinHeapFreeRatio";
     private static final String MOST = "MaxHeapFreeRatio";
 
-    /** From here on a tree is large, bytes. */
+    /** The used heap, in bytes, from which a tree is large. */
     static final long LARGE = 256L << 20;
 
-    /** So that it does not change its mind with every collection. */
+    /** Lower, so that the ratios do not change with every collection. */
     static final long SMALL = 192L << 20;
 
-    /** Of the heap's size, percent. */
+    /** In percent of the heap. */
     private static final int LARGE_LEAST = 5;
 
     private static final int LARGE_MOST = 12;
@@ -47,7 +47,7 @@ final class HeapFreeRatio {
         most = mostNow.map(VMOption::getValue).orElse("");
     }
 
-    /** Empty where it was given, cannot be changed, or is not known, as to OpenJ9. */
+    /** Empty if the option was set by the user, is read-only, or is unknown (OpenJ9). */
     private Optional<VMOption> option(String name) {
         try {
             return Optional.of(jvm.getVMOption(name))

@@ -18,17 +18,17 @@ import ch.qos.logback.core.status.NopStatusListener;
 import ch.qos.logback.core.util.FileSize;
 
 /**
- * How a server logs unless there is a {@code logback.xml}; docs/operations.md lists the settings.
+ * Sets up logging unless there is a {@code logback.xml}; docs/operations.md lists the settings.
  * Logback finds this class as a service.
  *
- * <p>It does what a {@code logback.xml} could. But to read one takes a third of a second, in which
- * the server does nothing else.
+ * <p>It does what a {@code logback.xml} could. But parsing one delays the start by a third of a
+ * second.
  */
 public final class LogConfigurator extends DefaultJoranConfigurator {
-    /** Has why a server did not start. The console has it from standard error already. */
+    /** Logs start failures to the file only. Standard error already shows them. */
     public static final String START_LOGGER = "zabra.start";
 
-    /** Where files of the log are written, besides the console. */
+    /** The variable that names the directory of log files. */
     public static final String DIRECTORY = "ZOO_LOG_DIR";
 
     private static final String FILE_SIZE_MAX = "50MB";

@@ -6,8 +6,8 @@ import ch.qos.logback.core.LayoutBase;
 import ch.qos.logback.core.util.CachingDateFormatter;
 
 /**
- * A line of the log as ZooKeeper's, but for the line number: to find the caller of each log
- * statement takes a walk over the stack.
+ * Formats log lines like ZooKeeper, but without line numbers, which need a stack walk for each
+ * statement.
  *
  * <p>The same as logback's pattern {@code %d{ISO8601} [myid:ID] - %-5p [%t:%c{0}] - %m%n}. Logback
  * would load seventy classes to understand that.
@@ -19,7 +19,7 @@ final class LogLayout extends LayoutBase<ILoggingEvent> {
     private final String server;
 
     /**
-     * @param id the server's, empty where it stands alone
+     * @param id the server id; empty if standalone
      */
     LogLayout(String id) {
         server = " [myid:" + id + "] - ";

@@ -13,7 +13,7 @@ import java.util.Optional;
  * without a log that somebody can find.
  */
 final class LogSettings {
-    /** The system property by which logback is told of a configuration: a file, resource or URL. */
+    /** The system property that names logback's configuration: a file, resource or URL. */
     static final String CONFIGURATION = "logback.configurationFile";
 
     private LogSettings() {}
@@ -23,8 +23,8 @@ final class LogSettings {
      * configuration; else that of this program, which writes into {@value
      * LogConfigurator#DIRECTORY}, too.
      *
-     * @param config the server's configuration file; null where there is none
-     * @param directory of log files; null or empty where none is wanted
+     * @param config the server's configuration file; null if there is none
+     * @param directory of log files; null or empty if none is wanted
      * @return what is wrong
      */
     static Optional<String> settle(Path config, String directory) {
@@ -46,7 +46,7 @@ final class LogSettings {
                 : unwritable(Path.of(directory));
     }
 
-    /** As logback looks for it. */
+    /** Searches as logback does. */
     private static boolean exists(String named) {
         return Files.exists(Path.of(named))
                 || LogSettings.class.getClassLoader().getResource(named) != null

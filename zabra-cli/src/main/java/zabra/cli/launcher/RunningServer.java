@@ -10,12 +10,12 @@ import zabra.server.run.ServerExit;
 import zabra.tools.aot.TrainedMembers;
 
 /**
- * A server that lives as long as the process: until it ends itself, or the process is told to stop.
+ * Ties a server to the process: it runs until it fails or the process is asked to stop.
  *
- * <p>A JVM that is stopped by a signal exits with 128 and the signal's number, whatever its
+ * <p>A JVM that is stopped by a signal exits with 128 plus the signal's number, whatever its
  * shutdown hooks do; to a supervisor that looks like a crash. So the hook, once everything is
- * closed, ends the process itself with the code that is true: 0 for a stop that was asked for. The
- * hook is there before the server is, for whoever asks while it starts.
+ * closed, ends the process itself with the correct code: 0 for a stop that was asked for. The hook
+ * is installed first, so it also handles a stop during the start.
  */
 final class RunningServer {
     private final AtomicInteger code = new AtomicInteger(ServerExit.STOPPED.number());
@@ -27,7 +27,7 @@ final class RunningServer {
 
     private RunningServer() {}
 
-    /** From now on the process can be told to stop; until {@link #forgetUnlessStarted}. */
+    /** Installs the shutdown hook, which {@link #forgetUnlessStarted} can remove. */
     static RunningServer announced() {
         RunningServer running = new RunningServer();
         Runtime.getRuntime().addShutdownHook(running.hook);
@@ -37,7 +37,7 @@ final class RunningServer {
     /**
      * Starts the server, and waits for its end.
      *
-     * @return the exit code where it ended by itself
+     * @return the exit code if it ended by itself
      * @throws IOException as {@link ZabraServer#start} does
      */
     int run(ServerConfig config) throws IOException {
@@ -53,12 +53,12 @@ final class RunningServer {
         return ended;
     }
 
-    /** Waits forever where the process is told to stop: nobody is to be served any more. */
+    /** Blocks forever if the process is stopping, so that no client is served. */
     private synchronized void assembled(ZabraServer assembled) {
         server = assembled;
     }
 
-    /** Where there is no server, the process ends with whatever code says why. */
+    /** Removes the hook after a failed start, so that its exit code is kept. */
     void forgetUnlessStarted() {
         if (started) {
             return;
@@ -77,7 +77,7 @@ final class RunningServer {
         }
         try {
             if (server == null) {
-                // What it did so far is what a crash may interrupt, and nobody was served.
+                // The start is crash-safe, and no client was served yet.
                 LoggerFactory.getLogger(RunningServer.class).info("Stopped while starting");
             } else {
                 server.close();

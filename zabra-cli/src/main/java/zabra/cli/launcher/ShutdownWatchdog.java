@@ -10,8 +10,8 @@ import java.util.function.IntConsumer;
  */
 final class ShutdownWatchdog {
     /**
-     * More than closing takes. A large snapshot that is being written may take longer, and is given
-     * up, as in a crash.
+     * Longer than a normal shutdown. A large snapshot that takes longer is abandoned, as in a
+     * crash.
      */
     static final Duration TIMEOUT = Duration.ofSeconds(30);
 

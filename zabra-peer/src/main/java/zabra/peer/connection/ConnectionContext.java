@@ -55,7 +55,7 @@ public final class ConnectionContext {
         this.throttle = throttle;
     }
 
-    /** What clients may do at present. */
+    /** The current admission limits. */
     public AdmissionLimits admission() {
         return admission;
     }

@@ -70,14 +70,14 @@ final class ConnectionOutput {
     /** Writes the next part to the socket. */
     void flush() {
         if (blocked) {
-            look();
+            checkProgress();
         }
         fillTransport();
         transport.flush();
-        look();
+        checkProgress();
     }
 
-    private void look() {
+    private void checkProgress() {
         long left = transport.pendingBytes();
         if (!blocked || left < unread) {
             progressMillis = lane.nowMillis();

@@ -100,7 +100,7 @@ public final class FlowControl {
         return small || acquire(requestRoom, cost);
     }
 
-    /** The same for its reply. */
+    /** Reserves room for a reply, or pauses. */
     boolean admitReply(long bytes) {
         return bytes <= MemoryLimits.SMALL_BYTES || acquire(replyRoom, bytes);
     }
@@ -136,7 +136,7 @@ public final class FlowControl {
         return hasClaims && requestRoom.isHeld();
     }
 
-    /** For how long no byte of that request has come although the socket was read. */
+    /** How long the client has sent nothing while its socket was read. */
     long silentMillis() {
         return paused ? 0 : lane.nowMillis() - receivedMillis;
     }

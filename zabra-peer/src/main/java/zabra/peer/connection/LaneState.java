@@ -129,7 +129,7 @@ final class LaneState {
         return nowMillis;
     }
 
-    /** The same moment, finer. */
+    /** The same time in microseconds. */
     long nowMicros() {
         return nowMicros;
     }

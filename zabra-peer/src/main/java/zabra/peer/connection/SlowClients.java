@@ -12,8 +12,8 @@ import zabra.peer.limits.MemoryKind;
 
 /**
  * The connections of a lane that keep memory or wait for it. It keeps their sessions alive while
- * the server does not read their pings. It disconnects those that stand still while others need
- * their memory. Lane thread only.
+ * the server does not read their pings. It disconnects those that stall while others need their
+ * memory. Lane thread only.
  */
 public final class SlowClients implements Mailbox.SlowClientCheck {
     /** A client that reads or sends nothing for this long is not merely slow. */
@@ -77,7 +77,7 @@ public final class SlowClients implements Mailbox.SlowClientCheck {
                 || unread.used() > 3 * unread.max();
     }
 
-    /** Those that are furthest behind go first. */
+    /** Disconnects the clients that are furthest behind first. */
     private void dropEvents(long bytesMax, int lanes) {
         Account all = memory.budget.of(MemoryKind.EVENTS);
         List<ClientConnection> behind = new ArrayList<>(connections);

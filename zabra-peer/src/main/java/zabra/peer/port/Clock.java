@@ -1,6 +1,6 @@
 package zabra.peer.port;
 
-/** The time, as a port. Any thread. */
+/** A peer's source of time. Any thread. */
 public interface Clock {
     /** Milliseconds since the Unix epoch: for ctime and mtime. May jump. */
     long wallMillis();
@@ -8,7 +8,7 @@ public interface Clock {
     /** Milliseconds from an arbitrary start: for timeouts. Never goes back. */
     long monotonicMillis();
 
-    /** The same time, as fine as it can be had: to measure. */
+    /** The monotonic time in microseconds, for measurements. */
     default long monotonicMicros() {
         return monotonicMillis() * 1000;
     }

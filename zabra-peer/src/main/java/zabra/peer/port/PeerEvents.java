@@ -30,7 +30,7 @@ public interface PeerEvents {
     /** A request from that address was refused, or its connection closed. */
     default void limitReached(Limit limit, String remoteAddress) {}
 
-    /** The stored kinds of memory have reached their limit, or have room again. */
+    /** Stored data has reached its memory limit, or has room again. */
     default void storeFull(boolean full, long bytes, long bytesMax) {}
 
     /**
@@ -69,7 +69,7 @@ public interface PeerEvents {
     /** A vote came from that server. A server without data only asks who leads. */
     default void voted(long sid, boolean hasData) {}
 
-    /** Who belongs to the ensemble has changed, or a change was proposed. */
+    /** The membership has changed, or a change was proposed. */
     default void membershipChanged(Memberships now) {}
 
     /** A client asked for another membership, and this leader refused. */
@@ -92,7 +92,7 @@ public interface PeerEvents {
     /** Only the simulator counts these. */
     default void took(RareBranch branch) {}
 
-    /** Where it is kept who changed what. Asked once. */
+    /** The audit trail. Called once. */
     default AuditTrail auditTrail() {
         return AuditTrail.NONE;
     }

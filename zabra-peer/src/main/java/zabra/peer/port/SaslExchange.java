@@ -3,10 +3,7 @@ package zabra.peer.port;
 import java.util.List;
 import zabra.protocol.Id;
 
-/**
- * The server's side of a client's SASL exchange, as a port. Only the connection's lane thread calls
- * it.
- */
+/** The server's side of a client's SASL exchange. Only the connection's lane thread calls it. */
 public interface SaslExchange {
     /**
      * Processes a token of the client. After {@link Accepted} the next token begins a new exchange.

@@ -4,7 +4,7 @@ import java.util.List;
 import zabra.protocol.Id;
 import zabra.tree.acl.IpAuthProvider;
 
-/** The socket of a client, as a port. Only the connection's lane thread calls it. */
+/** The socket of a client. Only the connection's lane thread calls it. */
 public interface Transport {
     /** Queues bytes for the client; they are copied before this returns. */
     void send(byte[] bytes, int offset, int length);
@@ -35,7 +35,7 @@ public interface Transport {
     /** Whether to read. Without reading, {@code ClientConnection#onBytes} is not called. */
     void setReading(boolean reading);
 
-    /** This client's SASL exchange; null where SASL is not configured. */
+    /** This client's SASL exchange; null if SASL is not configured. */
     default SaslExchange sasl() {
         return null;
     }

@@ -30,7 +30,7 @@ final class MemoryJournal implements Journal {
     }
 
     /**
-     * Does everything that was asked for.
+     * Completes pending writes and steps.
      *
      * @return whether there was anything
      */

@@ -99,7 +99,7 @@ final class MemoryServer implements EnsemblePort {
         lines.forEach(MemoryLink::close);
     }
 
-    /** Processes what waits, also on the disk. */
+    /** Runs pending work, including the log's. */
     boolean work() {
         boolean worked = peer.replica().work();
         if (laneWoken) {

@@ -10,8 +10,8 @@ import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 
 /**
- * Three peers on one thread, each with a client. They elect a leader, it dies, its client connects
- * to another server, and the others elect again. The time is simulated, too. One thread.
+ * Simulates a failover of three peers, each with a client. They elect a leader, it dies, its client
+ * connects to another server, and the others elect again. The time is simulated, too. One thread.
  */
 public final class Rehearsal {
     private static final int SERVERS = 3;
@@ -134,7 +134,7 @@ public final class Rehearsal {
         return actors.values().stream().filter(actor -> actor != than).toList();
     }
 
-    /** Adds something that the network does, after everything that is already in progress. */
+    /** Queues a network event behind those that are pending. */
     void carry(Runnable arrival) {
         network.add(arrival);
     }

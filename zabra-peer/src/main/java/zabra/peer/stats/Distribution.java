@@ -7,7 +7,7 @@ import java.util.Arrays;
  * allocation. Any thread reads, and may see numbers of slightly different moments.
  */
 public final class Distribution {
-    /** Buckets for each doubling: a percentile is at most a quarter too great. */
+    /** Buckets for each doubling: a percentile is at most 25 % too high. */
     private static final int STEPS = 4;
 
     private static final int STEP_BITS = 2;
@@ -19,12 +19,12 @@ public final class Distribution {
     private long min = Long.MAX_VALUE;
     private long max;
 
-    /** One more; what is negative counts as 0. */
+    /** Adds a value; a negative one counts as 0. */
     public void add(long value) {
         add(value, 1);
     }
 
-    /** The same value so many times. */
+    /** Adds a value several times. */
     public void add(long value, long times) {
         if (resetWanted) {
             reset();
@@ -64,7 +64,7 @@ public final class Distribution {
         return ((long) (STEPS + bucket % STEPS + 1) << shift) - 1;
     }
 
-    /** Starts anew with the next value. Any thread. */
+    /** Clears all values before the next is added. Any thread. */
     public void requestReset() {
         resetWanted = true;
     }
@@ -77,7 +77,7 @@ public final class Distribution {
         return resetWanted ? 0 : total;
     }
 
-    /** 0 before the first. */
+    /** 0 if there are no values. */
     public long min() {
         return resetWanted || count == 0 ? 0 : min;
     }
@@ -86,12 +86,12 @@ public final class Distribution {
         return resetWanted ? 0 : max;
     }
 
-    /** 0 before the first. */
+    /** 0 if there are no values. */
     public double average() {
         return count() == 0 ? 0 : (double) total() / count();
     }
 
-    /** The value that such a share, 0 … 1, of all does not exceed; 0 before the first. */
+    /** The percentile for a share from 0 to 1; 0 if there are no values. */
     public long percentile(double share) {
         long wanted = (long) Math.ceil(count() * share);
         long seen = 0;
@@ -104,7 +104,7 @@ public final class Distribution {
         return 0;
     }
 
-    /** How many values do not exceed this one, as far as buckets tell. */
+    /** How many values do not exceed this one, counting whole buckets. */
     public long countUpTo(long value) {
         long seen = 0;
         for (int i = 0; i < buckets.length && end(i) <= value; i++) {

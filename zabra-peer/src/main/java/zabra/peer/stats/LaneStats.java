@@ -15,7 +15,7 @@ public final class LaneStats {
     private volatile long localReads;
     private volatile boolean sizesResetWanted;
 
-    /** A count of one element each. */
+    /** Each array holds one counter. */
     private final Map<OpCode, long[]> operations = new EnumMap<>(OpCode.class);
 
     private final NamespaceStats namespaceReads = new NamespaceStats();
@@ -39,7 +39,7 @@ public final class LaneStats {
         }
     }
 
-    /** A request came; null for one that is unknown. */
+    /** Counts a request; null is an unknown operation. */
     public void countOperation(OpCode op) {
         if (op != null) {
             operations.get(op)[0]++;
@@ -98,7 +98,7 @@ public final class LaneStats {
         localReads = localReadsNow;
     }
 
-    /** Requests for this that came. */
+    /** Requests received for this operation. */
     public long operations(OpCode op) {
         return operations.get(op)[0];
     }
@@ -118,7 +118,7 @@ public final class LaneStats {
         return namespaceReads;
     }
 
-    /** Requests in the replica's hands. */
+    /** Requests pending in the replica. */
     public int outstanding() {
         return outstanding;
     }

@@ -25,13 +25,13 @@ public final class NamespaceStats {
     private static final int NAMES_MAX = 100;
     public static final int NAME_BYTES_MAX = 255;
 
-    /** So many requests are all looked at, */
+    /** Sampling begins after this many requests. */
     private static final int EXACT = 10_000;
 
-    /** and then one in so many: a prime, because clients repeat themselves in round numbers. */
+    /** The sampling interval. It is prime, because clients repeat requests in round numbers. */
     private static final int SAMPLE = 17;
 
-    /** A power of two, so large that few names meet. */
+    /** The hash table's size: a power of two, with few collisions. */
     private static final int PLACES = 256;
 
     private static final byte[] OTHERS = "others".getBytes(StandardCharsets.US_ASCII);
@@ -45,24 +45,24 @@ public final class NamespaceStats {
     private final Namespace[] places = new Namespace[PLACES];
     private final Namespace others = new Namespace(OTHERS, new Distribution());
 
-    /** Most requests are about the same as the one before. */
+    /** Most requests use the namespace of the previous one. */
     private Namespace last = others;
 
     private int names;
     private int seen;
 
-    /** For how many requests the next that is looked at counts, */
+    /** The number of requests that the next sample stands for. */
     private int share = 1;
 
-    /** and how many there are until then. */
+    /** Requests left until the next sample. */
     private int left = 1;
 
     /**
-     * One request.
+     * Counts a request.
      *
-     * @param record what it asks for, from {@code offset} on; it may be anything
+     * @param record its body, from {@code offset} on; may be malformed
      * @param bytes that were read or written
-     * @param tree the caller may read it
+     * @param tree must be safe for the caller to read
      */
     public void add(OpCode op, byte[] record, int offset, int bytes, DataTree tree) {
         if (--left == 0) {
@@ -98,7 +98,7 @@ public final class NamespaceStats {
         last.bytes().add(bytes, times);
     }
 
-    /** What stands before the first path; negative where there is none. */
+    /** The offset of the first path; negative if there is none. */
     private static int before(OpCode op) {
         return switch (op) {
             case CREATE, CREATE2, CREATE_CONTAINER, CREATE_TTL, DELETE, SET_DATA, SET_ACL -> 0;

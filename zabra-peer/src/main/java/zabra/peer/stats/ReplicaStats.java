@@ -117,22 +117,22 @@ public final class ReplicaStats {
         return exceededQuotas;
     }
 
-    /** From reading a request to its answer, by what it asks for; of those that were ordered. */
+    /** The latency of requests that the replica answered, by operation. */
     public Map<OpCode, Distribution> answered() {
         return answered;
     }
 
-    /** The same of all reads that waited for their session's writes. */
+    /** The latency of all reads that waited for their session's writes. */
     public Distribution reads() {
         return reads;
     }
 
-    /** The same of all writes. */
+    /** The latency of all writes. */
     public Distribution writes() {
         return writes;
     }
 
-    /** From reading a request to its turn. */
+    /** How long requests waited for the replica. */
     public Distribution queued() {
         return queued;
     }
@@ -142,7 +142,7 @@ public final class ReplicaStats {
         return turns;
     }
 
-    /** From the log's queue to the tree: the sync, and in an ensemble the quorum's word. */
+    /** From the log's queue to the tree: the sync, and in an ensemble the quorum's acks. */
     public Distribution commits() {
         return commits;
     }
@@ -162,7 +162,7 @@ public final class ReplicaStats {
         return throttled;
     }
 
-    /** States sent to learners that missed too much, since the start. */
+    /** Snapshots sent to learners that missed too much, since the start. */
     public long statesSentCount() {
         return statesSent;
     }
@@ -177,7 +177,7 @@ public final class ReplicaStats {
         return revalidated;
     }
 
-    /** All distributions start anew. Any thread. */
+    /** Resets all distributions. Any thread. */
     public void requestReset() {
         List<Distribution> all = new ArrayList<>(answered.values());
         all.addAll(List.of(reads, writes, queued, turns, commits, propagation));

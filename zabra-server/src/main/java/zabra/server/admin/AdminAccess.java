@@ -14,16 +14,16 @@ import zabra.tree.acl.IpAuthProvider;
 import zabra.tree.acl.X509AuthProvider;
 
 /**
- * Who may change something: somebody whose {@code Authorization} header proves an identity that has
- * every permission on the root znode, and has it by name. What the root gives to everybody gives no
- * such power: by default that is everything, and any made-up password proves some identity.
+ * Authorizes admin commands. The {@code Authorization} header must prove an identity to which the
+ * root znode's ACL explicitly grants all permissions. Grants to {@code world:anyone} do not count:
+ * by default they allow everything, and any password proves some identity.
  */
 public final class AdminAccess {
     private static final int UNAUTHORIZED = 401;
     private static final int FORBIDDEN = 403;
     private static final String FORWARDED = "X-Forwarded-For";
 
-    /** Lets nobody in but who is super. */
+    /** Admits only the super user. */
     private static final List<Acl> NOBODY = List.of(new Acl(0, Id.ANYONE));
 
     private final Acls acls;
@@ -32,9 +32,9 @@ public final class AdminAccess {
     private final boolean forwarded;
 
     /**
-     * @param x509 knows whose certificate is whose
-     * @param root the list of the root znode
-     * @param forwarded whether a proxy's word on where a caller is counts
+     * @param x509 maps certificates to identities
+     * @param root the ACL of the root znode
+     * @param forwarded whether to trust {@code X-Forwarded-For}
      */
     public AdminAccess(
             Acls acls, X509AuthProvider x509, Supplier<List<Acl>> root, boolean forwarded) {
@@ -45,11 +45,11 @@ public final class AdminAccess {
     }
 
     /**
-     * Who asks.
+     * The caller of a command.
      *
      * @param identities that were proved
      * @param host the address
-     * @param refusal why it may not; empty where it may
+     * @param refusal the error to send; empty if authorized
      */
     record Operator(List<Id> identities, String host, Optional<AdminAnswer> refusal) {}
 
@@ -70,7 +70,7 @@ public final class AdminAccess {
         if (identities.isEmpty()) {
             return Optional.of(AdminAnswer.error(UNAUTHORIZED, "Not authenticated"));
         }
-        return mayAll(identities)
+        return hasAllPermissions(identities)
                 ? Optional.empty()
                 : Optional.of(
                         AdminAnswer.error(
@@ -106,7 +106,7 @@ public final class AdminAccess {
                 .orElse(call.remoteHost());
     }
 
-    private boolean mayAll(List<Id> identities) {
+    private boolean hasAllPermissions(List<Id> identities) {
         List<Acl> named =
                 root.get().stream().filter(entry -> !entry.id().equals(Id.ANYONE)).toList();
         List<Acl> list = named.isEmpty() ? NOBODY : named;

@@ -8,13 +8,13 @@ import zabra.json.JsonFormat;
 import zabra.network.http.HttpAnswer;
 
 /**
- * What a command came to.
+ * The result of an admin command.
  *
- * @param status of HTTP; 200 for most errors, too, as in ZooKeeper
+ * @param status the HTTP status; as in ZooKeeper, 200 for most errors
  * @param fields beside {@code command} and {@code error}
- * @param error what went wrong; null for nothing
- * @param headers of HTTP
- * @param file that is the answer in the place of the fields; empty for none
+ * @param error the error message; null on success
+ * @param headers HTTP headers
+ * @param file sent instead of the fields; empty for none
  */
 record AdminAnswer(
         int status,

@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 
-/** ZooKeeper's commands and ours, in the order in which they are listed, with shorter names. */
+/** The admin commands and their aliases, in the order in which they are listed. */
 enum AdminCommand {
     CONFIGURATION("conf config"),
     CONNECTION_STAT_RESET("crst"),
@@ -48,7 +48,7 @@ enum AdminCommand {
         }
     }
 
-    /** With blanks between them. */
+    /** Separated by spaces. */
     private final String aliases;
 
     AdminCommand() {
@@ -59,17 +59,17 @@ enum AdminCommand {
         this.aliases = aliases;
     }
 
-    /** The command of this name, in whatever length; null for none. */
+    /** The command with this name or alias; null for none. */
     static AdminCommand of(String name) {
         return BY_NAME.get(name);
     }
 
-    /** The name by which it answers. */
+    /** The name shown in answers. */
     String text() {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Whether it changes something, or hands out all that is stored. */
+    /** Whether it needs authorization: it changes or exports state. */
     boolean needsName() {
         return switch (this) {
             case CONNECTION_STAT_RESET, OBSERVER_CONNECTION_STAT_RESET, STAT_RESET -> true;
@@ -78,11 +78,11 @@ enum AdminCommand {
         };
     }
 
-    /** Whether it is answered by a server that serves nobody. */
+    /** Whether it works while the server is not serving clients. */
     boolean worksWhenNotServing() {
         return switch (this) {
             case ENVIRONMENT, GET_TRACE_MASK, SET_TRACE_MASK, MONITOR, SYSTEM_PROPERTIES -> true;
-            // What is asked where something is wrong.
+            // Operators need these to diagnose an outage.
             case CONFIGURATION, DIRS, INITIAL_CONFIGURATION, RUOK, VOTING_VIEW, ZABSTATE -> true;
             case LOG_LEVELS, SET_LOG_LEVEL -> true;
             default -> false;

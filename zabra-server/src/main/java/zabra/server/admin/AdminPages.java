@@ -41,7 +41,7 @@ public final class AdminPages implements HttpPage {
     private final AuditLog audit;
 
     /**
-     * @param traceMask that of the four-letter words
+     * @param traceMask shared with the four-letter words
      * @param spread lets clients move to servers that have fewer; empty for a single server
      */
     public AdminPages(
@@ -64,7 +64,7 @@ public final class AdminPages implements HttpPage {
         this.state = new StateCommands(this.config, files, counts);
     }
 
-    /** By path. */
+    /** The pages, by URL path. */
     public Map<String, HttpPage> pages() {
         return Map.of(config.url(), this, config.url() + "/", this);
     }

@@ -13,7 +13,7 @@ import zabra.server.status.LearnerStatus;
 import zabra.server.status.QuorumStatus;
 import zabra.server.status.ServerStatus;
 
-/** What the commands tell of an ensemble, as fields. */
+/** Builds the JSON fields that describe an ensemble. */
 final class MemberReports {
     private final ServerStatus status;
 

@@ -4,7 +4,7 @@ import java.util.Map;
 import zabra.server.status.Metric;
 import zabra.server.status.MetricList;
 
-/** Puts what {@code mntr} tells into fields: the same names without their prefix, and numbers. */
+/** Collects the metrics of {@code mntr} as numeric JSON fields, without the name prefix. */
 final class MonitorFields implements MetricList.Sink {
     private final Map<String, Object> fields;
 

@@ -3,7 +3,7 @@ package zabra.server.admin;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/** Keeps what costs much from being asked for too often. Thread-safe. */
+/** Limits how often an expensive command may run. Thread-safe. */
 final class Pause {
     private final long nanos;
     private final LongSupplier clock;
@@ -18,7 +18,7 @@ final class Pause {
         this.clock = clock;
     }
 
-    /** Whether it may be done now; if so, the next time is a pause away. */
+    /** Returns whether the command may run now, and if so starts the interval. */
     synchronized boolean begin() {
         long now = clock.getAsLong();
         if (taken && now - since < nanos) {
@@ -29,7 +29,7 @@ final class Pause {
         return true;
     }
 
-    /** It came to nothing: who tries again need not wait. */
+    /** Cancels the interval, because the command failed. */
     synchronized void undo() {
         taken = false;
     }

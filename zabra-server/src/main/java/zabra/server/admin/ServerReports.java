@@ -15,7 +15,7 @@ import zabra.server.status.RuntimeLimits;
 import zabra.server.status.ServerStatus;
 import zabra.server.status.ServerVersion;
 
-/** What the commands tell of a server and its clients, as fields. */
+/** Builds the JSON fields that describe a server and its clients. */
 final class ServerReports {
     private static final int DIGEST_VERSION = 2;
 
@@ -180,7 +180,7 @@ final class ServerReports {
         return all;
     }
 
-    /** Without secrets: a password on a command line is one of these, too. */
+    /** Masks secrets, because a system property may hold a password. */
     static Map<String, String> systemProperties() {
         Map<String, String> all = new TreeMap<>();
         for (String name : System.getProperties().stringPropertyNames()) {

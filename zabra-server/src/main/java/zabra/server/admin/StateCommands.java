@@ -10,7 +10,7 @@ import zabra.protocol.Zxid;
 import zabra.server.config.AdminConfig;
 import zabra.server.data.AdminSnapshots;
 
-/** {@code snapshot} and {@code restore}. */
+/** Runs the admin commands {@code snapshot} and {@code restore}. */
 final class StateCommands {
     private static final Logger LOG = LoggerFactory.getLogger(StateCommands.class);
 

@@ -11,7 +11,7 @@ import zabra.tree.prepare.AskedChange;
  * One line of the audit log. What is not known is left out.
  *
  * @param sessionId 0 for none
- * @param user who did it; null where {@code identities} say so
+ * @param user the user; null to derive it from {@code identities}
  * @param identities of the client's connection
  * @param remoteAddress as Java prints it; null for the server itself
  * @param change what was asked for
@@ -60,7 +60,7 @@ record AuditEntry(
         out.append(name).append('=').append(Printable.line(value));
     }
 
-    /** The address last: it says least. */
+    /** Lists the IP address last. */
     private String users() {
         StringBuilder names = new StringBuilder();
         for (boolean address : new boolean[] {false, true}) {
@@ -79,7 +79,7 @@ record AuditEntry(
         return id.scheme().equals(DIGEST) && colon >= 0 ? id.id().substring(0, colon) : id.id();
     }
 
-    /** Of {@code /10.0.0.7:40112}. */
+    /** The host in an address like {@code /10.0.0.7:40112}. */
     static String host(String address) {
         int end = address.lastIndexOf(':');
         String host = address.substring(address.indexOf('/') + 1, end < 0 ? address.length() : end);

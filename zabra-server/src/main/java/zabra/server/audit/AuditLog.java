@@ -15,18 +15,18 @@ import zabra.protocol.Id;
 import zabra.tree.prepare.AskedChange;
 
 /**
- * Writes the audit log on a thread of its own: who changes the tree must not wait for a log file,
- * unless so many entries wait that memory would fill. Any thread may add.
+ * Writes the audit log on its own thread, so that writes wait for the file only if the queue is
+ * full. Any thread may add entries.
  */
 public final class AuditLog implements AuditTrail, AutoCloseable {
-    /** By this name, people's logging configurations send the lines where they want them. */
+    /** ZooKeeper's logger name, which existing logging configurations use. */
     public static final String LOGGER = "org.apache.zookeeper.audit.Slf4jAuditLogger";
 
     private static final Logger LOG = LoggerFactory.getLogger(LOGGER);
 
     private static final int ENTRY_BYTES = 128;
 
-    /** Entries gather for so long: to wake a thread for each costs more than to write it. */
+    /** The batching delay: waking the thread costs more than writing an entry. */
     private static final long GATHER_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
     private static final String SUCCESS = "success";
@@ -91,12 +91,12 @@ public final class AuditLog implements AuditTrail, AutoCloseable {
         server("reconfig", SUCCESS);
     }
 
-    /** The server serves, or cannot. */
+    /** Records a successful or failed start. */
     public void started(boolean done) {
         server("serverStart", done ? SUCCESS : FAILURE);
     }
 
-    /** The server was told to stop. */
+    /** The server was asked to stop. */
     public void stopping() {
         server("serverStop", "invoked");
     }
@@ -107,7 +107,7 @@ public final class AuditLog implements AuditTrail, AutoCloseable {
     }
 
     /**
-     * An operator did something to the whole server.
+     * Records an operator's admin command.
      *
      * @param identities that the operator proved
      * @param host the address of the operator

@@ -1,6 +1,6 @@
 /**
  * The audit log: who changed what, in ZooKeeper's format and under the name of its logger, so that
- * whatever reads it goes on reading.
+ * existing readers keep working.
  *
  * <p>Invariants: an entry is one line of fields with tabs between them, whatever clients wrote.
  * None is lost while the server runs.

@@ -6,18 +6,18 @@ import zabra.network.tls.PortMode;
 import zabra.network.tls.TlsOptions;
 
 /**
- * The admin server: ZooKeeper's commands by HTTP.
+ * The settings of the admin server.
  *
- * @param port where it listens; off where {@code admin.enableServer=false}
- * @param mode what it speaks there
- * @param tls empty where it speaks no TLS
- * @param url below which the commands are, {@code /commands} unless set
+ * @param port where it listens; off if {@code admin.enableServer=false}
+ * @param mode plain text, TLS or both
+ * @param tls empty without TLS
+ * @param url the path prefix, {@code /commands} by default
  * @param snapshots whether a snapshot may be asked for ({@code admin.snapshot.enabled})
  * @param restores whether one may be restored ({@code admin.restore.enabled})
  * @param intervalMillis between two snapshots, and between two restores
- * @param forwarded whether a proxy's word on where a caller is counts ({@code
+ * @param forwarded whether to trust {@code X-Forwarded-For} ({@code
  *     IPAuthenticationProvider.usexforwardedfor})
- * @param file the configuration file as it was read, without secrets; empty where there was none
+ * @param file the configuration file as it was read, without secrets; empty if there was none
  */
 public record AdminConfig(
         HttpPortOptions port,

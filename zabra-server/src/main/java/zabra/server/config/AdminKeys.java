@@ -6,7 +6,7 @@ import zabra.network.http.HttpPortOptions;
 import zabra.server.config.ConfigKey.Applied;
 import zabra.server.config.ConfigKey.Names;
 
-/** The keys of the admin server, and what they make together. */
+/** Declares and reads the keys of the admin server. */
 final class AdminKeys {
     private static final String LOOPBACK = "127.0.0.1";
     private static final String ANY = "0.0.0.0";
@@ -18,7 +18,7 @@ final class AdminKeys {
     static final Applied<Boolean> ENABLED =
             key("admin.enableServer", Values.trueOrFalse().or(true, "it counts as true"), true);
 
-    /** That of ZooKeeper is any: whoever reaches the port learns everything. */
+    /** ZooKeeper listens on all addresses by default, which exposes its reports. */
     static final Applied<String> ADDRESS = key("admin.serverAddress", Values.text(), LOOPBACK);
 
     static final Applied<Integer> PORT = key("admin.serverPort", Values.whole(0, 65535, ""), 8080);
@@ -42,13 +42,13 @@ final class AdminKeys {
     static final Applied<Boolean> FORWARDED =
             key("IPAuthenticationProvider.usexforwardedfor", Values.onlyTrue(), false);
 
-    /** All of them. */
+    /** All keys declared here. */
     static List<Applied<?>> all() {
         return List.copyOf(ALL);
     }
 
     /**
-     * @param tls what is known of certificates
+     * @param tls supplies the TLS settings
      */
     static AdminConfig config(Settings settings, TlsAssembly tls) {
         if (!settings.get(ENABLED)) {

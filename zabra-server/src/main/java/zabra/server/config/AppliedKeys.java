@@ -11,8 +11,8 @@ import zabra.server.config.ConfigKey.Property;
 import zabra.storage.Snapshots.Compression;
 
 /**
- * The keys that are read. A default of null or -1 is one that follows from other keys. What
- * ZooKeeper starts with is no wrong value here either.
+ * The general keys that take effect. A default of null or -1 is derived from other keys. Values
+ * that ZooKeeper accepts are valid here, too.
  */
 final class AppliedKeys {
     private static final List<Applied<?>> ALL = new ArrayList<>();
@@ -51,7 +51,7 @@ final class AppliedKeys {
     static final Applied<Integer> SESSIONLESS_TIMEOUT =
             whole("nio.sessionlessCnxnTimeout", -1, INT_MAX, "(ms)", 10_000);
 
-    /** The most is far above any machine's cores, and far below what a process may start. */
+    /** The maximum is above any core count, and below a process's thread limit. */
     static final Applied<Integer> EVENT_LOOPS = whole("nio.numSelectorThreads", 0, 1024, "", 0);
 
     static final Applied<Integer> PURGE_RETAIN =
@@ -244,7 +244,7 @@ final class AppliedKeys {
         ALL.add(SUPER_DIGEST);
     }
 
-    /** All of them. */
+    /** All keys declared here. */
     static List<Applied<?>> all() {
         return List.copyOf(ALL);
     }

@@ -5,6 +5,6 @@ enum Autocreate {
     TRUE,
     /** Only with a file {@code initialize}. */
     FALSE,
-    /** Where every voter of the ensemble has none either. */
+    /** Only if no voter of the ensemble has data. */
     AGREED
 }

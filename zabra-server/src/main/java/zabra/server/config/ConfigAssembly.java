@@ -17,7 +17,7 @@ import zabra.storage.TxnLogOptions;
 import zabra.tree.TreeOptions;
 import zabra.tree.prepare.PrepareOptions;
 
-/** Makes records of settings, and checks what concerns more than one key. */
+/** Builds a {@link ServerConfig} from settings, and checks rules that span keys. */
 final class ConfigAssembly {
     /** The fewest snapshots that purging keeps. */
     private static final int RETAIN_MIN = 3;
@@ -91,7 +91,7 @@ final class ConfigAssembly {
     }
 
     /**
-     * @param named where this server's own line says that clients connect
+     * @param named the client address in this server's own line
      */
     private ClientPortOptions clientPort(Optional<PeerAddress> named, TlsConfig tls) {
         int port = settings.get(AppliedKeys.CLIENT_PORT);
@@ -194,7 +194,7 @@ final class ConfigAssembly {
                         txnBytesMax()));
     }
 
-    /** What every reader of the log takes: a frame and the slack on top. */
+    /** The largest transaction: a frame plus the extra size. */
     private int txnBytesMax() {
         RequestConfig limits = requests();
         long sum = (long) limits.frameBytesMax() + limits.recordBytesExtra();
@@ -279,7 +279,7 @@ final class ConfigAssembly {
                 schemes);
     }
 
-    /** A scheme that is not here would lock everybody out; the reference does not start either. */
+    /** An unavailable scheme would lock all clients out. ZooKeeper refuses it, too. */
     private void checkSchemes(List<String> schemes, boolean digest, boolean x509) {
         if (schemes.isEmpty()) {
             settings.problem(
@@ -289,7 +289,7 @@ final class ConfigAssembly {
                                     + " enforce.auth.schemes=digest"));
         }
         for (String scheme : schemes) {
-            if (!isHere(scheme, digest, x509)) {
+            if (!isAvailable(scheme, digest, x509)) {
                 settings.problem(
                         settings.say(
                                 settings.has(AppliedKeys.ENFORCE_SCHEMES)
@@ -311,7 +311,7 @@ final class ConfigAssembly {
                 : "";
     }
 
-    private boolean isHere(String scheme, boolean digest, boolean x509) {
+    private boolean isAvailable(String scheme, boolean digest, boolean x509) {
         return switch (scheme) {
             case "digest" -> digest;
             case "x509" -> x509;
@@ -354,7 +354,7 @@ final class ConfigAssembly {
                 admin);
     }
 
-    /** Where a Prometheus server asks. */
+    /** The port for Prometheus. */
     private HttpPortOptions metrics() {
         int port = settings.get(AppliedKeys.METRICS_PORT);
         String host = settings.get(AppliedKeys.METRICS_HOST);

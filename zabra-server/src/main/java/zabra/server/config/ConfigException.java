@@ -3,7 +3,7 @@ package zabra.server.config;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A configuration that no server can be started with: everything that is wrong with it. */
+/** An invalid configuration. It lists all errors that were found. */
 public final class ConfigException extends Exception {
     private static final long serialVersionUID = 1;
 
@@ -15,7 +15,7 @@ public final class ConfigException extends Exception {
     }
 
     /**
-     * @param advice how a server can be started all the same; empty where it cannot
+     * @param advice how to start anyway; empty if that is impossible
      */
     public ConfigException(List<String> mistakes, String advice) {
         super(String.join("\n", with(mistakes, advice)));
@@ -23,17 +23,17 @@ public final class ConfigException extends Exception {
         this.advice = advice;
     }
 
-    /** One line each: where, which key, what was given, what is allowed, how to mend it. */
+    /** One line each: where, which key, what was given, what is allowed, how to fix it. */
     public List<String> mistakes() {
         return mistakes;
     }
 
-    /** How a server can be started all the same; empty where it cannot. */
+    /** How to start anyway; empty if that is impossible. */
     public String advice() {
         return advice;
     }
 
-    /** All that is to be told: the mistakes, and the advice as the last line. */
+    /** The lines to print: the mistakes, then the advice. */
     public List<String> problems() {
         return with(mistakes, advice);
     }

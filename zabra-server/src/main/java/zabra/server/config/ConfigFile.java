@@ -10,11 +10,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads Java property syntax and remembers the lines. {@link Properties} alone forgets where a key
- * stood and that it stood twice.
+ * Reads Java property syntax with line numbers. {@link Properties} alone loses the position of a
+ * key, and its duplicates.
  */
 final class ConfigFile {
-    /** A single backslash before what is no escape of this syntax, or is one by accident. */
+    /** A single backslash that was probably not meant as an escape. */
     private static final Pattern LOST_BACKSLASH =
             Pattern.compile("(?<!\\\\)(?:\\\\\\\\)*\\\\(?!u[0-9a-fA-F]{4})[\\w.-]");
 
@@ -48,7 +48,7 @@ final class ConfigFile {
         return entries;
     }
 
-    /** The lines with their ends. One that a backslash continues is one with the next. */
+    /** The lines with their terminators; continued lines are joined. */
     static List<String> lines(String text) {
         List<String> lines = new ArrayList<>();
         StringBuilder logical = new StringBuilder();
@@ -94,7 +94,7 @@ final class ConfigFile {
         }
     }
 
-    /** What a person who wrote the line may not expect. */
+    /** Describes likely syntax mistakes in the line. */
     private static String note(String logical, String name, String value) {
         String entry = name + value;
         List<String> notes = new ArrayList<>();

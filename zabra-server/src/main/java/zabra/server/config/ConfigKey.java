@@ -7,15 +7,15 @@ import java.util.function.Predicate;
 
 /** A declared configuration key, which is applied, ignored or refused. */
 sealed interface ConfigKey {
-    /** The name in the file, and every other that is taken for it. */
+    /** The name in the file, and its other spellings. */
     Names names();
 
     /**
-     * What ZooKeeper calls it.
+     * The names of a key.
      *
      * @param key the only name that counts in a file
      * @param property whether and how it is a system property too
-     * @param aliases the manual's friendlier names, which ZooKeeper takes for nothing
+     * @param aliases names from ZooKeeper's manual, which ZooKeeper ignores
      */
     record Names(String key, Property property, List<String> aliases) {
         static final String PREFIX = "zookeeper.";
@@ -64,7 +64,7 @@ sealed interface ConfigKey {
         }
     }
 
-    /** How a key is a system property. */
+    /** The form of a key's system property. */
     enum Property {
         /** Not at all. */
         NONE,
@@ -85,27 +85,27 @@ sealed interface ConfigKey {
     }
 
     /**
-     * Its value is read.
+     * A key that takes effect.
      *
-     * @param fallback when nobody gave it
+     * @param fallback the default
      * @param secret never shown
      */
     record Applied<T>(Names names, Values<T> values, T fallback, boolean secret)
             implements ConfigKey {}
 
     /**
-     * Taken, and nothing comes of it.
+     * A key that is accepted and ignored.
      *
      * @param why completes "has no effect: …"
-     * @param quiet values that ask for what is the case anyway; none of a warning
+     * @param quiet values that match Zabra's behaviour, and get no warning
      */
     record Idle(Names names, String why, Set<String> quiet) implements ConfigKey {}
 
     /**
-     * Asks for what this server cannot do, and what it would be wrong to start without.
+     * A key that asks for an unsupported feature, and so prevents the start.
      *
      * @param asks which values ask for it
-     * @param harmless the others, for people
+     * @param harmless describes the other values
      * @param firm whether it stays refused with {@code config.strict=false}
      * @param why completes "…: "
      */

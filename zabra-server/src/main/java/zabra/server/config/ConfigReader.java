@@ -15,11 +15,11 @@ import zabra.server.config.ConfigKey.Idle;
 import zabra.server.config.ConfigKey.Refused;
 
 /**
- * The one reader of configuration. Sources, the later over the earlier: system properties, the
- * file, environment ({@code ZABRA_SET_TICKTIME=2000}), command line ({@code --set tickTime=2000}).
+ * Reads the configuration. Later sources override earlier ones: system properties, the file,
+ * environment ({@code ZABRA_SET_TICKTIME=2000}), command line ({@code --set tickTime=2000}).
  *
- * <p>That the file wins over system properties is ZooKeeper's way: it turns each key of the file
- * into a property, over what the command line of its JVM said.
+ * <p>The file wins over system properties as in ZooKeeper, which turns each key of the file into a
+ * property, replacing any value from the JVM's command line.
  */
 public final class ConfigReader {
     private final Map<String, String> environment;
@@ -62,7 +62,7 @@ public final class ConfigReader {
     }
 
     /**
-     * Reads only where the files are. A tool for these needs neither the server's JAAS file nor its
+     * Reads only the data directories. Offline tools need neither the server's JAAS file nor its
      * key stores.
      *
      * @throws ConfigException if a directory is wrong, or a key is unknown and may be a misspelt
@@ -92,7 +92,7 @@ public final class ConfigReader {
         }
     }
 
-    /** Lines from elsewhere would contradict those that the file gets. */
+    /** Server lines from other sources would contradict an updated file. */
     private static boolean isUpdated(Path file, Settings settings, IndexedKeys families) {
         return file != null
                 && settings.get(OwnKeys.CONFIG_UPDATE)
@@ -105,7 +105,7 @@ public final class ConfigReader {
         return config.withEnsemble(config.ensemble().map(member -> member.updating(file)));
     }
 
-    /** Read again: what is wrong with it was said. */
+    /** The file's text without secrets. Errors were reported earlier. */
     private static String shown(Path file) {
         try {
             return file == null ? "" : Secrets.file(TextFile.read(file).text());
@@ -136,7 +136,7 @@ public final class ConfigReader {
         } else if (isOfFile(OtherSpellings.withoutPrefix(given.name()))) {
             settings.warn(given.origin() + " has no effect: ZooKeeper reads it only from the file");
         } else {
-            settings.warn(given.origin() + " is not a known property" + meant(given.name()));
+            settings.warn(given.origin() + " is not a known property" + suggestion(given.name()));
         }
     }
 
@@ -191,7 +191,7 @@ public final class ConfigReader {
     }
 
     private static String unknown(RawSetting given) {
-        return given.origin() + ": unknown key " + given.name() + meant(given.name());
+        return given.origin() + ": unknown key " + given.name() + suggestion(given.name());
     }
 
     private static String ignored(RawSetting given) {
@@ -214,12 +214,12 @@ public final class ConfigReader {
                 + (nearest == null ? "" : "; did you mean " + nearest + "?");
     }
 
-    private static String meant(String name) {
+    private static String suggestion(String name) {
         String nearest = KeySuggestion.to(name, KeyCatalog.names());
         return nearest == null ? "" : "; did you mean " + nearest + "?";
     }
 
-    /** What is taken without effect gets its warning, what is refused its complaint. */
+    /** Warns about ignored keys, and reports refused ones. */
     private static void announce(Settings settings) {
         for (Map.Entry<ConfigKey, RawSetting> entry : new ArrayList<>(settings.all().entrySet())) {
             RawSetting given = entry.getValue();

@@ -12,10 +12,10 @@ import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 
 /**
- * Keeps {@code zoo.cfg} true when the members of the ensemble change, as ZooKeeper does: the
- * members are in a file of their own, {@code zoo.cfg.dynamic.VERSION}, and {@code
- * dynamicConfigFile} names it. ZooKeeper starts with these files, too. All other lines stay as they
- * are, with their comments. One thread.
+ * Updates {@code zoo.cfg} when the members of the ensemble change, as ZooKeeper does: the members
+ * are in a file of their own, {@code zoo.cfg.dynamic.VERSION}, and {@code dynamicConfigFile} names
+ * it. ZooKeeper starts with these files, too. All other lines stay as they are, with their
+ * comments. One thread.
  */
 public final class ConfigUpdate {
     private static final String POINTER = "dynamicConfigFile";
@@ -137,7 +137,7 @@ public final class ConfigUpdate {
         return edited.toString();
     }
 
-    /** As Java reads it from such a file, whose bytes are Latin-1. */
+    /** Escapes a value for a Latin-1 properties file. */
     private static String escaped(String value) {
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < value.length(); i++) {
@@ -153,7 +153,7 @@ public final class ConfigUpdate {
         return text.toString();
     }
 
-    /** All of the text or nothing, with the rights of another file. */
+    /** Replaces a file by a rename, with another file's permissions. */
     private static void replace(Path target, String text, Path like) throws IOException {
         Path temporary = target.resolveSibling(target.getFileName() + ".tmp");
         try {

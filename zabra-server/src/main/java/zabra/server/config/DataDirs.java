@@ -5,7 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Where the server's files are.
+ * The server's data directories.
  *
  * @param data {@code dataDir}, which holds {@code version-2}
  * @param log {@code dataLogDir}; the same as {@code data} unless set
@@ -31,7 +31,7 @@ public record DataDirs(Path data, Path log, boolean autocreate) {
     }
 
     /**
-     * Makes the directories where that is allowed, and sees that they can be written. Idempotent.
+     * Creates the directories if allowed, and checks that they are writable. Idempotent.
      *
      * @throws DataDirException with what to do
      */

@@ -12,7 +12,7 @@ import java.util.List;
  * zoo.cfg.dynamic.100000000}.
  *
  * @param lines in order
- * @param version 0 where the name has none
+ * @param version 0 if the name has none
  */
 record DynamicFile(List<RawSetting> lines, long version) {
     private static final int HEX = 16;

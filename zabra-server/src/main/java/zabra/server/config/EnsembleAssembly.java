@@ -10,12 +10,12 @@ import zabra.network.http.HttpPortOptions;
 import zabra.peer.ensemble.MemberOptions;
 import zabra.protocol.quorum.PeerAddress;
 
-/** Decides whether a server stands alone, and makes an {@link EnsembleConfig} where it does not. */
+/** Builds the {@link EnsembleConfig}, unless the server is standalone. */
 final class EnsembleAssembly {
     /**
-     * What came of it.
+     * The result of the assembly.
      *
-     * @param config empty for a server that stands alone
+     * @param config empty for a standalone server
      * @param client where clients connect, as this server's line says
      */
     record Assembled(Optional<EnsembleConfig> config, Optional<PeerAddress> client) {
@@ -36,7 +36,7 @@ final class EnsembleAssembly {
     }
 
     Assembled assemble(Path dataDir, IdentityConfig identity) {
-        // Wrong values are told to a server that stands alone, too.
+        // A standalone server reports invalid values, too.
         EnsembleKeys.all().forEach(settings::get);
         QuorumSaslKeys.all().forEach(settings::get);
         DynamicFile file = file();
@@ -57,7 +57,7 @@ final class EnsembleAssembly {
         return member(dataDir, identity, servers, file.version());
     }
 
-    /** The lines from where they stand; only one place may have them. */
+    /** The membership lines, from either {@code zoo.cfg} or the dynamic file. */
     private DynamicFile file() {
         List<RawSetting> here = families.membership();
         Path path = settings.get(EnsembleKeys.DYNAMIC_FILE);
@@ -283,7 +283,7 @@ final class EnsembleAssembly {
         }
     }
 
-    /** The line in the list wins, as in the reference. */
+    /** The line in the list wins, as in ZooKeeper. */
     private void checkRole(Member self, ServerLines servers) {
         if (settings.has(EnsembleKeys.PEER_TYPE)
                 && settings.get(EnsembleKeys.PEER_TYPE) != self.role()) {

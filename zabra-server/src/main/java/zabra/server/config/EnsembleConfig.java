@@ -8,7 +8,7 @@ import zabra.consensus.quorum.Membership;
 import zabra.peer.ensemble.MemberOptions;
 
 /**
- * A server as a member of an ensemble.
+ * The settings of an ensemble member.
  *
  * @param self this server, as its configuration describes it; its number is that in {@code myid}
  * @param membership the servers of the ensemble; version 0 unless a dynamic file's name has one
@@ -22,7 +22,7 @@ import zabra.peer.ensemble.MemberOptions;
  *     empty if it stays as it is
  * @param advertised whether the client addresses in {@code membership} are only what clients are
  *     told, and not where servers listen ({@code client.advertised})
- * @param spread whether clients move where this server has far more than the others ({@code
+ * @param spread whether clients move if this server has far more than the others ({@code
  *     client.spread})
  * @param initLimit ticks that discovery and synchronization may take, each; positive
  * @param syncLimit ticks within which the other side must be heard; positive
@@ -31,12 +31,12 @@ import zabra.peer.ensemble.MemberOptions;
  * @param historyShare log is read for a learner up to this share of a snapshot's size ({@code
  *     snapshotSizeFactor}); negative for never
  * @param alwaysSnapshot learners that miss anything get a snapshot ({@code forceSnapshotSync})
- * @param mayBegin without any data, whether the voters may begin anew where none of them has any
- *     ({@code db.autocreate=agreed})
- * @param stopWaitSeconds how long a voter that was told to stop goes on serving while the other
- *     voters are no quorum without it ({@code member.stopWaitSeconds}); 0 for not at all
+ * @param mayBegin whether the voters may start an empty database if none has data ({@code
+ *     db.autocreate=agreed})
+ * @param stopWaitSeconds how long a voter that was asked to stop keeps serving while the other
+ *     voters lack a quorum without it ({@code member.stopWaitSeconds}); 0 for not at all
  * @param leaderServes whether clients are served while this server leads ({@code leaderServes})
- * @param ports how other servers are met
+ * @param ports the quorum and election ports
  * @param clients how clients are treated ({@code localSessionsEnabled}, {@code
  *     localSessionsUpgradingEnabled}, {@code readonlymode.enabled})
  */

@@ -8,7 +8,7 @@ import zabra.consensus.quorum.Member;
 import zabra.server.config.ConfigKey.Applied;
 import zabra.server.config.ConfigKey.Names;
 
-/** The keys about ensembles that are read; a server that stands alone only checks their values. */
+/** The ensemble keys. A standalone server only validates their values. */
 final class EnsembleKeys {
     private static final List<Applied<?>> ALL = new ArrayList<>();
     private static final int INT_MAX = Integer.MAX_VALUE;
@@ -61,7 +61,7 @@ final class EnsembleKeys {
     static final Applied<Boolean> ALWAYS_SNAPSHOT =
             key(Names.prefixed("forceSnapshotSync"), Values.onlyTrue(), false);
 
-    /** All of them. */
+    /** All keys declared here. */
     static List<Applied<?>> all() {
         return List.copyOf(ALL);
     }

@@ -3,10 +3,10 @@ package zabra.server.config;
 import zabra.network.http.HttpPortOptions;
 
 /**
- * Where supervisors, monitors and operators ask.
+ * The settings of the HTTP ports.
  *
- * @param health whether it is alive, ready, started ({@code health.port}, {@code health.address})
- * @param metrics what a Prometheus server collects ({@code metricsProvider.httpPort})
+ * @param health the port for health probes ({@code health.port}, {@code health.address})
+ * @param metrics the port for Prometheus ({@code metricsProvider.httpPort})
  * @param admin ZooKeeper's commands ({@code admin.serverPort})
  */
 public record HttpConfig(HttpPortOptions health, HttpPortOptions metrics, AdminConfig admin) {

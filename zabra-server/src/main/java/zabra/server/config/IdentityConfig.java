@@ -3,11 +3,11 @@ package zabra.server.config;
 import java.util.OptionalLong;
 
 /**
- * Whose data directory it must be. A volume that is mounted in the wrong place is a server with
- * another's votes and promises; what is said here is compared with what is written in it.
+ * The expected owner of the data directory. It is compared with the stored owner, because a wrongly
+ * mounted volume would give this server another server's votes.
  *
- * @param cluster the name of the ensemble ({@code cluster.name}); empty where nobody gave it one
- * @param member the number that the server's name makes it; empty where {@code myid} says it
+ * @param cluster the name of the ensemble ({@code cluster.name}); empty if not set
+ * @param member the server id from its name; empty if {@code myid} supplies it
  * @param memberName that name ({@code member.name}); empty for none
  */
 public record IdentityConfig(String cluster, OptionalLong member, String memberName) {

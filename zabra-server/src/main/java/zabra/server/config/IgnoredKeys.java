@@ -8,8 +8,8 @@ import zabra.server.config.ConfigKey.Idle;
 import zabra.server.config.ConfigKey.Names;
 
 /**
- * Keys that are taken without effect, by reason. Behind {@code =} stands a value that asks for what
- * is the case anyway, and needs no warning.
+ * Keys that are accepted without effect, grouped by reason. A value after {@code =} matches Zabra's
+ * behaviour, and gets no warning.
  */
 final class IgnoredKeys {
     private static final List<Idle> ALL = new ArrayList<>();
@@ -126,7 +126,7 @@ final class IgnoredKeys {
                 "autopurge.purgeInteval");
     }
 
-    /** All of them. */
+    /** All keys declared here. */
     static List<Idle> all() {
         return List.copyOf(ALL);
     }

@@ -33,7 +33,7 @@ final class IndexedKeys {
         this.settings = settings;
     }
 
-    /** Takes a key of a family, by its name in the file; false where it is of none. */
+    /** Accepts an indexed key from the file; returns false for any other key. */
     boolean take(RawSetting given) {
         if (isOfMembership(given.name())) {
             member(given);
@@ -42,7 +42,7 @@ final class IndexedKeys {
         return takeAuthentication(given, given.name());
     }
 
-    /** Takes a system property of a family; false where it is of none that may be one. */
+    /** Accepts an indexed system property; returns false for any other property. */
     boolean takeProperty(RawSetting given) {
         return takeAuthentication(given, OtherSpellings.withoutPrefix(given.name()));
     }

@@ -11,9 +11,7 @@ import java.util.TreeSet;
 
 /** Finds a declared key by any of its names. */
 final class KeyCatalog {
-    /**
-     * Environment variables that set a key begin so; no service link of a container platform does.
-     */
+    /** The prefix of variables that set a key. It avoids those of container service links. */
     static final String ENVIRONMENT_PREFIX = "ZABRA_SET_";
 
     private static final Map<String, ConfigKey> IN_FILE = new HashMap<>();

@@ -7,7 +7,7 @@ import java.util.SortedSet;
 final class KeySuggestion {
     private KeySuggestion() {}
 
-    /** The closest name, or null where none is close. */
+    /** The closest name, or null if none is close. */
     static String to(String typed, SortedSet<String> names) {
         String wanted = typed.toLowerCase(Locale.ROOT);
         String best = null;
@@ -22,7 +22,7 @@ final class KeySuggestion {
         return best;
     }
 
-    /** Insertions, deletions and replacements, each one. */
+    /** The Levenshtein distance. */
     private static int distance(String from, String to) {
         int[] row = new int[to.length() + 1];
         for (int j = 0; j < row.length; j++) {

@@ -3,13 +3,13 @@ package zabra.server.config;
 import java.util.List;
 
 /**
- * What reading came to.
+ * The result of reading the configuration.
  *
- * @param config what the server is told
+ * @param config the server's settings
  * @param warnings what an operator should know, one line each, in the order it was given
  * @param settings every key that was given and applied: name, value and where it was given; secrets
  *     are left out
- * @param file the file's text without secrets; empty where there was none
+ * @param file the file's text without secrets; empty if there was none
  */
 public record LoadedConfig(
         ServerConfig config, List<String> warnings, List<String> settings, String file) {

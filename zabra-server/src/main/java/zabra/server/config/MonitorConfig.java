@@ -1,7 +1,7 @@
 package zabra.server.config;
 
 /**
- * What a server writes down about itself.
+ * The settings of the audit log and the pause monitor.
  *
  * @param audits whether there is an audit log ({@code audit.enable})
  * @param pauses whether and how pauses of the JVM are watched

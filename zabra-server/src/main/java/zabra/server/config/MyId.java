@@ -5,11 +5,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.OptionalLong;
 
-/** The file {@code myid} in {@code dataDir}: which server of the ensemble this one is. */
+/** Reads this server's id from the file {@code myid} in {@code dataDir}. */
 final class MyId {
     private MyId() {}
 
-    /** Reads it; empty where something is wrong, which is complained of. */
+    /** Reads the id; empty if an error was reported. */
     static OptionalLong read(Path dataDir, ServerLines servers, Settings settings) {
         Path file = dataDir.resolve("myid");
         String remedy =
@@ -54,7 +54,7 @@ final class MyId {
         return OptionalLong.of(sid);
     }
 
-    /** The number that the server's name says; empty where no line has it. */
+    /** The id from {@code member.name}; empty if no server line has it. */
     static OptionalLong named(IdentityConfig identity, ServerLines servers, Settings settings) {
         long sid = identity.member().getAsLong();
         if (!servers.has(sid)) {

@@ -11,14 +11,14 @@ import zabra.server.config.ConfigKey.Names;
 
 /** The keys that ZooKeeper does not have. None of them is a system property. */
 final class OwnKeys {
-    /** So many digits an ordinal may have; a server's number has at most three. */
+    /** A server id, and so a pod's ordinal, has at most three digits. */
     private static final int ORDINAL_DIGITS_MAX = 3;
 
     private static final List<Applied<?>> ALL = new ArrayList<>();
 
     private OwnKeys() {}
 
-    /** Whether what ZooKeeper starts with and this server does not have is refused. */
+    /** Whether to refuse unsupported settings that ZooKeeper accepts. */
     static final Applied<Boolean> STRICT = key("config.strict", Values.trueOrFalse(), true);
 
     static final Applied<Integer> HEALTH_PORT =
@@ -58,7 +58,7 @@ final class OwnKeys {
     static final Applied<Boolean> CLIENT_ADVERTISED =
             key("client.advertised", Values.trueOrFalse(), false);
 
-    /** Whether clients move where this server has far more than the others. */
+    /** Whether clients move if this server has far more than the others. */
     static final Applied<Boolean> CLIENT_SPREAD = key("client.spread", Values.trueOrFalse(), false);
 
     static final Applied<Long> MEMORY_BUDGET =
@@ -69,12 +69,12 @@ final class OwnKeys {
                     Values.whole(MemoryLimits.SMALL_BYTES, Integer.MAX_VALUE, "(bytes)"),
                     MemoryConfig.DEFAULT.identityBytesMax());
 
-    /** All of them. */
+    /** All keys declared here. */
     static List<Applied<?>> all() {
         return List.copyOf(ALL);
     }
 
-    /** What number the server's name makes it; empty where {@code myid} says it. */
+    /** The server id from {@code member.name}; empty if {@code myid} supplies it. */
     static OptionalLong memberId(Settings settings) {
         String name = settings.get(MEMBER_NAME);
         if (name.isEmpty()) {

@@ -12,12 +12,11 @@ import zabra.network.sasl.QuorumSaslOptions;
  * @param bindRetries how often a port that is taken is tried again; 0 for ever ({@code
  *     electionPortBindRetry})
  * @param connectTimeoutMillis how long a connection may take to be made ({@code cnxTimeout})
- * @param handshakeTimeoutMillis how long an election connection may take to say whose it is; -1 for
+ * @param handshakeTimeoutMillis how long an election connection may take to identify itself; -1 for
  *     {@code syncLimit} ticks ({@code quorumCnxnTimeoutMs})
  * @param multiAddress a server may have several addresses ({@code multiAddress.enabled})
- * @param tls how servers speak TLS to one another; empty for plain text ({@code sslQuorum})
- * @param sasl how servers prove to one another who they are; empty for not at all ({@code
- *     quorum.auth.…})
+ * @param tls TLS between servers; empty for plain text ({@code sslQuorum})
+ * @param sasl SASL between servers; empty for none ({@code quorum.auth.…})
  */
 public record QuorumPortsConfig(
         boolean listenOnAll,
@@ -28,7 +27,7 @@ public record QuorumPortsConfig(
         Optional<QuorumTlsOptions> tls,
         Optional<QuorumSaslOptions> sasl) {
 
-    /** What holds where nothing is said. */
+    /** The defaults of all keys. */
     public static final QuorumPortsConfig DEFAULT =
             new QuorumPortsConfig(false, 3, 5000, -1, false, Optional.empty(), Optional.empty());
 }

@@ -8,7 +8,7 @@ import zabra.network.sasl.QuorumSaslOptions;
 import zabra.server.config.ConfigKey.Applied;
 import zabra.server.config.ConfigKey.Names;
 
-/** The keys about servers that prove to one another who they are, and what they make together. */
+/** Declares and reads the keys for SASL authentication between servers. */
 final class QuorumSaslKeys {
     private static final List<Applied<?>> ALL = new ArrayList<>();
 
@@ -27,12 +27,12 @@ final class QuorumSaslKeys {
     static final Applied<String> SERVICE_PRINCIPAL =
             key("quorum.auth.kerberos.servicePrincipal", Values.text(), "zkquorum/localhost");
 
-    /** All of them. */
+    /** All keys declared here. */
     static List<Applied<?>> all() {
         return List.copyOf(ALL);
     }
 
-    /** How servers prove who they are; empty for not at all. */
+    /** The SASL options for servers; empty if SASL is off. */
     static Optional<QuorumSaslOptions> options(Settings settings) {
         boolean enabled = settings.get(ENABLED);
         boolean proves = settings.get(PROVES);

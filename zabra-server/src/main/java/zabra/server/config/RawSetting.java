@@ -27,7 +27,7 @@ record RawSetting(String name, String value, String origin, String note, boolean
         return origin + ": " + name;
     }
 
-    /** Ends a complaint about the line: what may be the reason. */
+    /** The likely cause, to append to an error message. */
     String hint() {
         return note.isEmpty() ? "" : "; " + note;
     }

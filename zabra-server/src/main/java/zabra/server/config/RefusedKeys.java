@@ -5,8 +5,8 @@ import zabra.server.config.ConfigKey.Names;
 import zabra.server.config.ConfigKey.Refused;
 
 /**
- * Keys that ask for what this build cannot do, where starting without it would surprise: clients
- * would find no port, or a door open that was to be locked, or servers would not meet.
+ * Keys that ask for unsupported features. Ignoring them could leave a port closed or unprotected,
+ * or keep servers from connecting.
  */
 final class RefusedKeys {
 
@@ -14,7 +14,7 @@ final class RefusedKeys {
 
     private RefusedKeys() {}
 
-    /** All of them. */
+    /** All keys declared here. */
     static List<Refused> all() {
         return List.of(
                 unless(

@@ -12,7 +12,7 @@ import zabra.network.sasl.SaslOptions;
 import zabra.server.config.ConfigKey.Applied;
 import zabra.server.config.ConfigKey.Names;
 
-/** The keys about clients that log in by SASL, and what they make together. */
+/** Declares and reads the keys for SASL logins of clients. */
 final class SaslKeys {
     private static final List<Applied<?>> ALL = new ArrayList<>();
 
@@ -48,13 +48,13 @@ final class SaslKeys {
         ALL.add(SUPER_PASSWORD);
     }
 
-    /** All of them. */
+    /** All keys declared here. */
     static List<Applied<?>> all() {
         return List.copyOf(ALL);
     }
 
     /**
-     * How clients log in; empty where no JAAS file is named.
+     * How clients log in; empty if no JAAS file is named.
      *
      * @param superUsers of the keys {@code superUser.…}
      */
@@ -79,9 +79,7 @@ final class SaslKeys {
                         settings.get(LOCAL_NAMES)));
     }
 
-    /**
-     * As the JDK reads it: a path or a URL, with a {@code =} before it where it replaces others.
-     */
+    /** Parses a path or URL like the JDK, which allows a leading {@code =}. */
     private static Path file(String text) {
         String name = text.startsWith("=") ? text.substring(1) : text;
         return name.startsWith("file:")

@@ -3,7 +3,7 @@ package zabra.server.config;
 import java.io.IOException;
 import java.util.regex.Pattern;
 
-/** Takes passwords and the like out of settings that somebody is shown. */
+/** Masks passwords and other secrets before settings are shown. */
 public final class Secrets {
     private static final String MASK = "***";
     private static final String WORD = "(?i)(pass(word|wd|phrase)|secret|superdigest|credential)";
@@ -11,7 +11,7 @@ public final class Secrets {
     /** The file that holds a password is no secret. */
     private static final Pattern NAME = Pattern.compile(WORD + "(?!path)");
 
-    /** A setting within a longer text, a command line for one. */
+    /** A setting within a longer text, such as a command line. */
     private static final Pattern WITHIN =
             Pattern.compile("([\\w.-]*" + WORD + "(?!path)[\\w.-]*=)[^\\s,;]+");
 
@@ -42,7 +42,7 @@ public final class Secrets {
                 || NAME.matcher(name).find();
     }
 
-    /** The text of a configuration file with its comments, less what is secret. */
+    /** The text of a configuration file, with comments and with secrets masked. */
     static String file(String text) throws IOException {
         StringBuilder shown = new StringBuilder(text.length());
         boolean secretGoesOn = false;

@@ -11,7 +11,7 @@ import zabra.network.quorum.QuorumTlsOptions;
 import zabra.network.tls.TlsOptions;
 
 /**
- * Everything a server is told before it starts.
+ * The complete configuration of a server.
  *
  * @param dirs where its files are
  * @param clientPort where clients connect
@@ -25,10 +25,10 @@ import zabra.network.tls.TlsOptions;
  * @param words which four-letter words are answered
  * @param reaper removal of container and TTL znodes
  * @param purge removal of old snapshots and logs
- * @param http where supervisors and monitors ask
- * @param monitor what it writes down about itself
- * @param identity whose data directory it must be
- * @param ensemble the ensemble it is a member of; empty for a server that stands alone
+ * @param http the health, metrics and admin ports
+ * @param monitor the audit log and pause monitor
+ * @param identity the expected owner of the data directory
+ * @param ensemble the ensemble it is a member of; empty for a standalone server
  */
 public record ServerConfig(
         DataDirs dirs,
@@ -77,7 +77,7 @@ public record ServerConfig(
         return with(changed, ensemble);
     }
 
-    /** How each kind of port that does TLS does it. */
+    /** The options of each kind of TLS port. */
     public List<TlsOptions> tlsPorts() {
         return Stream.of(
                         tls.clients(),
@@ -129,7 +129,7 @@ public record ServerConfig(
         return with(changed, ensemble);
     }
 
-    /** The text of its file, as operators may see it. */
+    /** A copy with the file text that operators may see. */
     ServerConfig withFile(String text) {
         return withHttp(new HttpConfig(http.health(), http.metrics(), http.admin().withFile(text)));
     }

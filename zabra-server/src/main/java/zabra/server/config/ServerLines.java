@@ -15,11 +15,11 @@ import zabra.consensus.quorum.Membership;
 import zabra.consensus.quorum.MembershipText;
 
 /**
- * The lines that say who makes up an ensemble: {@code server.N}, {@code group.N}, {@code weight.N},
- * of one file. Each mistake is told with its line.
+ * Parses the membership lines of one file: {@code server.N}, {@code group.N} and {@code weight.N}.
+ * Each error names its line.
  */
 final class ServerLines {
-    /** Session ids begin with so many bits of the server's number. */
+    /** The bits of the server id that begin a session id. */
     private static final int SID_BITS_MASK = 0xff;
 
     private static final String SERVER = "server.";
@@ -43,7 +43,7 @@ final class ServerLines {
         this.settings = settings;
     }
 
-    /** Reads them, and complains of what is wrong with one alone. */
+    /** Parses the lines, and reports errors in single lines. */
     static ServerLines read(List<RawSetting> lines, Settings settings) {
         ServerLines read = new ServerLines(lines, settings);
         for (RawSetting line : lines) {
@@ -76,7 +76,7 @@ final class ServerLines {
         }
     }
 
-    /** The complaints that the reference has words for; {@link Member#parse} knows the rest. */
+    /** Checks for errors that have a ZooKeeper message; {@link Member#parse} checks the rest. */
     private boolean isOfTheForm(RawSetting given) {
         String value = given.value();
         int semicolon = value.indexOf(';');
@@ -143,8 +143,8 @@ final class ServerLines {
     }
 
     /**
-     * A server may run although it has no line: it joins later. What is wrong with it is told with
-     * the line of another server, which is like its own.
+     * Allows a server without a line, which joins later. Its errors are reported at the line of a
+     * similar server.
      */
     void expect(long sid, Member like) {
         origins.putIfAbsent(sid, origins.get(like.sid()));
@@ -155,12 +155,12 @@ final class ServerLines {
         return origins.containsKey(sid);
     }
 
-    /** Where a member's line stands. */
+    /** The line that defines a member. */
     RawSetting origin(long sid) {
         return origins.get(sid);
     }
 
-    /** Where the first line stands. */
+    /** The location of the first line. */
     String place() {
         return lines.getFirst().origin();
     }
@@ -174,10 +174,10 @@ final class ServerLines {
     }
 
     /**
-     * All lines together.
+     * Builds the membership.
      *
      * @param multiAddress whether a server may have several addresses
-     * @return empty where something is wrong, which is complained of
+     * @return empty if an error was reported
      */
     Optional<Membership> membership(long version, boolean multiAddress) {
         checkSids();

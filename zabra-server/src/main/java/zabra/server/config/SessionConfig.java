@@ -1,7 +1,7 @@
 package zabra.server.config;
 
 /**
- * The time unit and what session timeouts are clamped to.
+ * The tick time and the bounds of session timeouts.
  *
  * @param tickMillis {@code tickTime}, at least 1
  * @param timeoutMillisMin {@code minSessionTimeout}; two ticks unless set

@@ -9,13 +9,13 @@ import java.util.Set;
 import zabra.server.config.ConfigKey.Applied;
 
 /**
- * What was given, key by key, the later source over the earlier. Complaints are collected, so that
- * an operator sees all of them at once.
+ * The configured value of each key; later sources override earlier ones. It collects errors, so
+ * that an operator sees them all at once.
  */
 final class Settings {
     private final Map<ConfigKey, RawSetting> given = new LinkedHashMap<>();
 
-    /** A value that is asked for twice is complained of once. */
+    /** A set, so that a value that is read twice is reported once. */
     private final Set<String> problems = new LinkedHashSet<>();
 
     private final Set<String> warnings = new LinkedHashSet<>();
@@ -35,7 +35,7 @@ final class Settings {
         warnings.add(text);
     }
 
-    /** Tells what a person may not expect of a line. */
+    /** Warns with the line's note, if it has one. */
     void warnOfNote(RawSetting line) {
         if (!line.note().isEmpty()) {
             warn(line.place() + line.hint().replaceFirst(";", ":"));
@@ -43,8 +43,8 @@ final class Settings {
     }
 
     /**
-     * Complains, or only warns where {@code config.strict} is false, of what ZooKeeper starts with.
-     * For when every source has been read.
+     * Reports an error, or a warning if {@code config.strict} is false. Call it after all sources
+     * are read.
      */
     void refuseIfStrict(String text) {
         if (get(OwnKeys.STRICT)) {
@@ -59,7 +59,7 @@ final class Settings {
         return List.copyOf(problems);
     }
 
-    /** How to start in spite of what is only refused by strictness; empty where nothing is. */
+    /** How to turn strict mode off; empty if it refused nothing. */
     String advice() {
         return refusedByStrictness
                 ? "To start anyway, with a warning for each such line, set "
@@ -80,9 +80,7 @@ final class Settings {
         return given.containsKey(known);
     }
 
-    /**
-     * The value, or the fallback where it was not given, or was given wrongly and is complained of.
-     */
+    /** The value, or the default if it is missing or invalid. Invalid values are reported. */
     <T> T get(Applied<T> key) {
         RawSetting value = given.get(key);
         if (value == null) {
@@ -95,7 +93,7 @@ final class Settings {
         }
     }
 
-    /** What becomes of text that is no right value. */
+    /** Reports an invalid value, and returns its substitute. */
     private <T> T otherwise(Applied<T> key, RawSetting value, String mistake) {
         Values.Otherwise<T> otherwise = key.values().otherwise();
         String expected = "; expected " + key.values().allowed() + example(key);
@@ -111,7 +109,7 @@ final class Settings {
         return key.fallback();
     }
 
-    /** A sentence about a key that was given: where, what, and the text. */
+    /** Prefixes a message with the key's origin, name and value. */
     String say(ConfigKey key, String text) {
         RawSetting value = given.get(key);
         return value.place() + "=" + value.shown() + ": " + text;
@@ -125,11 +123,11 @@ final class Settings {
         };
     }
 
-    /** What was given and counts, for people, without secrets. */
+    /** Describes the applied settings, without secrets. */
     List<String> describe() {
         List<String> lines = new ArrayList<>();
         given.forEach((known, value) -> {
-            if (known instanceof Applied<?> applied && isRight(applied, value)) {
+            if (known instanceof Applied<?> applied && isValid(applied, value)) {
                 lines.add(
                         known.names().key()
                                 + " = "
@@ -142,7 +140,7 @@ final class Settings {
         return lines;
     }
 
-    private static boolean isRight(Applied<?> key, RawSetting value) {
+    private static boolean isValid(Applied<?> key, RawSetting value) {
         try {
             Object _ = key.values().parse().apply(value.value());
             return true;

@@ -9,7 +9,7 @@ import zabra.consensus.quorum.Member.Endpoint;
 /**
  * The StatefulSet whose replicas are the voters ({@code member.scaling=kubernetes}). Its pods are
  * called {@code NAME-0}, {@code NAME-1} and so on, and the address of each server begins with the
- * name of its pod. So the line of one server tells those of all others.
+ * name of its pod. So the line of one server determines those of all others.
  *
  * @param name of the StatefulSet
  * @param first the number of the server in the pod {@code NAME-0}
@@ -71,7 +71,7 @@ public record StatefulSetConfig(String name, long first, Member example, List<Me
         return new Member(sid, endpoints, example.role(), example.client());
     }
 
-    /** The number of the server in the last of so many pods. */
+    /** The server id of the last pod, given the replica count. */
     public long last(int replicas) {
         return first + replicas - 1;
     }

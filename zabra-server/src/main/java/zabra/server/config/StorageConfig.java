@@ -12,7 +12,7 @@ import zabra.storage.TxnLogOptions;
  * @param log how the log is written
  * @param recovery what recovery may assume
  * @param compression how snapshots are packed
- * @param fsyncWarningMillis a sync longer than this is warned of and counted
+ * @param fsyncWarningMillis a longer sync is logged and counted
  */
 public record StorageConfig(
         int snapCount,

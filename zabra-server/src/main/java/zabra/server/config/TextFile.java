@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.regex.Pattern;
 
 /**
- * A small file that people write: {@code zoo.cfg}, {@code myid} and their like.
+ * A small text file such as {@code zoo.cfg} or {@code myid}.
  *
  * <p>Each byte becomes one character (Latin-1), as in ZooKeeper. A directory whose name has letters
  * beyond ASCII is then the directory that ZooKeeper used.
@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  *     mark for a part of the first line
  */
 public record TextFile(String text, boolean hasMark) {
-    /** As UTF-8 or an older code page has it, and no part of another letter. */
+    /** Matches UTF-8 and Latin-1, but not a byte of another character. */
     static final Pattern NON_BREAKING_BLANK =
             Pattern.compile("\u00c2\u00a0|(?<![\u0080-\u00ff])\u00a0(?![\u0080-\u00ff])");
 
@@ -25,7 +25,7 @@ public record TextFile(String text, boolean hasMark) {
     static final String MARK = "\u00ef\u00bb\u00bf";
 
     /**
-     * @throws IOException where it cannot be read, or is no such text; the message says why
+     * @throws IOException if it cannot be read, or is no such text; the message says why
      */
     static TextFile read(Path file) throws IOException {
         String text = Files.readString(file, StandardCharsets.ISO_8859_1);

@@ -16,7 +16,7 @@ import zabra.network.tls.StoreType;
 import zabra.network.tls.TlsOptions;
 import zabra.network.tls.TlsOptions.Revocation;
 
-/** Puts the keys about TLS together. What the files hold is not looked at here. */
+/** Builds the TLS configuration from its keys. It does not read the stores. */
 final class TlsAssembly {
     private static final List<String> PROTOCOLS = List.of("TLSv1.3", "TLSv1.2");
 
@@ -27,7 +27,7 @@ final class TlsAssembly {
     }
 
     TlsConfig assemble() {
-        // Wrong values are told to who does not use TLS, too.
+        // Invalid values are reported even if TLS is off.
         TlsKeys.all().forEach(settings::get);
         int port = settings.get(TlsKeys.PORT);
         checkPort(port);
@@ -86,9 +86,7 @@ final class TlsAssembly {
         }
     }
 
-    /**
-     * The own keys lock every port; where there is one for TLS already, the other stays as it was.
-     */
+    /** The {@code tls.*} keys make the client port use TLS, unless there is a secure port. */
     private PortMode clientPort(int securePort) {
         if (settings.get(TlsKeys.BOTH)) {
             return PortMode.BOTH;
@@ -119,10 +117,7 @@ final class TlsAssembly {
         return settings.get(TlsKeys.SERVERS_BOTH) ? PortMode.BOTH : PortMode.TLS;
     }
 
-    /**
-     * What the admin server speaks: as ZooKeeper's keys for it say, else as the other ports for
-     * pages.
-     */
+    /** The admin server's TLS mode: from its own keys, else that of the other HTTP ports. */
     PortMode adminMode() {
         if (settings.get(AdminKeys.ONLY_TLS)) {
             return PortMode.TLS;
@@ -130,7 +125,7 @@ final class TlsAssembly {
         return settings.get(AdminKeys.BOTH) ? PortMode.BOTH : pages();
     }
 
-    /** How it does so: with the certificate that other servers are shown, as in ZooKeeper. */
+    /** The admin server uses the quorum certificate, as in ZooKeeper. */
     Optional<TlsOptions> admin() {
         if (!adminMode().takesTls()) {
             return Optional.empty();
@@ -152,7 +147,7 @@ final class TlsAssembly {
                                 options.revocation()));
     }
 
-    /** Nobody is asked for a certificate: supervisors have none, and pages tell no secrets. */
+    /** Health and metrics need no client certificate: probes have none, and see no secrets. */
     private Optional<TlsOptions> readers() {
         return own(TlsKeys.CERTIFICATE, TlsKeys.KEY)
                 .map(keys ->
@@ -167,7 +162,7 @@ final class TlsAssembly {
     }
 
     /**
-     * How servers speak to one another; empty for plain text.
+     * TLS between servers; empty for plain text.
      *
      * @param membership the servers that certificates may be for
      */

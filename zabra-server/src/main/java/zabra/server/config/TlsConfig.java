@@ -6,14 +6,14 @@ import zabra.network.tls.PortMode;
 import zabra.network.tls.TlsOptions;
 
 /**
- * Where and how clients connect by TLS, and monitors.
+ * The TLS settings of the client and HTTP ports.
  *
- * @param clientPort what {@code clientPort} speaks
+ * @param clientPort the mode of {@code clientPort}
  * @param securePort for TLS alone ({@code secureClientPort})
  * @param handshakesMax how many may be under way at a time; 0 or less for any number
- * @param clients empty where no port for clients does TLS
- * @param pages what the ports for pages speak
- * @param readers of pages; empty where no port for pages does TLS
+ * @param clients empty if no port for clients does TLS
+ * @param pages the mode of the health and metrics ports
+ * @param readers their TLS options; empty without TLS
  */
 public record TlsConfig(
         PortMode clientPort,

@@ -9,9 +9,7 @@ import zabra.network.tls.StoreType;
 import zabra.server.config.ConfigKey.Applied;
 import zabra.server.config.ConfigKey.Names;
 
-/**
- * The keys that say how TLS is done, which clients and servers each have under their own prefix.
- */
+/** The TLS keys under one prefix: {@code ssl.} for clients, {@code ssl.quorum.} for servers. */
 final class TlsKeySet {
     private final List<Applied<?>> all = new ArrayList<>();
     private final String prefix;
@@ -19,7 +17,7 @@ final class TlsKeySet {
     /** The certificate with its key. */
     final Store keys;
 
-    /** Whom to believe. */
+    /** The trust store. */
     final Store trusted;
 
     final Applied<String> protocol;
@@ -34,7 +32,7 @@ final class TlsKeySet {
 
     /**
      * @param prefix of every key
-     * @param checksCallers what holds where nothing is said of the names of who connects
+     * @param checksCallers whether callers' host names are verified by default
      */
     TlsKeySet(String prefix, boolean checksCallers) {
         this.prefix = prefix;
@@ -72,14 +70,14 @@ final class TlsKeySet {
         revocationService = flag("ocsp", false);
     }
 
-    /** The keys of a file with keys or certificates. */
+    /** The settings of a key store or trust store. */
     record Store(
             Applied<Path> location,
             Applied<String> password,
             Applied<Path> passwordFile,
             Applied<StoreType> type) {}
 
-    /** All of them. */
+    /** All keys declared here. */
     List<Applied<?>> all() {
         return List.copyOf(all);
     }

@@ -6,7 +6,7 @@ import java.util.List;
 import zabra.server.config.ConfigKey.Applied;
 import zabra.server.config.ConfigKey.Names;
 
-/** The keys about TLS, and about who a client is that shows a certificate. */
+/** The keys for TLS and for authentication by client certificate. */
 final class TlsKeys {
     /** The one scheme that knows a client by its certificate. */
     static final String X509 = "x509";
@@ -31,14 +31,14 @@ final class TlsKeys {
     static final Applied<Boolean> SERVERS_BOTH =
             key(Names.plain("portUnification"), Values.onlyTrue(), false);
 
-    /** For certificate, key and authority in PEM, for every port. ZooKeeper does not have them. */
+    /** PEM files for all ports: certificate, key and authority. ZooKeeper lacks these keys. */
     static final Applied<Path> CERTIFICATE =
             key(Names.plain("tls.certificate"), Values.file(), null);
 
     static final Applied<Path> KEY = key(Names.plain("tls.key"), Values.file(), null);
     static final Applied<Path> AUTHORITY = key(Names.plain("tls.authority"), Values.file(), null);
 
-    /** ZooKeeper's is true unless it is set; with it, some checks and mechanisms are left out. */
+    /** True by default in ZooKeeper. It disables some checks and mechanisms. */
     static final Applied<Boolean> FIPS_MODE =
             key(Names.prefixed("fips-mode"), Values.onlyTrue(), false);
 
@@ -59,7 +59,7 @@ final class TlsKeys {
         ALL.addAll(OF_SERVERS.all());
     }
 
-    /** All of them. */
+    /** All keys declared here. */
     static List<Applied<?>> all() {
         return List.copyOf(ALL);
     }

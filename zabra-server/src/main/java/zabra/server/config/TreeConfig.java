@@ -4,7 +4,7 @@ import zabra.tree.TreeOptions;
 import zabra.tree.prepare.PrepareOptions;
 
 /**
- * Switches of the replicated state.
+ * The settings of the data tree.
  *
  * @param tree how the tree reads and counts
  * @param prepare what requests may do

@@ -12,18 +12,18 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * How the text of a value becomes a value.
+ * Parses and validates the value of a key.
  *
  * @param parse throws {@link IllegalArgumentException} with what is wrong
  * @param allowed completes "expected …"
- * @param otherwise what becomes of text that {@code parse} refuses, because ZooKeeper starts with
- *     it; null for the usual: a property has its default then, any other key is refused
+ * @param otherwise handles invalid text that ZooKeeper accepts; if null, a property gets its
+ *     default and any other key is refused
  */
 record Values<T>(Function<String, T> parse, String allowed, Otherwise<T> otherwise) {
     /**
-     * @param text which text it is
-     * @param value what ZooKeeper takes it for
-     * @param effect for people: what comes of it
+     * @param text matches the invalid text
+     * @param value the value that ZooKeeper uses
+     * @param effect the effect, for the warning
      */
     record Otherwise<T>(Predicate<String> text, T value, String effect) {}
 
@@ -31,12 +31,12 @@ record Values<T>(Function<String, T> parse, String allowed, Otherwise<T> otherwi
         this(parse, allowed, null);
     }
 
-    /** The same, where ZooKeeper does not start with any other text. */
+    /** A copy that refuses all invalid text, as ZooKeeper does. */
     private Values<T> orNothing() {
         return new Values<>(parse, allowed, new Otherwise<>(text -> false, null, ""));
     }
 
-    /** The same, and any other text counts as this value. */
+    /** A copy that treats invalid text as this value. */
     Values<T> or(T value, String effect) {
         return new Values<>(parse, allowed, new Otherwise<>(text -> true, value, effect));
     }
@@ -45,7 +45,7 @@ record Values<T>(Function<String, T> parse, String allowed, Otherwise<T> otherwi
         return new Values<>(text -> (int) number(text, min, max), range(min, max, unit));
     }
 
-    /** From 0 on, where ZooKeeper takes any negative number for 0. */
+    /** Treats a negative number as 0, as ZooKeeper does. */
     static Values<Integer> offBelowZero(int max, String unit, String effect) {
         Values<Integer> values = whole(0, max, unit);
         return new Values<>(
@@ -89,14 +89,12 @@ record Values<T>(Function<String, T> parse, String allowed, Otherwise<T> otherwi
         return value;
     }
 
-    /**
-     * Only {@code true} and {@code false}, in any case: a "yes" that meant no has cost people data.
-     */
+    /** Only {@code true} and {@code false}, in any case: reading "yes" as false can lose data. */
     static Values<Boolean> trueOrFalse() {
         return choice(Map.of("true", true, "false", false), "true or false");
     }
 
-    /** The same, where ZooKeeper takes everything else for false. */
+    /** Treats all text except {@code true} as false, as ZooKeeper does. */
     static Values<Boolean> onlyTrue() {
         return trueOrFalse().or(false, "it is treated as false");
     }
@@ -104,7 +102,7 @@ record Values<T>(Function<String, T> parse, String allowed, Otherwise<T> otherwi
     /**
      * The exact words {@code yes} and {@code no}.
      *
-     * @param otherwise what ZooKeeper takes everything else for
+     * @param otherwise ZooKeeper's value for any other text
      */
     static Values<Boolean> exactlyYesOrNo(boolean otherwise, String effect) {
         return new Values<>(

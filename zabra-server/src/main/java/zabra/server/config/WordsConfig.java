@@ -8,7 +8,7 @@ import java.util.Set;
  * @param whitelist the words ({@code 4lw.commands.whitelist}); {@code *} stands for all
  */
 public record WordsConfig(Set<String> whitelist) {
-    /** Only {@code srvr}, as the reference. */
+    /** Only {@code srvr}, as ZooKeeper. */
     public static final WordsConfig DEFAULT = new WordsConfig(Set.of("srvr"));
 
     public WordsConfig {

@@ -9,7 +9,7 @@ import java.util.Optional;
 import zabra.server.config.ConfigKey.Applied;
 
 /**
- * Takes the lines of {@code zoo.cfg}. Each line that ZooKeeper ignores gets a warning that says
+ * Reads the lines of {@code zoo.cfg}. Each line that ZooKeeper ignores gets a warning that says
  * whether it has an effect here.
  */
 final class ZooCfg {
@@ -25,9 +25,9 @@ final class ZooCfg {
     }
 
     /**
-     * Takes them over the system properties, which must be in the settings already.
+     * Overrides the system properties, which must be in the settings already.
      *
-     * @return the lines whose keys nobody knows
+     * @return the lines with unknown keys
      */
     static List<RawSetting> take(Path file, Settings settings, IndexedKeys families)
             throws ConfigException {

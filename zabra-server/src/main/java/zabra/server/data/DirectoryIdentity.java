@@ -32,9 +32,9 @@ public final class DirectoryIdentity {
     }
 
     /**
-     * Compares, and writes what is not yet written. With the directories locked.
+     * Checks the owner, and writes missing files. The directories must be locked.
      *
-     * @throws StorageException where the directory is another's; nothing was changed
+     * @throws StorageException if the directory is another's; nothing was changed
      */
     public static void check(DataDirs dirs, IdentityConfig identity) throws IOException {
         DirectoryIdentity owner = new DirectoryIdentity(dirs);
@@ -60,7 +60,7 @@ public final class DirectoryIdentity {
         }
     }
 
-    /** Whether there is a number to be written. */
+    /** Whether {@code myid} must be written. */
     private boolean isNewMember(IdentityConfig identity) throws IOException {
         OptionalLong member = identity.member();
         if (member.isEmpty()) {
@@ -100,7 +100,7 @@ public final class DirectoryIdentity {
         return hasFiles(dirs.snapshotFiles()) || hasFiles(dirs.logFiles());
     }
 
-    /** Locks and the like are no history. */
+    /** Ignores files without data, such as locks. */
     private static boolean hasFiles(Path directory) throws IOException {
         if (!Files.isDirectory(directory)) {
             return false;
@@ -111,7 +111,7 @@ public final class DirectoryIdentity {
         }
     }
 
-    /** The first line; null where there is no such file. */
+    /** The first line; null if there is no such file. */
     private String read(String name) throws IOException {
         Path file = dirs.data().resolve(name);
         if (!Files.exists(file)) {

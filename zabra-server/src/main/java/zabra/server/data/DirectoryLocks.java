@@ -20,10 +20,9 @@ public final class DirectoryLocks implements Closeable {
     private DirectoryLocks() {}
 
     /**
-     * Takes the directories of snapshots and logs; makes them where they are missing and may be
-     * made.
+     * Locks the snapshot and log directories. Creates missing ones if that is allowed.
      *
-     * @throws StorageException where another server has one
+     * @throws StorageException if another server has one
      */
     public static DirectoryLocks take(DataDirs dirs) throws IOException {
         Optional<OwnerProcess> zooKeeper = OwnerProcess.zooKeeper(dirs);
@@ -57,7 +56,7 @@ public final class DirectoryLocks implements Closeable {
         }
     }
 
-    /** Lets others in; when nothing writes any more. Idempotent. */
+    /** Releases the locks. Call it after the last write. Idempotent. */
     @Override
     public void close() throws IOException {
         for (DirectoryLock lock : locks.reversed()) {

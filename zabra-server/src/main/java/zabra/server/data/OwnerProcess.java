@@ -17,23 +17,22 @@ import zabra.storage.DirectoryLock;
 
 /**
  * The server process that uses a data directory now. Zabra locks its directories; a ZooKeeper is
- * found by the files that it has open, or by the configuration on its command line, which takes
- * Linux and its {@code /proc}. Elsewhere, and where the process is another user's, it may go
- * unseen.
+ * found by the files that it has open, or by the configuration on its command line, which needs
+ * Linux and its {@code /proc}. It may be missed on other systems, or if another user owns it.
  *
  * @param pid its number
- * @param arguments its command line; empty where it cannot be read
+ * @param arguments its command line; empty if it cannot be read
  */
 public record OwnerProcess(long pid, List<String> arguments) {
     private static final Path PROCESSES = Path.of("/proc");
 
-    /** What of ZooKeeper is a server; its other programs only read, or delete old files. */
+    /** ZooKeeper's server classes. Its other programs only read, or delete old files. */
     private static final Set<String> ZOOKEEPERS =
             Set.of(
                     "org.apache.zookeeper.server.quorum.QuorumPeerMain",
                     "org.apache.zookeeper.server.ZooKeeperServerMain");
 
-    /** A server of either product. */
+    /** Finds a Zabra or ZooKeeper server. */
     public static Optional<OwnerProcess> of(DataDirs dirs) {
         for (Path directory : List.of(dirs.snapshotFiles(), dirs.logFiles())) {
             OptionalLong holder = holder(directory);
@@ -52,7 +51,7 @@ public record OwnerProcess(long pid, List<String> arguments) {
         try (DirectoryStream<Path> all = Files.newDirectoryStream(PROCESSES, "[0-9]*")) {
             for (Path process : all) {
                 OwnerProcess found = read(Long.parseLong(process.getFileName().toString()));
-                if (found.isZooKeeper() && (found.hasOpen(dirs) || found.isToldOf(dirs))) {
+                if (found.isZooKeeper() && (found.hasOpen(dirs) || found.isConfiguredWith(dirs))) {
                     return Optional.of(found);
                 }
             }
@@ -105,7 +104,7 @@ public record OwnerProcess(long pid, List<String> arguments) {
     }
 
     /** Whether its configuration names one of the directories. */
-    private boolean isToldOf(DataDirs dirs) {
+    private boolean isConfiguredWith(DataDirs dirs) {
         try {
             Path place = Files.readSymbolicLink(PROCESSES.resolve(pid + "/cwd"));
             Path config = place.resolve(arguments.getLast());

@@ -64,14 +64,14 @@ public final class ServerStorage {
     private boolean writing;
     private boolean journalStopped;
 
-    /** The last transaction that is safe: the journal's thread writes it, any reads it. */
+    /** The last durable zxid. The journal thread writes it, and any thread reads it. */
     private final AtomicLong durable = new AtomicLong();
 
     /**
      * Recovers.
      *
-     * @throws IOException where a disk cannot be read or written
-     * @throws StorageException where files are damaged, or contradict each other
+     * @throws IOException if a disk cannot be read or written
+     * @throws StorageException if files are damaged, or contradict each other
      */
     public ServerStorage(ServerConfig config, DiskFactory disks, ServerEvents events, Fatal fatal)
             throws IOException {
@@ -152,7 +152,7 @@ public final class ServerStorage {
         return found;
     }
 
-    /** Prepares what a server that stands alone must find: all that was recovered is history. */
+    /** Prepares the storage of a standalone server. All recovered data counts as committed. */
     public void beginAlone() throws IOException {
         if (recovered.lastZxid() < 0) {
             throw new StorageException(
@@ -170,7 +170,7 @@ public final class ServerStorage {
         }
     }
 
-    /** Logs must never lie beside no snapshot at all, so this one cannot wait. */
+    /** Writes at once, because logs must never exist without a snapshot. */
     private void writeFirst(DataTree state) throws IOException {
         try {
             files.write(state.image());
@@ -183,10 +183,10 @@ public final class ServerStorage {
     }
 
     /**
-     * Prepares what a member of an ensemble must find. What its log ends with may not be history,
-     * so it is in no snapshot yet.
+     * Prepares the storage of an ensemble member. The end of its log may be uncommitted, so it is
+     * not saved in a snapshot yet.
      *
-     * @return what it brings along
+     * @return its initial Zab state
      */
     public ZabState beginMember(EnsembleConfig member) throws IOException {
         if (recovered.lastZxid() >= 0) {
@@ -246,15 +246,15 @@ public final class ServerStorage {
         return config.dirs().snapshotFiles().resolve(files.fileName(zxid));
     }
 
-    /** A tree that may take the place of the one that serves. */
+    /** An empty tree that can replace the live one. */
     DataTree emptyTree() {
         return new DataTree(config.tree().tree(), chunks, seed);
     }
 
     /**
-     * What is read for learners.
+     * The storage for syncing learners.
      *
-     * @param treeLock of the tree that serves
+     * @param treeLock the lock of the live tree
      */
     public DiskSyncStorage syncStorage(double historyShare, TreeLock treeLock) {
         int znodeBytesMax = config.tree().prepare().txnBytesMax();

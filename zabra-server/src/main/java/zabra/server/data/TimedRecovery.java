@@ -22,7 +22,7 @@ final class TimedRecovery implements Recovery.Target {
         return (replays ? loadedNanos : System.nanoTime()) - beginNanos;
     }
 
-    /** How long the log has taken so far; 0 where there was none to read. */
+    /** How long the log has taken so far; 0 if there was none to read. */
     long logNanos() {
         return replays ? System.nanoTime() - loadedNanos : 0;
     }

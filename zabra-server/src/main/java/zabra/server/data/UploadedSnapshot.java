@@ -36,7 +36,7 @@ final class UploadedSnapshot {
     }
 
     /**
-     * The state inside.
+     * Loads the upload into a new tree.
      *
      * @param heapBytesMax the memory that it may take
      * @throws IOException with what is wrong with it, or with the disk
@@ -81,7 +81,7 @@ final class UploadedSnapshot {
         return tree;
     }
 
-    /** As the server names packed snapshots: their first bytes tell. */
+    /** Derives the compression suffix from the first bytes. */
     private static String extension(byte[] head) {
         if (Arrays.equals(head, new byte[] {0x1f, (byte) 0x8b})) {
             return ".gz";

@@ -33,7 +33,7 @@ public final class ClientRebalancer implements AutoCloseable {
                     Thread.ofPlatform().name("client spread").daemon().factory());
 
     /**
-     * @param always whether it needs no operator to ask
+     * @param always whether it runs without a request
      */
     public ClientRebalancer(
             ClientListener listener,
@@ -52,13 +52,13 @@ public final class ClientRebalancer implements AutoCloseable {
         timer.scheduleWithFixedDelay(this::work, 1, 1, TimeUnit.SECONDS);
     }
 
-    /** An operator asks for it. Returns how many clients are here, and how many would be fair. */
+    /** Requests rebalancing. Returns this server's client count and its fair share. */
     public Map<String, Integer> ask() {
         asked = true;
         return Map.of("clients", movable().size(), "share", sessions() / Math.max(1, servers()));
     }
 
-    /** Those whose sessions all servers know. A local session would be lost. */
+    /** Connections with global sessions. A local session would be lost. */
     private List<ClientConnection> movable() {
         return peer.readTree(tree -> {
             Map<Long, Integer> known = tree.sessions();

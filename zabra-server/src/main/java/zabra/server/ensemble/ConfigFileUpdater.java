@@ -20,7 +20,7 @@ public final class ConfigFileUpdater implements AutoCloseable {
     private final Path file;
     private final ConfigUpdate update;
 
-    /** A directory of another machine may hang. */
+    /** A network file system may hang. */
     private final ExecutorService writer =
             Executors.newSingleThreadExecutor(
                     Thread.ofPlatform().name("zabra-config").daemon().factory());
@@ -35,7 +35,7 @@ public final class ConfigFileUpdater implements AutoCloseable {
         update = new ConfigUpdate(file, ensemble.sid(), ensemble.advertised());
     }
 
-    /** These members are in force. Any thread; does not wait. */
+    /** Writes the new members in the background. Any thread. */
     public void changed(Membership now) {
         writer.execute(() -> write(now));
     }

@@ -50,13 +50,13 @@ import zabra.server.run.StartException;
 public final class EnsembleMember {
     private static final Logger LOG = LoggerFactory.getLogger(EnsembleMember.class);
 
-    /** An election in which not every voter has spoken ends after such a silence. */
+    /** How long an election waits for the remaining votes. */
     private static final int ELECTION_WAIT_MILLIS = 200;
 
     /**
-     * Learners that missed more are served from the log, mostly from memory, too. What is kept here
-     * outlives the young generation where it is more than comes between two collections: each
-     * transaction is then copied twice, and has the old one marked.
+     * Learners that missed more are served from the log, which is usually cached. Transactions in a
+     * larger window would survive young collections, be copied twice, and trigger marking of the
+     * old generation.
      */
     private static final long WINDOW_BYTES_MAX = 4L << 20;
 
@@ -139,9 +139,9 @@ public final class EnsembleMember {
     }
 
     /**
-     * How servers prove who they are.
+     * Sets up SASL between servers.
      *
-     * @throws StartException where this server cannot prove who it is
+     * @throws StartException if this server cannot log in
      */
     private static QuorumSasl sasl(ServerConfig config, EnsembleConfig member, LiveMembership live)
             throws StartException {
@@ -214,7 +214,7 @@ public final class EnsembleMember {
         return (int) Math.min(value, Integer.MAX_VALUE);
     }
 
-    /** What the peer is made of. */
+    /** The peer's ensemble parts. */
     public Ensemble ensemble() {
         return ensemble;
     }
@@ -222,7 +222,7 @@ public final class EnsembleMember {
     /**
      * Listens for the other servers; before the replica thread runs.
      *
-     * @throws QuorumBindException where one of the two ports cannot be bound
+     * @throws QuorumBindException if one of the two ports cannot be bound
      */
     public void start(Peer peer) throws QuorumBindException {
         network.start(peer.ensemble());
@@ -233,7 +233,7 @@ public final class EnsembleMember {
         network.move(self);
     }
 
-    /** It plays another part: with {@code leaderServes=no} a leader has no clients. */
+    /** Handles a role change: with {@code leaderServes=no} a leader refuses clients. */
     public void changed(MemberView view, ClientListener listener) {
         boolean alone = !leaderServes && view.role() == Role.LEADING;
         if (alone && view.serving()) {

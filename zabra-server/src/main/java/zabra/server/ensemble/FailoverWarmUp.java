@@ -17,7 +17,7 @@ final class FailoverWarmUp {
 
     private FailoverWarmUp() {}
 
-    /** Begins, unless it has. Any thread. */
+    /** Starts it only once. Any thread. */
     static void begin() {
         if (!BEGUN.get() && BEGUN.compareAndSet(false, true)) {
             Thread.ofPlatform().name("zabra-rehearsal").daemon().start(FailoverWarmUp::play);

@@ -44,7 +44,7 @@ public final class PortRebinder implements AutoCloseable {
         this.listener = listener;
     }
 
-    /** Another membership is in force. Any thread; waits for no port. */
+    /** Applies a new membership in the background. Any thread. */
     public void changed(Membership now) {
         Member next = now.members().get(sid);
         if (next == null || next.equals(present)) {
@@ -62,14 +62,14 @@ public final class PortRebinder implements AutoCloseable {
         Optional<PeerAddress> client = next.client();
         if (!advertised && client.isPresent() && !client.equals(before.client())) {
             boolean told = false;
-            while (!closed && next.equals(present) && !isMoved(client.get(), told)) {
+            while (!closed && next.equals(present) && !tryMove(client.get(), told)) {
                 told = true;
                 LockSupport.parkNanos(PAUSE_NANOS);
             }
         }
     }
 
-    private boolean isMoved(PeerAddress client, boolean told) {
+    private boolean tryMove(PeerAddress client, boolean told) {
         try {
             ports.move(listener, client);
             return true;
@@ -86,7 +86,7 @@ public final class PortRebinder implements AutoCloseable {
         }
     }
 
-    /** The server stops. */
+    /** Stops retrying. */
     @Override
     public void close() {
         closed = true;

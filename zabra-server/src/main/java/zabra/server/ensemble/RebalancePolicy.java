@@ -13,21 +13,21 @@ import java.util.Map;
  * <p>One thread.
  */
 final class RebalancePolicy {
-    /** Nothing happens for so long after the server began to serve, so that all are back. */
+    /** The delay after the server begins to serve, so that all servers can return. */
     private static final long QUIET_MILLIS = 60_000;
 
-    /** More than its share by this factor, and this number, is far more. */
+    /** A server may keep its share times this factor, plus the slack. */
     private static final double FAR = 1.5;
 
     private static final int SLACK = 20;
 
-    /** When an operator has asked for it, the excess is any number above this one. */
+    /** The clients allowed above the share when an operator asked for rebalancing. */
     private static final int SLACK_WHEN_ASKED = 1;
 
     /** One in so many clients moves in a second. */
     private static final int PART = 100;
 
-    /** A client that comes back to this server stays at least so long. */
+    /** A client that comes back to this server stays at least this long. */
     private static final long STAY_MILLIS = 600_000;
 
     private final Map<Long, Long> movedAt = new LinkedHashMap<>();
@@ -60,8 +60,8 @@ final class RebalancePolicy {
     }
 
     /**
-     * Whether this client may be asked to move; it is remembered. Nobody is asked again soon: a
-     * client may know only this server.
+     * Records a move, or returns false if the client was moved recently: it may know only this
+     * server.
      */
     boolean move(long sessionId, long nowMillis) {
         Iterator<Long> times = movedAt.values().iterator();

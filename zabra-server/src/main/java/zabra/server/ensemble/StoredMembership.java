@@ -25,7 +25,7 @@ public final class StoredMembership {
     private StoredMembership() {}
 
     /**
-     * The configuration with the membership that holds.
+     * The configuration with the current membership.
      *
      * @param notes gets a line if the stored members are not the configured ones
      * @param warnings gets a line if this server is not among them
@@ -87,7 +87,7 @@ public final class StoredMembership {
         }
     }
 
-    /** Whether both name a server with the same number and place. */
+    /** Whether both have a server with the same id and address. */
     private static boolean isRelated(Membership configured, Membership stored) {
         for (Member member : configured.members().values()) {
             Member there = stored.members().get(member.sid());

@@ -12,7 +12,7 @@ public final class CountByRole {
     private long asLeader;
     private long asLearner;
 
-    /** What is counted; before it grows. */
+    /** Sets the source. Call it before the count grows. */
     public synchronized void count(LongSupplier what) {
         total = what;
     }

@@ -47,17 +47,17 @@ public final class EnsembleStats {
         idleSince = lookingSince;
     }
 
-    /** This server is a member of an ensemble: it looks for a leader. */
+    /** Counts the first election of an ensemble member. */
     void begin() {
         lookings.increment();
     }
 
-    /** Transactions applied, by the role in which. */
+    /** Applied transactions, by role. */
     public CountByRole commits() {
         return commits;
     }
 
-    /** Transactions logged, by the same. */
+    /** Logged transactions, by role. */
     public CountByRole logged() {
         return logged;
     }
@@ -131,7 +131,7 @@ public final class EnsembleStats {
         lostLearners.increment();
     }
 
-    /** A leader has proposed so many bytes. */
+    /** Records the size of a proposal. */
     void proposed(int bytes) {
         Sizes known = proposals;
         if (resetWanted) {
@@ -176,7 +176,7 @@ public final class EnsembleStats {
         return all;
     }
 
-    /** Starts anew. Any thread. */
+    /** Resets the statistics. Any thread. */
     public void requestReset() {
         resetWanted = true;
         commits.reset();

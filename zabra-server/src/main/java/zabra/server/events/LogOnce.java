@@ -9,7 +9,7 @@ final class LogOnce {
     private final Set<String> seen = new HashSet<>();
 
     /**
-     * @param max remembers so many names; all others count as seen, so that no log is flooded
+     * @param max the most names to keep; further ones count as seen, so that no log is flooded
      */
     LogOnce(int max) {
         this.max = max;

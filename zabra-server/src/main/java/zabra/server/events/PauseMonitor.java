@@ -25,7 +25,7 @@ final class PauseMonitor implements AutoCloseable {
         thread.setDaemon(true);
     }
 
-    /** Begins, where it is asked for. */
+    /** Starts the thread if enabled. */
     void start() {
         if (config.watched()) {
             thread.start();
@@ -47,7 +47,7 @@ final class PauseMonitor implements AutoCloseable {
         }
     }
 
-    /** A pause of so many microseconds. */
+    /** Records a pause, and logs a long one. */
     void seen(long micros, long collecting) {
         pauses.add(micros);
         long millis = micros / 1000;
@@ -59,7 +59,7 @@ final class PauseMonitor implements AutoCloseable {
         }
     }
 
-    /** In microseconds; nothing where it was not asked for. */
+    /** In microseconds; empty if the monitor is off. */
     Distribution pauses() {
         return pauses;
     }

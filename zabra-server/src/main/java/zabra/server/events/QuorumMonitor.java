@@ -20,10 +20,10 @@ import zabra.peer.port.Clock;
  * which learners a leader has lost. The replica thread reports; any thread may ask.
  */
 public final class QuorumMonitor {
-    /** Servers that start together, or elect a new leader, are done sooner. In ticks. */
+    /** Ticks until the first warning. A normal start or election is faster. */
     private static final int FIRST_TICKS = 5;
 
-    /** A follower that is restarted is back sooner. */
+    /** Longer than the restart of a follower. */
     private static final long FOLLOWERS_MILLIS = 60_000;
 
     private final long sid;
@@ -77,10 +77,10 @@ public final class QuorumMonitor {
     }
 
     /**
-     * Time passes.
+     * Checks the quorum.
      *
-     * @param census who follows, where this member leads
-     * @return a warning, where one is due
+     * @param census the followers, if this member leads
+     * @return a warning, if one is due
      */
     Optional<String> tick(Census census) {
         if (!ticked) {
@@ -166,7 +166,7 @@ public final class QuorumMonitor {
                 + String.join("", missing);
     }
 
-    /** What this member does though there are enough voters. */
+    /** Describes the state of a member that reaches a quorum but does not serve. */
     private String state() {
         MemberView now = view;
         String doing =

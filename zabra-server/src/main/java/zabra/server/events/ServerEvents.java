@@ -37,7 +37,7 @@ public final class ServerEvents implements PeerEvents {
     /** A sync that takes this long is reported before it ends. */
     private static final long STALLED_SYNC_MILLIS = 5_000;
 
-    /** How a handshake begins, whatever the version: no length of a message is so great. */
+    /** The first two bytes of any TLS handshake. No valid message length begins with them. */
     private static final int TLS_HANDSHAKE = 0x1603;
 
     private final LongAdder authFailed = new LongAdder();
@@ -69,16 +69,16 @@ public final class ServerEvents implements PeerEvents {
     private volatile Runnable changed = () -> {};
     private volatile Consumer<Membership> members = _ -> {};
 
-    /** Null where this server stands alone. */
+    /** Null if this server is standalone. */
     private QuorumMonitor quorum;
 
-    /** Null where this server stands alone. */
+    /** Null if this server is standalone. */
     private LiveMembership membership;
 
     /** Parents that run out of sequence numbers; replica thread only. */
     private final LogOnce sequencesNearEnd = new LogOnce(100);
 
-    /** Begins to write down what {@code config} asks for. */
+    /** Starts the audit log and the pause monitor, if enabled. */
     public ServerEvents(Clock clock, MonitorConfig config, MemoryLimits memory) {
         audit = new AuditLog(config.audits(), memory.auditBytesMax());
         pauses = new PauseMonitor(config.pauses(), StallDetector::collectionMillis);
@@ -97,23 +97,23 @@ public final class ServerEvents implements PeerEvents {
         mismatches = new RareLine(clock::monotonicMillis, MISMATCH_PAUSE_MILLIS);
     }
 
-    /** The last thing that happens. */
+    /** Called last at shutdown. */
     public void close() {
         pauses.close();
         audit.close();
     }
 
-    /** How long the process stood still each time, µs. */
+    /** The JVM's pauses, in microseconds. */
     public Distribution pauses() {
         return pauses.pauses();
     }
 
-    /** Where it is kept who changed what. */
+    /** The log of who changed what. */
     public AuditLog audit() {
         return audit;
     }
 
-    /** This server is a member of an ensemble. Before the replica thread runs. */
+    /** Enables ensemble events. Call it before the replica thread runs. */
     public void watch(QuorumMonitor watch, LiveMembership live) {
         quorum = watch;
         membership = live;
@@ -129,12 +129,12 @@ public final class ServerEvents implements PeerEvents {
         return authFailed.sum();
     }
 
-    /** A client said which ensemble it means. */
+    /** Counts a result of {@code ensemble} authentication. */
     public void meant(Meant which) {
         meant.get(which).increment();
     }
 
-    /** Clients that said so. */
+    /** How often that result occurred. */
     public long meantCount(Meant which) {
         return meant.get(which).sum();
     }
@@ -180,12 +180,12 @@ public final class ServerEvents implements PeerEvents {
         }
     }
 
-    /** This is run each time that this member of an ensemble has come to play another part. */
+    /** Sets the listener for changes of this member's role. */
     public void whenChanged(Runnable listener) {
         changed = listener;
     }
 
-    /** This is called with each membership that comes into force. */
+    /** Sets the listener for each new membership. */
     public void whenMembersChanged(Consumer<Membership> listener) {
         members = listener;
     }
@@ -352,7 +352,7 @@ public final class ServerEvents implements PeerEvents {
         return limits;
     }
 
-    /** From now on it reports a disk that stands still. */
+    /** Enables warnings about a stalled disk. */
     public void watchDisk(LongSupplier runningSyncMillis) {
         syncMillis = runningSyncMillis;
     }

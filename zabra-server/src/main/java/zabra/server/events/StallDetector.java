@@ -12,7 +12,7 @@ import zabra.peer.port.Clock;
  * it meanwhile. Replica thread only.
  */
 final class StallDetector {
-    /** Beyond the second that may pass between two calls. */
+    /** The longest normal gap between ticks, which are due every second. */
     private static final long NORMAL_MILLIS = 3_000;
 
     private final Clock clock;
@@ -36,7 +36,7 @@ final class StallDetector {
                 .sum();
     }
 
-    /** To be called once a second; what to tell operators if it was not. */
+    /** Call it once a second. Returns a warning if the call is very late. */
     Optional<String> tick() {
         long now = clock.monotonicMillis();
         long collected = collectionMillis.getAsLong();

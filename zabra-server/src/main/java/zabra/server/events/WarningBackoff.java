@@ -21,14 +21,14 @@ final class WarningBackoff {
         begin();
     }
 
-    /** What there is to be reminded of begins now, at the earliest. */
+    /** Restarts the duration and the interval. */
     void begin() {
         since = clock.monotonicMillis();
         pauseMillis = firstMillis;
         nextMillis = since + pauseMillis;
     }
 
-    /** Whether it is time; the next time is later. */
+    /** Whether a warning is due. If so, schedules the next. */
     boolean isDue() {
         long now = clock.monotonicMillis();
         if (now < nextMillis) {

@@ -12,11 +12,11 @@ import zabra.network.http.HttpPage;
 
 /**
  * The pages of the health port. They are served from before the data is read until after the last
- * client is let go.
+ * client is disconnected.
  *
  * <ul>
  *   <li>{@code /startupz}: 200 once the data is read and the ports are open.
- *   <li>{@code /livez}: 200 unless the process is beyond help; while it starts or stops, too.
+ *   <li>{@code /livez}: 200 unless the process hangs or has failed; while it starts or stops, too.
  *   <li>{@code /readyz}: 200 while clients are served: by a member that has caught up, and has a
  *       quorum.
  *   <li>{@code /voters}: the numbers of the voters of the ensemble, as this member knows them.
@@ -24,7 +24,7 @@ import zabra.network.http.HttpPage;
  * </ul>
  */
 public final class HealthPages {
-    /** Answers of {@code /readyz} that {@link Readiness} tells from others. */
+    /** Answers of {@code /readyz} that {@link Readiness} recognizes. */
     static final String LEAVING =
             "not ready: the server was asked to stop, and waits for another voter\n";
 
@@ -39,17 +39,15 @@ public final class HealthPages {
     private volatile Supplier<String> trouble = () -> "";
 
     /**
-     * @param ending whether the server has found that it must end
-     * @param membership the servers of its ensemble; empty for a server that stands alone
+     * @param ending whether a fatal error has occurred
+     * @param membership the servers of its ensemble; empty for a standalone server
      */
     public HealthPages(BooleanSupplier ending, Optional<Membership> membership) {
         this.ending = ending;
         this.membership = membership.map(configured -> () -> configured);
     }
 
-    /**
-     * The members may have changed since this server was configured: from now on ask who belongs.
-     */
+    /** Uses the live membership from now on, instead of the configured one. */
     public void members(Supplier<Membership> present) {
         membership = Optional.of(present);
     }
@@ -58,8 +56,8 @@ public final class HealthPages {
      * The server runs.
      *
      * @param threads which must be alive
-     * @param notServing why it serves no clients; empty where it does
-     * @param troubled what it cannot do though it serves; empty where it can do all
+     * @param notServing why it serves no clients; empty if it does
+     * @param troubled a problem that limits its service; empty for none
      */
     public void running(
             Liveness threads, Supplier<Optional<String>> notServing, Supplier<String> troubled) {
@@ -69,7 +67,7 @@ public final class HealthPages {
         stage = Stage.RUNNING;
     }
 
-    /** The server was told to stop, and serves on as {@link StopWait} says. */
+    /** The server was asked to stop, and keeps serving as {@link StopWait} says. */
     void leaving() {
         stage = Stage.LEAVING;
     }
@@ -79,7 +77,7 @@ public final class HealthPages {
         stage = Stage.STOPPING;
     }
 
-    /** By path. */
+    /** The pages, by URL path. */
     public Map<String, HttpPage> pages() {
         Map<String, HttpPage> pages = new TreeMap<>();
         pages.put("/livez", _ -> live());

@@ -25,9 +25,9 @@ public final class Liveness {
 
     /**
      * @param loops by their names; each runs tasks one after the other
-     * @param diskBusyMillis how long the disk has been at what it does; 0 where it does nothing
-     * @param timeoutMillis what a loop may take to come to a task
-     * @param diskTimeoutMillis what the disk may take for one batch
+     * @param diskBusyMillis how long the current disk batch has taken; 0 if idle
+     * @param timeoutMillis the timeout for a loop to run a task
+     * @param diskTimeoutMillis the timeout for one disk batch
      */
     public Liveness(
             Map<String, Executor> loops,
@@ -40,7 +40,7 @@ public final class Liveness {
         this.diskTimeoutMillis = diskTimeoutMillis;
     }
 
-    /** What hangs, in words; nothing where all is alive. Waits. */
+    /** Describes each part that hangs; empty if none does. Blocks. */
     public List<String> hanging() {
         CompletableFuture<List<String>> answer;
         boolean first;
@@ -53,7 +53,7 @@ public final class Liveness {
         }
         if (first) {
             try {
-                answer.complete(look());
+                answer.complete(check());
             } catch (RuntimeException | Error e) {
                 answer.completeExceptionally(e);
                 throw e;
@@ -66,7 +66,7 @@ public final class Liveness {
         return answer.join();
     }
 
-    private List<String> look() {
+    private List<String> check() {
         Map<String, CompletableFuture<Void>> answers = new LinkedHashMap<>();
         loops.forEach(
                 (name, loop) -> answers.put(name, CompletableFuture.runAsync(() -> {}, loop)));

@@ -7,7 +7,7 @@ import zabra.network.http.HttpAnswer;
 enum Readiness {
     /** It serves, and nobody told it to stop. */
     READY,
-    /** It was told to stop, and still serves. */
+    /** It was asked to stop, and still serves. */
     LEAVING,
     /** It runs without serving: it starts, catches up, or looks for a leader. */
     IDLE,
@@ -15,7 +15,7 @@ enum Readiness {
     AWAY;
 
     /**
-     * @param answer what its page {@code /readyz} says; empty where it does not answer
+     * @param answer what its page {@code /readyz} says; empty if it does not answer
      */
     static Readiness of(Optional<HttpAnswer> answer) {
         if (answer.isEmpty()) {

@@ -12,17 +12,17 @@ import zabra.consensus.quorum.Membership;
 import zabra.consensus.quorum.Quorums;
 
 /**
- * Keeps a voter serving after it was told to stop, while the voters that stay are no quorum without
- * it. A rolling update of Kubernetes stops the next server although another one is down; here that
- * server waits until the other one is back.
+ * Keeps a voter serving after it was asked to stop, while the voters that stay lack a quorum
+ * without it. A rolling update of Kubernetes stops the next server although another one is down;
+ * here that server waits until the other one is back.
  *
- * <p>Where all voters were told to stop, nobody is left to be served, and all stop at once. Where
- * several were told and others stay, the one with the highest number stops first.
+ * <p>If all voters were asked to stop, nobody is left to be served, and all stop at once. If
+ * several were asked and others stay, the one with the highest number stops first.
  */
 public final class StopWait {
     private static final Logger LOG = LoggerFactory.getLogger(StopWait.class);
 
-    /** During an election no server is ready. After this many questions it is not an election. */
+    /** No server is ready during an election. An election ends within this many checks. */
     static final int ELECTION_ROUNDS = 6;
 
     private final long self;
@@ -33,8 +33,8 @@ public final class StopWait {
 
     /**
      * @param self the number of this server, a voter
-     * @param others their pages
-     * @param pages this server's own
+     * @param others the other voters' health pages
+     * @param pages this server's health pages
      */
     public StopWait(long self, Membership membership, VoterPages others, HealthPages pages) {
         this(self, membership.quorums(), readiness(others), pages);
@@ -59,7 +59,7 @@ public final class StopWait {
      * Returns when this server may stop, or has waited long enough; its pages then say that it
      * stops.
      *
-     * @param pause waits a moment; false where the server has waited long enough
+     * @param pause waits a moment; false if the server has waited long enough
      */
     public void await(BooleanSupplier pause) {
         boolean logged = false;

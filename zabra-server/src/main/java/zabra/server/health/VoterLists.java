@@ -10,9 +10,9 @@ import zabra.consensus.quorum.Membership;
 import zabra.network.http.HttpAnswer;
 
 /**
- * Compares the voters that a server is configured with with those of the servers that run. Where
- * two lists differ by more than one voter, a quorum of the one and a quorum of the other need not
- * share a server, and two leaders could be elected.
+ * Compares this server's configured voters with those of the running servers. If two lists differ
+ * by more than one voter, a quorum of the one and a quorum of the other need not share a server,
+ * and two leaders could be elected.
  */
 public final class VoterLists {
     /** The page that has the list. */

@@ -12,7 +12,7 @@ import zabra.network.http.HttpClient;
 
 /** Asks the other voters for their health pages, on the port that all servers share. Any thread. */
 public final class VoterPages {
-    /** Resolving a name has no limit of its own. */
+    /** Name resolution has no timeout of its own. */
     private static final int ANSWER_MILLIS = 4_000;
 
     private final long self;
@@ -31,7 +31,7 @@ public final class VoterPages {
         this.client = client;
     }
 
-    /** What each of them answers, by its number; empty for one that does not. Waits for seconds. */
+    /** Each voter's answer by server id; empty if it gave none. May block for seconds. */
     Map<Long, Optional<HttpAnswer>> ask(String path) {
         Map<Long, CompletableFuture<Optional<HttpAnswer>>> asked = new TreeMap<>();
         for (long sid : membership.voters()) {

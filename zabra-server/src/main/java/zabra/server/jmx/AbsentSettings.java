@@ -1,15 +1,15 @@
 package zabra.server.jmx;
 
 /**
- * Settings of queues, caches and delays that are not here. Monitors ask for them by name, so they
- * are told, with the value that ZooKeeper has for "none" or "not limited".
+ * JMX attributes for queues, caches and delays that Zabra lacks. Monitors ask for them, so they
+ * report ZooKeeper's value for "none" or "not limited".
  */
 final class AbsentSettings {
     private static final int NOT_LIMITED = -1;
 
     private AbsentSettings() {}
 
-    /** Those of a server that clients connect to. */
+    /** Adds the attributes for request processing. */
     static void serverTo(Bean bean) {
         bean.with("ResponseCachingEnabled", boolean.class, () -> false)
                 .with("RequestThrottleDropStale", boolean.class, () -> false)
@@ -23,7 +23,7 @@ final class AbsentSettings {
                 .with("CommitProcMaxCommitBatchSize", int.class, () -> NOT_LIMITED);
     }
 
-    /** Those of a server that others may learn from. */
+    /** Adds the attributes for syncing learners. */
     static void teacherTo(Bean bean) {
         bean.with("MaxConcurrentSnapSyncs", int.class, () -> Integer.MAX_VALUE)
                 .with("MaxConcurrentDiffSyncs", int.class, () -> Integer.MAX_VALUE);

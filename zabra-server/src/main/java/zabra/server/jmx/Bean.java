@@ -20,7 +20,7 @@ import javax.management.MBeanOperationInfo;
 import javax.management.MBeanParameterInfo;
 import javax.management.ReflectionException;
 
-/** A bean made of a table: attributes that are read when asked for, and operations. */
+/** A JMX bean built from maps of attributes and operations. */
 final class Bean implements DynamicMBean {
     /**
      * An attribute.
@@ -29,7 +29,7 @@ final class Bean implements DynamicMBean {
      */
     private record Value(Class<?> type, Supplier<?> read, Consumer<Object> write) {}
 
-    /** An operation on texts. */
+    /** An operation with string arguments. */
     private record Operation(
             Class<?> type, List<String> parameters, Function<List<String>, ?> run) {}
 
@@ -39,7 +39,7 @@ final class Bean implements DynamicMBean {
     private Runnable look = () -> {};
 
     /**
-     * @param description for people
+     * @param description shown by JMX clients
      */
     Bean(String description) {
         this.description = description;
@@ -61,13 +61,13 @@ final class Bean implements DynamicMBean {
         return this;
     }
 
-    /** The same of a decimal. */
+    /** Adds a decimal that can be set. */
     Bean settableDecimal(String name, Supplier<Double> read, Consumer<Double> write) {
         attributes.put(name, new Value(double.class, read, value -> write.accept((Double) value)));
         return this;
     }
 
-    /** Adds an operation without arguments that gives nothing. */
+    /** Adds an operation without arguments or result. */
     Bean doing(String name, Runnable action) {
         return answering(
                 name,
@@ -85,7 +85,7 @@ final class Bean implements DynamicMBean {
     }
 
     /**
-     * Adds an operation on texts.
+     * Adds an operation with string arguments.
      *
      * @param parameters their names
      */
@@ -98,7 +98,7 @@ final class Bean implements DynamicMBean {
         return this;
     }
 
-    /** This is run before each answer, from when on the bean is registered. */
+    /** Sets an action that runs before each read of the bean. */
     void whenLookedAt(Runnable action) {
         look = action;
     }
@@ -139,7 +139,7 @@ final class Bean implements DynamicMBean {
         }
     }
 
-    /** Those that can be read at the moment. */
+    /** Skips unknown attributes. */
     @Override
     public AttributeList getAttributes(String[] names) {
         look.run();
@@ -153,7 +153,7 @@ final class Bean implements DynamicMBean {
         return all;
     }
 
-    /** Those that could be set. */
+    /** Returns the attributes that were set. */
     @Override
     public AttributeList setAttributes(AttributeList wanted) {
         AttributeList done = new AttributeList();
@@ -162,7 +162,7 @@ final class Bean implements DynamicMBean {
                 setAttribute(attribute);
                 done.add(attribute);
             } catch (AttributeNotFoundException | InvalidAttributeValueException e) {
-                // Its absence from the answer tells.
+                // The result omits it.
             }
         }
         return done;

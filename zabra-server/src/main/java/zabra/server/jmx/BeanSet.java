@@ -9,12 +9,12 @@ import javax.management.JMException;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
 
-/** Beans that are registered and go together. Not thread-safe. */
+/** Beans that are registered as a group. Not thread-safe. */
 final class BeanSet {
     /**
-     * What a bean is about.
+     * A bean to register.
      *
-     * @param subject as long as it is the same one, the bean stays
+     * @param subject the bean is kept while this stays equal
      * @param bean makes it
      */
     record Entry(Object subject, Supplier<Bean> bean) {}

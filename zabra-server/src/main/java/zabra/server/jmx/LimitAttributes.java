@@ -27,7 +27,7 @@ final class LimitAttributes {
         limits.requests();
     }
 
-    /** Those that a member of an ensemble has, whatever its role. */
+    /** Adds the limits that an ensemble member has in every role. */
     static void clientsTo(Bean bean, ServerStatus status) {
         new LimitAttributes(bean, status).clients();
     }

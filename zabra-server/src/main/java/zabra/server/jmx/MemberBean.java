@@ -32,7 +32,7 @@ final class MemberBean {
                 .with("DigestEnabled", boolean.class, () -> server.tree().tree().digest());
     }
 
-    /** One server of it. */
+    /** The bean of one member. */
     static Bean server(String name, Member server, QuorumStatus member) {
         Member.Endpoint endpoint = server.endpoints().getFirst();
         return new Bean("A server of an ensemble")
@@ -47,7 +47,7 @@ final class MemberBean {
                 .with("Leader", boolean.class, () -> member.leaderId() == server.sid());
     }
 
-    /** What only the server itself tells of itself. */
+    /** Adds the attributes of the local server. */
     static void selfTo(
             Bean bean,
             ServerStatus status,

@@ -77,7 +77,7 @@ final class ServerBean {
                         () -> config.requests().throttledOpMillis());
     }
 
-    /** What a server has that follows or observes another. */
+    /** Adds the attributes of a follower or observer. */
     static void learningTo(Bean bean, ServerStatus status, QuorumStatus member) {
         AbsentSettings.teacherTo(bean);
         bean.with("LastQueuedZxid", String.class, () -> zxid(status))
@@ -92,7 +92,7 @@ final class ServerBean {
         return "0x" + Long.toHexString(status.lastZxid());
     }
 
-    /** What only a leader has. */
+    /** Adds a leader's attributes. */
     static void leadingTo(Bean bean, ServerStatus status, QuorumStatus member) {
         AbsentSettings.teacherTo(bean);
         bean.with("CurrentZxid", String.class, () -> zxid(status))

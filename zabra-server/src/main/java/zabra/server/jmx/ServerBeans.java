@@ -18,19 +18,19 @@ import zabra.server.status.QuorumStatus;
 import zabra.server.status.ServerStatus;
 
 /**
- * Registers a server's beans under the names that ZooKeeper gives them. Those names tell the role,
- * so they change with it. Connections come and go all the time: they have beans only while somebody
- * reads the server's bean. Thread-safe; what takes long is done on a thread of its own.
+ * Registers a server's beans under ZooKeeper's names, which change with the role. Connections
+ * change often, so their beans are updated only when the server's bean is read. Thread-safe; slow
+ * work runs on a separate thread.
  */
 public final class ServerBeans implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ServerBeans.class);
     private static final String DOMAIN = "org.apache.ZooKeeperService:name0=";
 
-    /** Where logback had this bean until it gave it up; people's tools still ask for it. */
+    /** The name that older logback versions used. Tools still ask for it. */
     private static final String LEVELS =
             "ch.qos.logback.classic:Name=default,Type=ch.qos.logback.classic.jmx.JMXConfigurator";
 
-    /** Whoever reads all beans regularly must not be paid for by clients. */
+    /** Keeps a monitor that polls all beans from slowing clients down. */
     private static final int CLIENTS_MAX = 1_000;
 
     private static final long LOOK_NANOS = 2_000_000_000;
@@ -48,7 +48,7 @@ public final class ServerBeans implements AutoCloseable {
         this.config = config;
     }
 
-    /** The server runs. */
+    /** Starts registering beans. */
     public void begin() {
         synchronized (this) {
             open = true;
@@ -56,7 +56,7 @@ public final class ServerBeans implements AutoCloseable {
         refresh();
     }
 
-    /** The server serves, or plays another part: registers the beans for that. */
+    /** Registers the beans for the current role, in the background. */
     public void refresh() {
         Thread.ofVirtual().name("zabra-beans").start(this::register);
     }
@@ -78,7 +78,7 @@ public final class ServerBeans implements AutoCloseable {
         });
     }
 
-    /** Registers or takes away. */
+    /** Registers or unregisters beans. */
     private interface Change {
         void run() throws JMException;
     }
@@ -133,7 +133,7 @@ public final class ServerBeans implements AutoCloseable {
         put(all, DOMAIN + ensemble, MemberBean.ensemble(ensemble, member, config));
         String started = ServerBean.date(System.currentTimeMillis() - status.uptimeMillis());
         Map<Long, Member> servers = new TreeMap<>(member.membership().members());
-        // A server that was removed still tells of itself.
+        // A removed server keeps its own bean.
         servers.putIfAbsent(status.serverId(), member.self());
         for (Member server : servers.values()) {
             String name = "replica." + server.sid();
@@ -242,7 +242,7 @@ public final class ServerBeans implements AutoCloseable {
         all.put(new ObjectName(name.toString()), new BeanSet.Entry(subject, bean));
     }
 
-    /** Takes them away. */
+    /** Unregisters all beans. */
     @Override
     public synchronized void close() {
         if (open) {

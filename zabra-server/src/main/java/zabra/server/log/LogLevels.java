@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 public final class LogLevels {
     private static final org.slf4j.Logger LOG = LoggerFactory.getLogger(LogLevels.class);
 
-    /** Gives a logger the level of the one above it again. */
+    /** Makes a logger inherit its parent's level again. */
     private static final String INHERITED = "DEFAULT";
 
     private LogLevels() {}
@@ -55,7 +55,7 @@ public final class LogLevels {
      * @param name a class, a package, or {@code ROOT}
      * @param level {@code ERROR}, {@code WARN}, {@code INFO}, {@code DEBUG}, {@code TRACE}, {@code
      *     OFF}, or {@code DEFAULT} for that of the package above
-     * @param who asks, for the log
+     * @param who the caller, for the log
      * @throws IllegalArgumentException with what is wrong
      */
     public static void set(String name, String level, String who) {

@@ -53,7 +53,7 @@ final class DataFiles {
         }
     }
 
-    /** 0 for a file that was purged between the listing and the look. */
+    /** 0 for a file that was purged after the listing. */
     private static long fileSize(Path file) {
         try {
             return Files.size(file);

@@ -58,7 +58,7 @@ public final class LiveServerStatus implements ServerStatus {
     private final long startedMillis;
     private final ReplicaQueries replica;
 
-    /** Empty where it stands alone. */
+    /** Empty if it is standalone. */
     private final Optional<LiveQuorumStatus> member;
 
     // Set once, before the client port opens.
@@ -194,7 +194,7 @@ public final class LiveServerStatus implements ServerStatus {
         return connections.all();
     }
 
-    /** There may be very many, and monitors ask all the time. */
+    /** Builds no statuses, because monitors ask often. */
     @Override
     public int connectionCount() {
         return listener.connections().size();
@@ -223,7 +223,7 @@ public final class LiveServerStatus implements ServerStatus {
         return peer.readTree(tree -> tree.ephemerals(sessionId));
     }
 
-    /** Who may do what with the root znode. */
+    /** The ACL of the root znode. */
     public List<Acl> rootAcl() {
         return peer.readTree(tree -> {
             ZnodeView root = new ZnodeView();
@@ -237,9 +237,7 @@ public final class LiveServerStatus implements ServerStatus {
         return admin;
     }
 
-    /**
-     * One more than there are: the reference counts the root twice, and monitors know its number.
-     */
+    /** Adds one, because ZooKeeper counts the root twice and monitors expect that. */
     @Override
     public int znodeCount() {
         return peer.readTree(DataTree::znodeCount) + 1;

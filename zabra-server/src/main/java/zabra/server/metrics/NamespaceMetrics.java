@@ -57,7 +57,7 @@ final class NamespaceMetrics {
         sums.forEach((key, sum) -> all.add(new Metric.Keyed(key, sum)));
     }
 
-    /** Of several quotas below one child of the root that of the shortest path. */
+    /** If a namespace has several quotas, reports the one with the shortest path. */
     private void quotasTo(List<Metric> all) {
         Map<String, Quota> quotas = new TreeMap<>();
         long stamp = peer.treeLock().readLock();

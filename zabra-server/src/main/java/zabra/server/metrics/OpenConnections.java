@@ -33,7 +33,7 @@ final class OpenConnections {
         this.config = config;
     }
 
-    /** Those that are open, plaintext ones first. */
+    /** All open connections, plaintext ones first. */
     List<ConnectionStatus> all() {
         List<ConnectionStatus> all = new ArrayList<>();
         for (ClientConnection connection : listener.connections()) {
@@ -42,7 +42,7 @@ final class OpenConnections {
         return all;
     }
 
-    /** Of those with a session, at most so many. */
+    /** At most {@code max} connections with sessions, in no set order. */
     List<ClientControl> handles(int max) {
         return listener.connections().stream()
                 .filter(connection -> connection.session() != null)
@@ -51,7 +51,7 @@ final class OpenConnections {
                 .toList();
     }
 
-    /** Equal where it is of the same connection. */
+    /** Controls one connection. Handles of the same connection are equal. */
     private record Handle(ClientListener listener, ClientConnection connection)
             implements ClientControl {
         @Override
@@ -114,7 +114,7 @@ final class OpenConnections {
         return Optional.empty();
     }
 
-    /** Those whose client showed no certificate. */
+    /** Counts connections without a client certificate. */
     Uncertified uncertified() {
         long remote = 0;
         long local = 0;
@@ -140,7 +140,7 @@ final class OpenConnections {
         return false;
     }
 
-    /** By the wall-clock time when they count as idle, per bucket. */
+    /** Groups connections by the wall-clock time at which they expire. */
     SortedMap<Long, List<ConnectionStatus>> expiryBuckets() {
         int tick = config.sessions().tickMillis();
         long wallMinusMonotonic = clock.wallMillis() - clock.monotonicMillis();

@@ -223,7 +223,7 @@ final class ServerMetrics {
         all.add(new Metric.Count("prep_processor_request_queued", replica.queued().count()));
         all.add(Metric.Percentiles.ofMicros("prep_processor_queue_time_ms", replica.queued()));
         all.add(Metric.Summary.of("prep_processor_queue_size", replica.turns()));
-        // One thing here, and three in ZooKeeper's chain of processors.
+        // ZooKeeper has three metrics for what is one step here.
         for (String name :
                 List.of(
                         "server_write_committed_time_ms",
@@ -278,7 +278,7 @@ final class ServerMetrics {
         return constant.name().toLowerCase(Locale.ROOT);
     }
 
-    /** Those that a lane answered itself took less than a millisecond. */
+    /** Read latency. Reads that a lane answered itself count as 0 ms. */
     private Metric reads(Distribution ordered) {
         Metric.Percentiles known = Metric.Percentiles.ofMicros("readlatency", ordered);
         long local = localReads.get();
@@ -300,7 +300,7 @@ final class ServerMetrics {
                 behind(local, ordered, 0.999));
     }
 
-    /** A percentile, in milliseconds, of a distribution with so many zeros before it. */
+    /** A percentile, in milliseconds, of a distribution plus {@code zeros} values of 0. */
     private static long behind(long zeros, Distribution micros, double share) {
         double wanted = (zeros + micros.count()) * share - zeros;
         return wanted <= 0 ? 0 : micros.percentile(wanted / micros.count()) / 1000;
@@ -320,7 +320,7 @@ final class ServerMetrics {
         all.add(Metric.Summary.of("startup_txns_loaded", disks.recoveredTxns()));
     }
 
-    /** A server that stands alone tells them, too: monitors ask before they know. */
+    /** A standalone server reports these too, because monitors ask in any mode. */
     private void ensembleTo(List<Metric> all) {
         all.addAll(events.ensemble().metrics());
         Distribution acknowledged =

@@ -26,8 +26,8 @@ public final class AuthProviders {
     private AuthProviders() {}
 
     /**
-     * @param x509 is among them where the configuration asks for it
-     * @param ensembles told which ensemble each client means that says so
+     * @param x509 included if the configuration enables it
+     * @param ensembles receives each result of {@code ensemble} authentication
      */
     public static Acls acls(
             AuthConfig config,
@@ -59,9 +59,9 @@ public final class AuthProviders {
     }
 
     /**
-     * What logs clients in by SASL; null where no JAAS file says how.
+     * The SASL server for clients; null without a JAAS file.
      *
-     * @throws StartException where the file cannot be used, or Kerberos refuses this server
+     * @throws StartException if the file cannot be used, or Kerberos refuses this server
      */
     public static SaslServers sasl(AuthConfig config) throws StartException {
         if (config.sasl().isEmpty()) {

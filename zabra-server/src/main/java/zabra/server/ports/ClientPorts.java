@@ -40,7 +40,7 @@ public final class ClientPorts {
      * Opens them.
      *
      * @param serving whether clients are served at once, or wait for a quorum
-     * @throws BindException where one is taken
+     * @throws BindException if one is taken
      */
     public void open(ClientListener listener, boolean serving) throws IOException {
         String line =
@@ -84,7 +84,7 @@ public final class ClientPorts {
      * Listens for clients at another address, and not at the old one, which may be another server's
      * now. Clients that are connected stay.
      *
-     * @throws IOException where that is not possible; may be tried again
+     * @throws IOException if that is not possible; may be tried again
      */
     public void move(ClientListener listener, PeerAddress address) throws IOException {
         ClientPortOptions port =
@@ -106,7 +106,7 @@ public final class ClientPorts {
                 Caller.CLIENT);
     }
 
-    /** What there is to tell of TLS. */
+    /** The TLS metrics. */
     public List<Metric> metrics() {
         List<Metric> all = new ArrayList<>();
         all.add(new Metric.Gauge("outstanding_tls_handshake", handshakes.outstanding()));

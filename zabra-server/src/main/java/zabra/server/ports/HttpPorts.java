@@ -50,16 +50,16 @@ public final class HttpPorts implements AutoCloseable {
     /** Supervisors and monitors are few. */
     private static final int HANDSHAKES_MAX = 64;
 
-    /** Below what a supervisor waits for an answer; far beyond any pause of a healthy process. */
+    /** Shorter than a probe's timeout, and far longer than a healthy pause. */
     private static final long LOOP_TIMEOUT_MILLIS = 4_000;
 
-    /** Disks behind a network stall for many seconds and come back. */
+    /** Network disks can stall for many seconds and recover. */
     private static final long DISK_TIMEOUT_MILLIS = 60_000;
 
     /** Null until a port is asked for. */
     private HttpServer http;
 
-    /** Of both ports; empty for plain text. */
+    /** For the health and metrics ports; empty for plain text. */
     private final Optional<TlsPort> tls;
 
     private final HttpClient client;
@@ -116,8 +116,8 @@ public final class HttpPorts implements AutoCloseable {
     }
 
     /**
-     * Opens the admin server's port. It is on unless it was switched off, so a port that somebody
-     * else has is no reason to end.
+     * Opens the admin server's port. It is on by default, so a port that is in use causes only a
+     * warning.
      */
     public void startAdmin(AdminPages commands) {
         AdminConfig admin = config.admin();
@@ -136,7 +136,7 @@ public final class HttpPorts implements AutoCloseable {
         }
     }
 
-    /** Where the admin server listens; -1 where it does not. */
+    /** The admin server's port; -1 if there is none. */
     public int adminPort() {
         return adminPort;
     }
@@ -197,10 +197,10 @@ public final class HttpPorts implements AutoCloseable {
     }
 
     /**
-     * Returns when a voter that was told to stop may do so, as {@link StopWait} says; at once where
+     * Returns when a voter that was asked to stop may do so, as {@link StopWait} says; at once if
      * it has not begun to run.
      *
-     * @param pause waits a moment; false where the server has waited long enough
+     * @param pause waits a moment; false if the server has waited long enough
      */
     public void awaitOtherVoters(EnsembleConfig ensemble, BooleanSupplier pause) {
         if (status != null) {

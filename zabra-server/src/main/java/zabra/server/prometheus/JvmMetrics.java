@@ -14,7 +14,7 @@ import java.lang.management.ThreadMXBean;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The process and its JVM, under the names that dashboards for ZooKeeper ask for. */
+/** Reports process and JVM metrics under the names that ZooKeeper dashboards use. */
 final class JvmMetrics {
     private static final double MILLIS = 1e3;
     private static final double NANOS = 1e9;

@@ -31,9 +31,8 @@ import zabra.server.status.QuorumStatus;
 import zabra.server.status.ServerStatus;
 
 /**
- * {@code /metrics}: the numbers of {@code mntr} for Prometheus, under ZooKeeper's names and without
- * a prefix. Beside them stands what the role is, as numbers that rules can add up: {@code
- * is_leader}, {@code is_serving}.
+ * Formats the metrics of {@code mntr} for Prometheus, under ZooKeeper's names without a prefix. It
+ * adds the role as numbers that rules can sum: {@code is_leader}, {@code is_serving}.
  */
 public final class PrometheusReport implements MetricList.Sink {
     public static final String CONTENT_TYPE = PrometheusTextFormatWriter.CONTENT_TYPE;
@@ -69,7 +68,7 @@ public final class PrometheusReport implements MetricList.Sink {
 
     private PrometheusReport() {}
 
-    /** All of them; what cannot be told at the moment is left out. */
+    /** All metrics that are available at the moment. */
     public static String metrics(ServerStatus status) {
         PrometheusReport report = new PrometheusReport();
         boolean leads = status.member().flatMap(QuorumStatus::leader).isPresent();
@@ -89,8 +88,8 @@ public final class PrometheusReport implements MetricList.Sink {
     }
 
     /**
-     * The library ends the name of each counter with {@code _total}, and ZooKeeper's do not: they
-     * are written as gauges, and then called what they are.
+     * The library appends {@code _total} to counter names, unlike ZooKeeper. So counters are
+     * written as gauges, and their type is corrected afterwards.
      */
     private String text() {
         List<MetricSnapshot> all = new ArrayList<>(others);

@@ -3,7 +3,7 @@ package zabra.server.run;
 import java.util.concurrent.atomic.LongAdder;
 import zabra.peer.stats.Distribution;
 
-/** How the disks of a server do. Thread-safe. */
+/** Disk timings and counters. Thread-safe. */
 public final class DiskStats {
     private final Durations syncs = new Durations();
     private final Durations snapshots = new Durations();
@@ -30,12 +30,12 @@ public final class DiskStats {
         return snapshots;
     }
 
-    /** How long the state took to come back at the start. */
+    /** The duration of the recovery at the start. */
     public Durations recoveries() {
         return recoveries;
     }
 
-    /** The state came back, with so many transactions from the log. */
+    /** Records the durations and the transaction count of a recovery. */
     public void recovered(long snapshotNanos, long logNanos, long txns) {
         recoveries.add(snapshotNanos + logNanos);
         snapshotLoads.add(snapshotNanos);
@@ -48,7 +48,7 @@ public final class DiskStats {
         return snapshotLoads;
     }
 
-    /** How long the log after it took. */
+    /** How long the log took to replay. */
     public Durations logLoads() {
         return logLoads;
     }
@@ -58,7 +58,7 @@ public final class DiskStats {
         return recoveredTxns;
     }
 
-    /** From when the replica handed something to the log's thread to when that took it, µs. */
+    /** How long batches waited for the journal thread, µs. */
     public Distribution queued() {
         return queued;
     }
@@ -68,7 +68,7 @@ public final class DiskStats {
         return flushed;
     }
 
-    /** Transactions that one sync made safe. */
+    /** Transactions per sync. */
     public Distribution batches() {
         return batches;
     }
@@ -86,7 +86,7 @@ public final class DiskStats {
         loggedTxns.add(txns);
     }
 
-    /** How long the last one took; -1 before the first. */
+    /** How long the last sync took; -1 before the first. */
     public long lastSyncMillis() {
         return lastSyncMillis;
     }
@@ -95,7 +95,7 @@ public final class DiskStats {
         slowSyncs.increment();
     }
 
-    /** Syncs that took longer than is warned of. */
+    /** Syncs above the warning threshold. */
     public long slowSyncs() {
         return slowSyncs.sum();
     }

@@ -2,16 +2,16 @@ package zabra.server.run;
 
 import zabra.peer.stats.Distribution;
 
-/** How long something took each time, since the start or the last reset. Thread-safe. */
+/** Records the durations of an operation since the start or the last reset. Thread-safe. */
 public final class Durations {
     private final Distribution millis = new Distribution();
 
-    /** One more. */
+    /** Records a duration. */
     public synchronized void add(long nanos) {
         millis.add(nanos / 1_000_000);
     }
 
-    /** Starts anew. */
+    /** Clears all values. */
     public void reset() {
         millis.requestReset();
     }

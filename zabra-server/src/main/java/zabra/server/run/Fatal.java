@@ -5,8 +5,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The one place in which a running server decides that it must end: says why, once, and completes
- * with the exit code. Any thread.
+ * Handles fatal errors of a running server: logs the first one, and completes the exit code. Any
+ * thread.
  */
 public final class Fatal {
     private static final Logger LOG = LoggerFactory.getLogger(Fatal.class);

@@ -19,9 +19,9 @@ public final class HeapLayout {
         return given > 0 ? given : Runtime.getRuntime().maxMemory();
     }
 
-    /** The size of a region of the heap; 0 where the collector has none. */
+    /** The size of a region of the heap; 0 if the collector has none. */
     private static long regionBytes() {
-        // Where another collector is in use the size is that of a region it never made.
+        // The option has no meaning with other collectors.
         return Boolean.parseBoolean(option("UseG1GC", "false"))
                 ? Long.parseLong(option("G1HeapRegionSize", "0"))
                 : 0;

@@ -20,24 +20,24 @@ import zabra.protocol.quorum.QuorumMessage.Proposal;
 import zabra.storage.TxnLog;
 
 /**
- * Writes the transaction log: takes everything that waits, appends it, syncs once, and tells up to
- * which zxid all is safe. While a sync runs the next batch gathers, so batches grow with load.
+ * Writes the transaction log: takes everything that waits, appends it, syncs once, and reports the
+ * last durable zxid. While a sync runs the next batch gathers, so batches grow with load.
  *
- * <p>A failure to write or sync is final: the server ends, nothing is retried over it.
+ * <p>A failure to write or sync is final: the server ends without a retry.
  */
 public final class JournalThread implements Journal {
     private static final Logger LOG = LoggerFactory.getLogger(JournalThread.class);
 
     /**
-     * So much goes with one sync. A server that catches up could write far more at once, and would
-     * keep a device that others share busy for long.
+     * The most bytes per sync. Without a limit, a server that catches up could block a shared disk
+     * for a long time.
      */
     private static final int SYNC_BYTES_MAX = 4 << 20;
 
     /** A server that stops waits this long for one sync. */
     private static final int STOP_SYNC_MILLIS_MAX = 10_000;
 
-    /** What the replica handed over in one go. */
+    /** The transactions of one flush of the replica. */
     private static final class Batch {
         private Proposal[] txns = new Proposal[64];
         private int count;
@@ -48,7 +48,7 @@ public final class JournalThread implements Journal {
         private long heapBytes;
         private boolean rollFirst;
 
-        /** To be done after all else of the batch; null for nothing. */
+        /** Runs after the batch's transactions; null for none. */
         private DurableStep step;
 
         void add(Proposal txn) {
@@ -81,7 +81,7 @@ public final class JournalThread implements Journal {
     private long unsyncedHeapBytes;
     private long lastAppended;
 
-    /** Whether the kernel was told to hurry. */
+    /** Whether the thread has asked for short time slices. */
     private boolean prompt;
 
     /** The start of the current batch, {@link System#nanoTime}; 0 while the thread waits. */
@@ -92,7 +92,7 @@ public final class JournalThread implements Journal {
 
     /**
      * @param steps for the same log
-     * @param warnMillis a sync longer than this is warned of
+     * @param warnMillis a longer sync logs a warning
      */
     public JournalThread(
             TxnLog log, DurableSteps steps, long warnMillis, DiskStats stats, Fatal fatal) {
@@ -105,8 +105,8 @@ public final class JournalThread implements Journal {
     }
 
     /**
-     * @param durable is told the last zxid that is safe, after each sync
-     * @param performed is told of each step that is done
+     * @param durable receives the last durable zxid after each sync
+     * @param performed receives each completed step
      */
     public void start(LongConsumer durable, BiConsumer<DurableStep, StepResult> performed) {
         this.durable = durable;
@@ -129,7 +129,7 @@ public final class JournalThread implements Journal {
         return true;
     }
 
-    /** How long it has been at what it took last; 0 while it waits for more. Any thread. */
+    /** How long the current batch has taken; 0 while idle. Any thread. */
     public long busyMillis() {
         return millisSince(busySince);
     }
@@ -229,7 +229,7 @@ public final class JournalThread implements Journal {
         }
     }
 
-    /** As soon as that is possible: after a sync it must not wait long for a core. */
+    /** Asks for short time slices, so that the thread gets a core soon after a sync. */
     private void hurry() {
         if (!prompt && ThreadUrgency.isLinked()) {
             prompt = true;

@@ -8,20 +8,18 @@ import zabra.protocol.snapshot.StateVisitor;
 import zabra.protocol.snapshot.ZnodeRecord;
 
 /**
- * An image whose reader rests as long as it works, every few milliseconds: nobody waits for a
- * snapshot, and where all cores are busy the threads that somebody waits for would lose one of them
- * to it for as long as it takes. Work is what passes between two znodes: reading them, and whatever
- * the visitor does with them, writes and syncs of its file too, so that the log's sync finds the
- * device free every other time. One thread, one use.
+ * Slows a snapshot down, so that it leaves CPU time for requests. Every few milliseconds the reader
+ * pauses for as long as it has worked. Work includes the visitor's writes and syncs, so the disk is
+ * free for the log half of the time. One thread, one use.
  */
 final class PacedImage implements StateImage {
-    /** Less is no rest that lets others run. */
+    /** A shorter pause would not help other threads. */
     static final long WORK_MIN_NANOS = 2_000_000;
 
-    /** A device that stalls must not make the rest as long. */
+    /** Limits the pause after a disk has stalled. */
     static final long REST_MAX_NANOS = 50_000_000;
 
-    /** Asking for the time costs as much as a znode. */
+    /** Znodes per clock reading, which costs as much as a znode. */
     static final int STEP = 64;
 
     private final StateImage image;
@@ -29,7 +27,7 @@ final class PacedImage implements StateImage {
     private final LongConsumer rest;
 
     /**
-     * @param nanos the time, from wherever
+     * @param nanos a monotonic clock
      * @param rest waits for that many nanoseconds; may return earlier
      */
     PacedImage(StateImage image, LongSupplier nanos, LongConsumer rest) {

@@ -10,7 +10,7 @@ import zabra.storage.Recovery;
 
 /**
  * Recovers with two threads: one reads the files, checks and decodes them, and the caller's changes
- * the tree. So a large tree is back sooner.
+ * the tree. So a large tree loads faster.
  */
 public final class ParallelRecovery {
     /** How many batches the reading thread may be ahead. */

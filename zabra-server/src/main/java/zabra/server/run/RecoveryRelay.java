@@ -15,8 +15,8 @@ import zabra.protocol.txn.TxnHeap;
 import zabra.storage.Recovery;
 
 /**
- * Takes what one thread recovers, and has another thread pass it on to the real target, in the same
- * order and in batches.
+ * Passes recovered data to another thread, which gives it to the real target in order and in
+ * batches.
  *
  * <p>The target may refuse what it gets. That exception is thrown here, later: at the end of a
  * snapshot at the latest, so that {@link Recovery} can use an older one. Until then the other
@@ -25,7 +25,7 @@ import zabra.storage.Recovery;
 final class RecoveryRelay implements Recovery.Target, StateVisitor {
     private static final int TXNS_MAX = 512;
 
-    /** So many bytes of heap end a batch, too. */
+    /** The most heap that a batch takes. */
     private static final int BYTES_MAX = 1 << 20;
 
     /** This thread waits if the batches that the other has not finished take more heap. */
@@ -86,7 +86,7 @@ final class RecoveryRelay implements Recovery.Target, StateVisitor {
         }
     }
 
-    /** As the other, for a batch of data. */
+    /** Passes a batch, and waits if too many bytes are queued. */
     private void pass(long bytes, Runnable call) {
         ahead.addAndGet(bytes);
         pass(() -> {
@@ -98,7 +98,7 @@ final class RecoveryRelay implements Recovery.Target, StateVisitor {
         }
     }
 
-    /** The target gets something from the other thread, unless it has failed before. */
+    /** Calls the target on the other thread, unless it has already failed. */
     private void pass(Runnable call) {
         if (failure != null) {
             awaitOther();
@@ -116,7 +116,7 @@ final class RecoveryRelay implements Recovery.Target, StateVisitor {
 
     @Override
     public StateVisitor snapshot(long zxid) {
-        // What is left of a damaged one.
+        // Drops the rest of a damaged snapshot.
         znodes.clear();
         pass(() -> state = target.snapshot(zxid));
         return this;

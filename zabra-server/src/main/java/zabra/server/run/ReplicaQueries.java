@@ -17,7 +17,7 @@ public final class ReplicaQueries {
         this.replica = replica;
     }
 
-    /** The answer, once the replica has come to it. */
+    /** Runs the query on the replica thread, and waits. */
     public <T> T ask(Supplier<T> question) {
         CompletableFuture<T> answer = new CompletableFuture<>();
         replica.execute(() -> {

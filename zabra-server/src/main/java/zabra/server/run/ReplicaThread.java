@@ -29,7 +29,7 @@ public final class ReplicaThread implements ReplicaHost {
         thread.start();
     }
 
-    /** Does what waits and ends the thread. */
+    /** Finishes pending work and ends the thread. */
     public void stop() throws InterruptedException {
         stopping = true;
         LockSupport.unpark(thread);

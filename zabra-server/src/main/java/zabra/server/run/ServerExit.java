@@ -26,7 +26,7 @@ public enum ServerExit {
         return number;
     }
 
-    /** For people, in a few words. */
+    /** A short description. */
     public String meaning() {
         return meaning;
     }

@@ -18,22 +18,22 @@ import zabra.storage.Snapshots;
 /**
  * Writes snapshots in the background, one at a time, and purges old files on its schedule.
  *
- * <p>Neither ends the server where the disk fails: the transaction log has everything that a
+ * <p>A disk error in either does not end the server: the transaction log has everything that a
  * snapshot would hold, so both are tried again when they are due the next time.
  */
 public final class SnapshotThread implements SnapshotPort {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotThread.class);
 
-    /** Not at the start, nor between two snapshots, when others are in a hurry. */
+    /** Native calls are linked after this idle time, so they do not delay the start. */
     private static final long LULL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    /** No image: there is nothing to write, but something to look up for. */
+    /** A job without an image, which only wakes the thread. */
     private static final Job LOOK_UP = new Job(null, 0, null);
 
     /**
      * An image, and the generation of the history that it shows.
      *
-     * @param asked is told what came of it; null where nobody waits for that
+     * @param asked receives the result; null if nobody waits for it
      */
     private record Job(StateImage image, long generation, CompletableFuture<Long> asked) {}
 
@@ -45,7 +45,7 @@ public final class SnapshotThread implements SnapshotPort {
     private final BlockingQueue<Job> queue = new LinkedBlockingQueue<>();
     private final Thread thread;
 
-    /** Whether the kernel was told not to hurry. */
+    /** Whether the thread's priority was lowered. */
     private boolean yielding;
 
     /** Images that are to be written. */
@@ -98,7 +98,7 @@ public final class SnapshotThread implements SnapshotPort {
     }
 
     /**
-     * Writes an image that somebody waits for, after those that are under way. The replica thread.
+     * Queues a snapshot whose result the caller needs. Replica thread only.
      *
      * @return the size of the file in bytes, or what went wrong; -1 where the history was changed
      *     meanwhile
@@ -148,7 +148,7 @@ public final class SnapshotThread implements SnapshotPort {
         }
     }
 
-    /** Not when somebody waits for the end. */
+    /** Pauses, unless the server is stopping. */
     private void rest(long nanos) {
         if (!stopping) {
             LockSupport.parkNanos(nanos);

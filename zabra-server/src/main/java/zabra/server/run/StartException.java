@@ -13,7 +13,7 @@ public class StartException extends IOException {
         this.exit = exit;
     }
 
-    /** What the process is to end with. */
+    /** The exit code for the process. */
     public final ServerExit exit() {
         return exit;
     }

@@ -21,25 +21,25 @@ import org.slf4j.LoggerFactory;
 final class ThreadUrgency {
     private static final Logger LOG = LoggerFactory.getLogger(ThreadUrgency.class);
 
-    /** The kernel's least. */
+    /** The kernel's minimum. */
     static final long SHORT_SLICE_NANOS = 100_000;
 
     /**
-     * A tenth of another's share. Not less: a thread that waits for a core in the midst of Java
-     * code holds up the collector, and all others with it, until it has had one.
+     * A tenth of the normal CPU share. Less would be harmful: a thread that waits for a core in
+     * Java code delays the collector, and so all other threads.
      */
     static final int YIELDING_NICE = 10;
 
     private static final int NICE_MAX = 19;
     private static final int SCHED_OTHER = 0;
 
-    // The kernel's struct sched_attr, as far as everybody's goes.
+    // The part of struct sched_attr that all kernels have.
     private static final long ATTR_BYTES = 48;
     private static final long POLICY = 4;
     private static final long NICE = 16;
     private static final long SLICE = 24;
 
-    /** Made at leisure: it takes some ten milliseconds. Null until then, and where it fails. */
+    /** Null until linked, or if linking failed. Linking takes tens of milliseconds. */
     private static volatile ThreadUrgency linked;
 
     private static boolean tried;
@@ -67,7 +67,7 @@ final class ThreadUrgency {
         getAttr = amd64 ? 315 : 275;
     }
 
-    /** Makes the others work where they can. Any thread that has time; more than once is fine. */
+    /** Links the system calls, if supported. Slow, but idempotent. Any thread. */
     static synchronized void link() {
         if (tried) {
             return;
@@ -89,12 +89,12 @@ final class ThreadUrgency {
         return linked != null;
     }
 
-    /** Somebody waits for each step of the calling thread, and the steps are short. */
+    /** Gives the calling thread short time slices, so that it runs sooner. */
     static void prompt() {
         adjust(0);
     }
 
-    /** Nobody waits for the calling thread. For good: to go back takes a privilege. */
+    /** Lowers the calling thread's priority. Undoing that needs a privilege. */
     static void yielding() {
         adjust(YIELDING_NICE);
     }
@@ -111,7 +111,7 @@ final class ThreadUrgency {
     private boolean set(int nicer) {
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment attr = arena.allocate(ATTR_BYTES, Long.BYTES);
-            // Somebody who chose another policy for the whole server knows why.
+            // Keeps a scheduling policy that the operator chose.
             if ((long) call.invokeExact(getAttr, 0L, attr, ATTR_BYTES, 0L) != 0
                     || attr.get(ValueLayout.JAVA_INT, POLICY) != SCHED_OTHER) {
                 return false;

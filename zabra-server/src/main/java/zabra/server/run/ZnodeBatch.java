@@ -4,10 +4,7 @@ import java.util.function.Consumer;
 import zabra.protocol.snapshot.ZnodeRecord;
 import zabra.tree.ZnodeDigest;
 
-/**
- * Copies of znodes that a reader of snapshots hands over one by one, with their digests. One thread
- * at a time.
- */
+/** A batch of znodes copied from a snapshot, with their digests. One thread at a time. */
 final class ZnodeBatch {
     private static final int COUNT_MAX = 512;
     private static final int BYTES_MAX = 256 << 10;
@@ -24,7 +21,7 @@ final class ZnodeBatch {
         }
     }
 
-    /** Copies a znode, unless there is no room behind others. */
+    /** Copies a znode; returns false if the batch is full. */
     boolean add(ZnodeRecord znode) {
         int dataLength = Math.max(0, znode.dataLength);
         int length = znode.pathLength + dataLength;
@@ -62,7 +59,7 @@ final class ZnodeBatch {
         return count == 0;
     }
 
-    /** Hands over what is here, in order, and forgets it. */
+    /** Visits the znodes in order, and clears the batch. */
     void drain(Consumer<ZnodeRecord> visitor) {
         for (int i = 0; i < count; i++) {
             visitor.accept(records[i]);
@@ -70,7 +67,7 @@ final class ZnodeBatch {
         clear();
     }
 
-    /** Forgets what is here. A znode larger than all others together need not be remembered. */
+    /** Clears the batch, and drops a buffer that grew for a large znode. */
     void clear() {
         count = 0;
         end = 0;

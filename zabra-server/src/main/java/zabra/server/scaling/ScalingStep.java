@@ -23,10 +23,10 @@ public record ScalingStep(Optional<Member> joining, long leaving) {
     }
 
     /**
-     * What brings an ensemble closer to the number of replicas. A server is added only when it
-     * follows the leader, and so has the data. Observers belong that the configuration names.
+     * The next change towards the replica count. A server is added only when it follows the leader,
+     * and so has the data. Configured observers are added, too.
      *
-     * @param present who belongs now
+     * @param present the current members
      * @param following the servers that follow the leader, members or not
      * @return nothing if the members are as they should be, or must wait
      */

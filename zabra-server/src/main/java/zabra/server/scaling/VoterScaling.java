@@ -27,7 +27,7 @@ public final class VoterScaling implements AutoCloseable {
         /** Whether this server leads, and serves clients. */
         boolean leads();
 
-        /** Who belongs to it. */
+        /** The current members. */
         Membership membership();
 
         /** Whether a change of the members is being decided. */
@@ -59,7 +59,7 @@ public final class VoterScaling implements AutoCloseable {
         this.ensemble = ensemble;
     }
 
-    /** Begins to look at the number of replicas. */
+    /** Starts polling the replica count. */
     public void start() {
         timer.scheduleWithFixedDelay(
                 this::work, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
@@ -83,12 +83,12 @@ public final class VoterScaling implements AutoCloseable {
                         ensemble.propose(step, present.version());
                     });
         } catch (IOException e) {
-            complain(e);
+            warnOnce(e);
         }
     }
 
-    /** Once for each problem: this is asked again and again. */
-    private void complain(IOException e) {
+    /** Logs a problem once, although each poll repeats it. */
+    private void warnOnce(IOException e) {
         String text = String.valueOf(e.getMessage());
         if (!text.equals(problem)) {
             problem = text;
@@ -125,7 +125,7 @@ public final class VoterScaling implements AutoCloseable {
             int replicas = api.replicas(set.name());
             return replicas > 0 && self > set.last(replicas);
         } catch (IOException e) {
-            complain(e);
+            warnOnce(e);
             return false;
         }
     }

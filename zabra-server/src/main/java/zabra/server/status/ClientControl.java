@@ -5,7 +5,7 @@ package zabra.server.status;
  * have no effect.
  */
 public interface ClientControl {
-    /** What it is like now. */
+    /** Its current status. */
     ConnectionStatus status();
 
     /** Ends the session, and deletes its ephemerals. */

@@ -26,7 +26,7 @@ public final class JvmEnvironment {
 
     private JvmEnvironment() {}
 
-    /** In the order in which it is told. */
+    /** The properties in report order. */
     public static Map<String, String> environment() {
         Map<String, String> all = new LinkedHashMap<>();
         all.put("zookeeper.version", ServerVersion.CURRENT.asReference());
@@ -45,7 +45,7 @@ public final class JvmEnvironment {
         return (bytes >> 20) + "MB";
     }
 
-    /** Asked once, and only by who asks for the environment: a resolver may take seconds. */
+    /** Resolves the host name once, on first use, because that may take seconds. */
     private static final class HostName {
         static final String VALUE = find();
 

@@ -3,7 +3,7 @@ package zabra.server.status;
 /**
  * One server that follows this one, at one moment.
  *
- * @param sid its number; negative where it did not say
+ * @param sid its server id; negative if unknown
  * @param observer whether it has no vote and acknowledges nothing
  * @param serving whether it is up to date and serves clients
  * @param remoteAddress as Java prints it: {@code /10.0.0.7:40112}

@@ -22,7 +22,7 @@ public sealed interface Metric {
         }
     }
 
-    /** A whole number that is read now, and falls, too. */
+    /** An integer that can rise and fall. */
     record Gauge(String name, long value) implements Metric {
         @Override
         public void write(MetricList.Sink sink, String as) {
@@ -30,7 +30,7 @@ public sealed interface Metric {
         }
     }
 
-    /** A decimal that is read now. */
+    /** A decimal that can rise and fall. */
     record Decimal(String name, double value) implements Metric {
         @Override
         public void write(MetricList.Sink sink, String as) {
@@ -39,9 +39,9 @@ public sealed interface Metric {
     }
 
     /**
-     * What many values come to; all 0 before the first.
+     * Statistics of a series of values; all 0 if it is empty.
      *
-     * @param median NaN where it is not known
+     * @param median NaN if it is not known
      */
     record Summary(
             String name, double average, long min, long max, long count, long sum, double median)
@@ -51,7 +51,7 @@ public sealed interface Metric {
             this(name, average, min, max, count, sum, Double.NaN);
         }
 
-        /** Of a distribution in the same unit. */
+        /** Summarizes a distribution in its own unit. */
         public static Summary of(String name, Distribution values) {
             return new Summary(
                     name,
@@ -63,7 +63,7 @@ public sealed interface Metric {
                     values.percentile(0.5));
         }
 
-        /** Both together, of the same thing. */
+        /** Merges two summaries of one metric. */
         public Summary plus(Summary other) {
             long all = count + other.count;
             return new Summary(
@@ -122,14 +122,14 @@ public sealed interface Metric {
         }
     }
 
-    /** One of several of the same name: {@code zk_3_learner_lag} and {@code zk_5_learner_lag}. */
+    /** A metric with a key, as in {@code zk_3_learner_lag} and {@code zk_5_learner_lag}. */
     record Keyed(String key, Metric metric) implements Metric {
         @Override
         public String name() {
             return metric.name();
         }
 
-        /** A key may be a znode's name: whatever would end a name or a line is not told. */
+        /** A key may be a znode name, so spaces and control characters are replaced. */
         @Override
         public void write(MetricList.Sink sink, String as) {
             metric.write(sink, plainKey() + "_" + as);
@@ -141,12 +141,12 @@ public sealed interface Metric {
     }
 
     /**
-     * How long something took, by kind, in buckets that can be added up over servers. Too much for
-     * single numbers: only {@code /metrics} has it.
+     * Durations by label value, in buckets that can be summed across servers. Only {@code /metrics}
+     * reports it.
      *
-     * @param help what it is, for people
-     * @param label the name of what the kinds are kinds of
-     * @param micros by kind
+     * @param help its description
+     * @param label the name of the label
+     * @param micros by label value
      */
     record Histogram(String name, String help, String label, Map<String, Distribution> micros)
             implements Metric {

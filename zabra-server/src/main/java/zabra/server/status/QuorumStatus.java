@@ -14,25 +14,25 @@ public interface QuorumStatus {
     /** Whether this server leads, and serves clients. */
     boolean leads();
 
-    /** Who is in the ensemble. */
+    /** The current members. */
     Membership membership();
 
     /** This server, which may not be in the ensemble any more, or not yet. */
     Member self();
 
-    /** Whose word counts; -1 while nobody leads. */
+    /** The leader's id; -1 if there is none. */
     long leaderId();
 
     /** How long the last election took here; 0 before the first. */
     long electionMillis();
 
-    /** Who follows this server; nobody where it does not lead. */
+    /** This leader's learners; empty on other servers. */
     List<LearnerStatus> learners();
 
-    /** What was counted of each of them starts anew. */
+    /** Resets the counters of all learners. */
     void resetLearnerStatistics();
 
-    /** Ends the connection of one of them, which will come back; nothing where it is not there. */
+    /** Closes a learner's connection, if it is open. The learner will reconnect. */
     void disconnect(LearnerStatus learner);
 
     /** How many servers vote. */
@@ -41,14 +41,14 @@ public interface QuorumStatus {
     /** What only a leader knows; empty for any other server. */
     Optional<Leader> leader();
 
-    /** Sizes of the proposals in bytes since start or reset, where this server leads. */
+    /** Sizes of the proposals in bytes since start or reset, if this server leads. */
     Optional<ServerStatus.Sizes> proposalBytes();
 
     /** Timeouts, in milliseconds, of the sessions that the ensemble knows; by id. */
     SortedMap<Long, Integer> globalSessionTimeouts();
 
     /**
-     * Who follows.
+     * A leader's learner counts and uptime.
      *
      * @param learners connected ones
      * @param syncedFollowers voters that serve clients

@@ -19,7 +19,7 @@ public interface ServerStatus {
      */
     String mode();
 
-    /** What there is to tell of a member of an ensemble; empty for a server that stands alone. */
+    /** The status as an ensemble member; empty for a standalone server. */
     Optional<QuorumStatus> member();
 
     /** Whether clients are served; false while there is no quorum. */
@@ -58,18 +58,18 @@ public interface ServerStatus {
     /** The open client connections, the asking one among them, plaintext ones first. */
     List<ConnectionStatus> connections();
 
-    /** How many there are. */
+    /** The number of open connections. */
     default int connectionCount() {
         return connections().size();
     }
 
-    /** Handles of such connections with sessions, at most so many; no certain ones. */
+    /** At most {@code max} connections with sessions, in no set order. */
     List<ClientControl> clients(int max);
 
     /** Limits as they are now. */
     RuntimeLimits limits();
 
-    /** Changes them, for those that connect from now on. */
+    /** Changes the limits for new connections. */
     void change(RuntimeLimits limits);
 
     /** The ephemerals of a session. */
@@ -87,7 +87,7 @@ public interface ServerStatus {
     /** Data watches, persistent ones too: session id to paths. */
     Map<Long, List<String>> watchedPathsBySession();
 
-    /** The same the other way round. */
+    /** The same watches: path to session ids. */
     default Map<String, List<Long>> watchingSessionsByPath() {
         Map<String, List<Long>> sessions = new LinkedHashMap<>();
         watchedPathsBySession()
@@ -99,7 +99,7 @@ public interface ServerStatus {
         return sessions;
     }
 
-    /** The numbers of {@link #watchedPathsBySession}, however many there are. */
+    /** Counts the watches of {@link #watchedPathsBySession} without listing them. */
     WatchSummary watchSummary();
 
     /** Session id to the paths of its ephemerals; sessions without any are absent. */
@@ -132,7 +132,7 @@ public interface ServerStatus {
     /** How long the last sync of the transaction log took; -1 before the first. */
     long lastSyncMillis();
 
-    /** The newest snapshot on disk; empty where there is none. */
+    /** The newest snapshot on disk; empty if there is none. */
     Optional<SnapshotFile> lastSnapshot();
 
     /** The client port; -1 for none. */
@@ -144,16 +144,16 @@ public interface ServerStatus {
     /** As configured, 0 in a standalone server. */
     long serverId();
 
-    /** Whom no certificate vouches for. */
+    /** Counts connections without a client certificate. */
     Uncertified uncertified();
 
     /** Authentications that failed. */
     long authFailedCount();
 
-    /** Counters and summaries beyond the above, in the order they are to be told. */
+    /** All further metrics, in report order. */
     List<Metric> metrics();
 
-    /** {@code srst}: latency, packet counts and metrics start anew. */
+    /** {@code srst}: resets latency, packet counts and metrics. */
     void resetStatistics();
 
     /** {@code crst}: sets the counters of every connection to zero. */
@@ -169,7 +169,7 @@ public interface ServerStatus {
      */
     record SnapshotFile(long zxid, long writtenSeconds) {}
 
-    /** Open connections whose client showed no certificate, from elsewhere and this machine. */
+    /** The numbers of remote and local connections without a client certificate. */
     record Uncertified(long remote, long local) {}
 
     /** Sizes in bytes; all -1 before the first. */

@@ -8,8 +8,8 @@ import java.util.Properties;
 /**
  * The version of this build.
  *
- * @param compatible the reference's version this server behaves as, {@code 3.9.5}
- * @param version our own
+ * @param compatible ZooKeeper's version this server behaves as, {@code 3.9.5}
+ * @param version Zabra's version
  * @param commit the revision it was built from
  * @param built that revision's date, so that a build can be repeated byte for byte
  */
@@ -35,7 +35,7 @@ public record ServerVersion(String compatible, String version, String commit, St
     }
 
     /**
-     * What {@code srvr} and {@code mntr} tell. Tools take the part before the first dash for the
+     * What {@code srvr} and {@code mntr} report. Tools take the part before the first dash for the
      * version, and look for the comma and "built on".
      */
     public String asReference() {

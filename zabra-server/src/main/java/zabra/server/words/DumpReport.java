@@ -12,7 +12,7 @@ import zabra.server.status.ConnectionStatus;
 import zabra.server.status.QuorumStatus;
 import zabra.server.status.ServerStatus;
 
-/** What will expire when, who owns which ephemerals, and the digests kept. */
+/** Formats {@code dump} (expiry times and ephemerals) and {@code hash} (digests). */
 final class DumpReport {
     private static final DateTimeFormatter DATE =
             DateTimeFormatter.ofPattern("EEE MMM dd HH:mm:ss zzz yyyy", Locale.ENGLISH);

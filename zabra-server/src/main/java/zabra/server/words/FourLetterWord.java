@@ -3,7 +3,7 @@ package zabra.server.words;
 import java.util.HashMap;
 import java.util.Map;
 
-/** The words that are known, listed or not. */
+/** All known four-letter words, whitelisted or not. */
 enum FourLetterWord {
     CONF("conf"),
     CONS("cons"),
@@ -23,7 +23,7 @@ enum FourLetterWord {
     WCHC("wchc"),
     WCHP("wchp"),
     WCHS("wchs"),
-    /** What telnet sends when its user gives up: known, so that it is not taken for a length. */
+    /** What telnet sends on Ctrl-C. It must not be read as a frame length. */
     TELNET_CLOSE("telnet close", 0xfff4fffd);
 
     private static final Map<Integer, FourLetterWord> BY_CODE = new HashMap<>();
@@ -63,7 +63,7 @@ enum FourLetterWord {
         return code;
     }
 
-    /** Whether it is answered by a server that serves nobody. */
+    /** Whether it works while the server is not serving clients. */
     boolean worksWhenNotServing() {
         return switch (this) {
             case RUOK, ENVI, GTMK, STMK, ISRO, TELNET_CLOSE -> true;

@@ -9,7 +9,7 @@ import zabra.server.status.ServerStatus;
 
 /** Answers four-letter words. Thread-safe. */
 public final class FourLetterWords implements Words {
-    /** The reference's default: requests, leader packets, sessions and bit 8. */
+    /** ZooKeeper's default: requests, leader packets, sessions and bit 8. */
     private static final long TRACE_MASK_DEFAULT = 306;
 
     private final ServerStatus status;
@@ -21,7 +21,7 @@ public final class FourLetterWords implements Words {
         this.config = config;
     }
 
-    /** What {@code gtmk} tells and {@code stmk} sets. */
+    /** What {@code gtmk} reports and {@code stmk} sets. */
     public AtomicLong traceMask() {
         return traceMask;
     }
@@ -31,7 +31,10 @@ public final class FourLetterWords implements Words {
         return FourLetterWord.of(word) != null;
     }
 
-    /** 8 for {@code stmk}, else 0. One that is not listed is refused before its argument comes. */
+    /**
+     * 8 for {@code stmk}, else 0. A word outside the whitelist is refused before its argument
+     * comes.
+     */
     @Override
     public int argumentBytes(int word) {
         return FourLetterWord.of(word) == FourLetterWord.STMK

@@ -10,8 +10,8 @@ import zabra.server.status.ServerStatus;
 import zabra.server.status.ServerVersion;
 
 /**
- * {@code mntr}: one {@code zk_key TAB value} a line. Whole numbers stay whole: many readers take
- * nothing else, and some stop at a line that is not of this form.
+ * Formats {@code mntr}: one {@code zk_key TAB value} per line. Integers get no decimals, because
+ * many parsers need that. Some stop at a malformed line.
  */
 final class MonitorReport implements MetricList.Sink {
     private final StringBuilder out = new StringBuilder(8000);

@@ -89,7 +89,7 @@ final class ServerReport {
         return out.toString();
     }
 
-    /** Ends without a newline, as the reference's answer does. */
+    /** Ends without a newline, as ZooKeeper's answer does. */
     private static void memberTo(
             StringBuilder out, EnsembleConfig ensemble, Membership membership) {
         List<Member.Endpoint> endpoints = ensemble.self().endpoints();
