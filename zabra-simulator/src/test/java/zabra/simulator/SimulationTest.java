@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import zabra.peer.ensemble.RareBranch;
+import zabra.protocol.Zxid;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.simulator.machine.MachineOptions;
 
@@ -50,7 +51,7 @@ class SimulationTest {
     void manySeedsHoldAndReachEveryRareBranch() {
         hold(1_000, 3_000, options -> options);
         hold(1, 1_000, options -> options.withTampering(new ShortEpochs()));
-        hold(1, 100, options -> options.withTampering(new LateSyncAnswers()));
+        hold(1, 100, options -> options.withTampering(new UnansweredSyncs()));
         hold(1, 100, options -> options.withLostDisks(true));
         assertThat(reached).containsKeys(RareBranch.values());
     }
@@ -95,7 +96,7 @@ class SimulationTest {
     /** Epochs end all the time, disks are slow, and a learner that lags gets a snapshot. */
     private static class ShortEpochs extends TamperedLinks {
         /** Each epoch renews all session timeouts. With fewer zxids, sessions expire too slowly. */
-        private static final int EPOCH_LENGTH = 20;
+        static final int EPOCH_LENGTH = 20;
 
         @Override
         public MachineOptions options(MachineOptions drawn) {
@@ -113,20 +114,19 @@ class SimulationTest {
         }
     }
 
-    /** Leaders answer syncs only with their next ping. A real one answers before later commits. */
-    private static final class LateSyncAnswers extends ShortEpochs {
-        private final List<Tampered> unanswered = new ArrayList<>();
+    /** Leaders do not answer the last syncs of an epoch. A real leader answers them in time. */
+    private static final class UnansweredSyncs extends ShortEpochs {
+        private final List<Tampered> ending = new ArrayList<>();
 
         @Override
         void sending(Tampered link, QuorumMessage message) {
-            if (message instanceof QuorumMessage.Sync) {
-                unanswered.add(link);
-                return;
+            if (message instanceof QuorumMessage.Proposal proposal
+                    && Zxid.counter(proposal.zxid()) == EPOCH_LENGTH) {
+                ending.add(link);
             }
-            while (message instanceof QuorumMessage.Ping && unanswered.remove(link)) {
-                link.pass(new QuorumMessage.Sync());
+            if (!(message instanceof QuorumMessage.Sync && ending.contains(link))) {
+                link.pass(message);
             }
-            link.pass(message);
         }
     }
 
