@@ -5,6 +5,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import zabra.bench.BenchTarget;
 import zabra.bench.crowd.CrowdOptions;
 import zabra.bench.crowd.CrowdScenario;
@@ -85,9 +86,10 @@ final class TrainingLoad {
         for (String word : List.of("ruok", "srvr", "mntr", "cons")) {
             FourLetterWord.ask(clients, word, (int) TIMEOUT.toMillis(), Socket::new);
         }
-        HttpClient.plain()
-                .get("127.0.0.1", pages.getPort(), "/readyz")
-                .filter(HttpAnswer::isOk)
-                .orElseThrow(() -> new IOException("the training failed: the server is not ready"));
+        Optional<HttpAnswer> ready =
+                HttpClient.plain().get("127.0.0.1", pages.getPort(), "/readyz");
+        if (ready.filter(HttpAnswer::isOk).isEmpty()) {
+            throw new IOException("the training failed: the server is not ready");
+        }
     }
 }
