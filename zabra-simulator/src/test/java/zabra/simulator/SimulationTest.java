@@ -3,6 +3,7 @@ package zabra.simulator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -13,9 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import zabra.peer.ensemble.RareBranch;
-import zabra.protocol.Zxid;
-import zabra.protocol.quorum.QuorumMessage;
 import zabra.simulator.machine.MachineOptions;
+import zabra.simulator.machine.Tampering;
 
 class SimulationTest {
     /** In how many seeds of this test each branch was taken. */
@@ -51,9 +51,12 @@ class SimulationTest {
     void manySeedsHoldAndReachEveryRareBranch() {
         hold(1_000, 3_000, options -> options);
         hold(1, 1_000, options -> options.withTampering(new ShortEpochs()));
-        hold(1, 100, options -> options.withTampering(new UnansweredSyncs()));
+
         hold(1, 100, options -> options.withLostDisks(true));
-        assertThat(reached).containsKeys(RareBranch.values());
+        // A correct leader answers a sync before it commits a later write. So no seed may abandon
+        // a sync. HandoverScenariosTest reaches that branch with a faulty leader.
+        assertThat(reached)
+                .containsOnlyKeys(EnumSet.complementOf(EnumSet.of(RareBranch.SYNC_ABANDONED)));
     }
 
     @ParameterizedTest
@@ -94,9 +97,9 @@ class SimulationTest {
     }
 
     /** Epochs end all the time, disks are slow, and a learner that lags gets a snapshot. */
-    private static class ShortEpochs extends TamperedLinks {
+    private static final class ShortEpochs implements Tampering {
         /** Each epoch renews all session timeouts. With fewer zxids, sessions expire too slowly. */
-        static final int EPOCH_LENGTH = 20;
+        private static final int EPOCH_LENGTH = 20;
 
         @Override
         public MachineOptions options(MachineOptions drawn) {
@@ -111,22 +114,6 @@ class SimulationTest {
                     drawn.clients(),
                     EPOCH_LENGTH,
                     drawn.isShortOfMemory());
-        }
-    }
-
-    /** Leaders do not answer the last syncs of an epoch. A real leader answers them in time. */
-    private static final class UnansweredSyncs extends ShortEpochs {
-        private final List<Tampered> ending = new ArrayList<>();
-
-        @Override
-        void sending(Tampered link, QuorumMessage message) {
-            if (message instanceof QuorumMessage.Proposal proposal
-                    && Zxid.counter(proposal.zxid()) == EPOCH_LENGTH) {
-                ending.add(link);
-            }
-            if (!(message instanceof QuorumMessage.Sync && ending.contains(link))) {
-                link.pass(message);
-            }
         }
     }
 
