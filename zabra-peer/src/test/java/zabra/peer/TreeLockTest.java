@@ -161,7 +161,7 @@ final class TreeLockTest {
     }
 
     /** One client, wholly on its lane's thread: what comes back is looked at where it is sent. */
-    private abstract class Client {
+    private abstract static class Client {
         final LaneThread thread;
         final Loopback transport = new Loopback();
         final ClientConnection connection;
@@ -240,7 +240,7 @@ final class TreeLockTest {
     }
 
     /** Sets both znodes to 1, 2, 3, … and reads its own writes. */
-    private final class Writer extends Client {
+    private static final class Writer extends Client {
         private final CountDownLatch done;
         private final ArrayList<Integer> expected = new ArrayList<>();
         private int next = 1;
@@ -305,7 +305,7 @@ final class TreeLockTest {
     }
 
     /** Reads both znodes in turn, always with a watch. */
-    private final class Reader extends Client {
+    private static final class Reader extends Client {
         private int asked;
         private int lastNumber;
         private long lastZxid;
