@@ -3,8 +3,8 @@
 # -- How many servers vote: 1 (no fail-over), 3 (one may fail), 5 (two).
 replicas: 3
 
-# -- true: when you change the number of replicas, the leader adds or removes voters. "kubectl scale", "helm upgrade" and Argo CD can change
-# it. The servers get a ServiceAccount that may read this number. false: the number of voters stays, and an upgrade cannot change it.
+# -- true: when you change the number of replicas, the leader adds or removes voters. Change it with the tool that installed
+# the chart. The servers get a ServiceAccount that may read this number. false: the number of voters stays, and an upgrade cannot change it.
 scaling: true
 
 # -- Servers that only observe: more of them answer more reads, and none slows down writes.
@@ -69,9 +69,14 @@ tls:
     # -- Name of cert-manager's issuer, which then makes the certificate. It must be one that fills in ca.crt, as an authority of your own does.
     issuer: ""
     kind: Issuer
+    # -- The API group of an external issuer, such as awspca.cert-manager.io.
+    group: ""
   # -- "require", or a step on the way there from plain text, or back: "allow" takes both and speaks plain text, "prefer" takes both and
   # speaks TLS.
   mode: require
+
+# -- The number of the user and group that run the server. "auto" lets the cluster choose, as OpenShift requires.
+user: 10001
 
 disruptionBudget:
   enabled: true

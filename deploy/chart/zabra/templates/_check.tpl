@@ -18,6 +18,10 @@
 {{- $between := ternary (add1 $step) (sub $step 1) (gt $next $step) -}}
 {{- fail (printf "tls.mode: servers with %s and servers with %s do not understand each other, and an upgrade replaces them one by one; upgrade to %s first: docs/kubernetes.md, \"TLS\"" (index $steps $step) (index $steps $next) (index $steps $between)) -}}
 {{- end -}}
+{{- $running := dig "spec" "replicas" 0 (lookup "apps/v1" "StatefulSet" .Release.Namespace (include "zabra.fullname" .)) | int -}}
+{{- if and (contains "member.scaling=kubernetes" (dig "data" "zoo.cfg" "" $config)) (not (has $running (list 0 $before (int .Values.replicas)))) -}}
+{{- fail (printf "replicas: the StatefulSet was scaled to %d without Helm, and this upgrade would undo that. Add --set replicas=%d: docs/kubernetes.md, \"Scale\"" $running $running) -}}
+{{- end -}}
 {{- $scales := contains "member.scaling=kubernetes" (dig "data" "zoo.cfg" "" $config) -}}
 {{- if and (ne $before (int .Values.replicas)) (not (and $scales .Values.scaling)) -}}
 {{- $advice := ternary "Upgrade first with the old number: from then on it can be changed" "Set scaling to true" (.Values.scaling | default false) -}}

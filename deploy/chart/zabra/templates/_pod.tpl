@@ -1,8 +1,11 @@
 {{- define "zabra.podSecurity" -}}
 runAsNonRoot: true
-runAsUser: 10001
-runAsGroup: 10001
-fsGroup: 10001
+{{- if ne (toString .Values.user) "auto" }}
+{{- $user := .Values.user | default 10001 | int64 }}
+runAsUser: {{ $user }}
+runAsGroup: {{ $user }}
+fsGroup: {{ $user }}
+{{- end }}
 fsGroupChangePolicy: OnRootMismatch
 seccompProfile:
   type: RuntimeDefault
@@ -88,7 +91,7 @@ spec:
         {{- toYaml . | nindent 8 }}
       {{- end }}
       securityContext:
-        {{- include "zabra.podSecurity" . | nindent 8 }}
+        {{- include "zabra.podSecurity" $top | nindent 8 }}
       affinity:
         podAntiAffinity:
           {{- if eq $values.antiAffinity "hard" }}

@@ -21,6 +21,9 @@ spec:
   issuerRef:
     name: {{ $tls.certManager.issuer }}
     kind: {{ $tls.certManager.kind }}
+    {{- with $tls.certManager.group }}
+    group: {{ . }}
+    {{- end }}
   commonName: {{ $full }}
   privateKey:
     algorithm: ECDSA
@@ -37,9 +40,7 @@ spec:
     - {{ . }}
     {{- end }}
     {{- range $service := list $full (printf "%s-headless" $full) (printf "*.%s-headless" $full) }}
-    {{- if not (hasPrefix "*" $service) }}
-    - {{ $service }}
-    {{- end }}
+    - {{ $service | quote }}
     {{- range list "" ".svc" ".svc.cluster.local" }}
     - {{ printf "%s.%s%s" $service $namespace . | quote }}
     {{- end }}

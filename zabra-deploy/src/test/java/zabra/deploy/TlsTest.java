@@ -82,7 +82,7 @@ final class TlsTest {
                 .doesNotHaveDuplicates()
                 .containsAll(servers)
                 .contains("localhost", "zabra", "zabra.default.svc.cluster.local")
-                .contains("*.zabra-headless.default.svc.cluster.local");
+                .contains("*.zabra-headless", "*.zabra-headless.default.svc.cluster.local");
         assertThat(certificate.path("usages").valueStream().map(JsonNode::asText))
                 .as("a server connects to others, too")
                 .contains("server auth", "client auth");
@@ -120,5 +120,27 @@ final class TlsTest {
                                 .at("/spec/podMetricsEndpoints/0/scheme")
                                 .asText())
                 .isEqualToIgnoringCase(scheme);
+    }
+
+    @Test
+    void anExternalIssuerAndAClusterThatChoosesTheUserAreAccepted() throws Exception {
+        var objects =
+                Chart.render(
+                        Chart.NEW_CLUSTER,
+                        "tls: {certManager: {issuer: ours, kind: StepIssuer, group:"
+                                + " certmanager.step.sm}}\n"
+                                + "user: auto\n"
+                                + "config: {fips-mode: true}");
+        assertThat(
+                        Deploy.find(objects, "Certificate", "zabra")
+                                .at("/spec/issuerRef/group")
+                                .asText())
+                .isEqualTo("certmanager.step.sm");
+        assertThat(
+                        Deploy.find(objects, "StatefulSet", "zabra")
+                                .at("/spec/template/spec/securityContext")
+                                .toString())
+                .contains("runAsNonRoot")
+                .doesNotContain("10001");
     }
 }
