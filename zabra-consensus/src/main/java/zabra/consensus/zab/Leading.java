@@ -377,8 +377,21 @@ final class Leading implements Phase {
         // It looks for another leader, in a later round than the one that elected this server.
         desertion.left(from);
         if (desertedAt() <= member.now()) {
-            member.look("a voter looks for another leader");
+            giveUp("a voter looks for another leader");
         }
+    }
+
+    /** Ends this phase before the epoch is established. */
+    private void giveUp(String why) {
+        boolean withdraws =
+                !learners.hasQuorum(LearnerState.Stage.INTRODUCED)
+                        && member.voting().candidacy().failed();
+        member.look(
+                withdraws
+                        ? why
+                                + ". The voters cannot connect to this server, so it lets another"
+                                + " one lead; their logs say why"
+                        : why);
     }
 
     private long desertedAt() {
@@ -392,9 +405,9 @@ final class Leading implements Phase {
     @Override
     public void time() {
         if (member.isOver(stageEnd())) {
-            member.look("no quorum of followers within initLimit, in state " + stage);
+            giveUp("no quorum of followers within initLimit, in state " + stage);
         } else if (member.isOver(desertedAt())) {
-            member.look("voters look for another leader");
+            giveUp("voters look for another leader");
         } else if (!ending.time()) {
             learners.silent().forEach(silent -> drop(silent, learners.complaint(silent), false));
             if (nextPing() <= member.now()) {

@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import zabra.consensus.election.Election;
 import zabra.consensus.quorum.InvalidMembershipException;
+import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.quorum.Roster;
 import zabra.protocol.quorum.Notification;
@@ -18,6 +19,7 @@ final class Voting {
 
     private final PhaseContext member;
     private final Election election;
+    private final Candidacy candidacy = new Candidacy();
 
     /** The last vote of each server. */
     private final Map<Long, Notification> early = new TreeMap<>();
@@ -40,6 +42,10 @@ final class Voting {
         return election;
     }
 
+    Candidacy candidacy() {
+        return candidacy;
+    }
+
     /** The round of this server's last vote. */
     long round() {
         return election.vote().round();
@@ -48,6 +54,7 @@ final class Voting {
     /** The epoch of the elected leader is established. */
     void established(long epoch) {
         election.refresh(epoch);
+        candidacy.established();
         member.refusals().clear();
     }
 
@@ -115,8 +122,8 @@ final class Voting {
     /** Whether it is not only another server with the same number. */
     private boolean hasSelf(Membership theirs) {
         long sid = member.options().sid();
-        zabra.consensus.quorum.Member here = member.roster().current().members().get(sid);
-        zabra.consensus.quorum.Member there = theirs.members().get(sid);
+        Member here = member.roster().current().members().get(sid);
+        Member there = theirs.members().get(sid);
         return here != null
                 && there != null
                 && here.endpoints().getFirst().host().equals(there.endpoints().getFirst().host());
@@ -125,7 +132,11 @@ final class Voting {
     /** Begins an election, with the votes that were kept. */
     void look() {
         History history = member.history();
-        long vote = history.isVoting() ? history.lastLogged() : Election.NO_DATABASE;
+        long vote =
+                history.isVoting()
+                        ? candidacy.zxid(
+                                history.lastLogged(), history.currentEpoch(), election.vote())
+                        : Election.NO_DATABASE;
         election.look(vote, history.currentEpoch(), member.now());
         Map<Long, Notification> votes = new TreeMap<>(early);
         early.clear();

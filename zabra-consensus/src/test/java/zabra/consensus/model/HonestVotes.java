@@ -20,9 +20,11 @@ final class HonestVotes extends Invariant {
     void votes(ModelServer server, Notification notification) {
         if (notification.state() == PeerState.LOOKING && notification.leader() == server.sid) {
             long last = Txn.last(server.disk.recoverable());
+            // A server that nobody can connect to understates its history.
+            boolean withdrawn = notification.zxid() == -2;
             check(
                     server.rumours.contains(notification.zxid())
-                            || (notification.zxid() == last
+                            || ((notification.zxid() == last || withdrawn)
                                     && notification.peerEpoch() == server.disk.currentEpoch()),
                     () ->
                             server

@@ -40,6 +40,9 @@ final class Ensemble {
     private final boolean changes;
     private long now = 1_000;
 
+    /** Servers that vote and follow, but whose quorum port nobody can connect to. */
+    final Set<Long> unreachable = new TreeSet<>();
+
     Ensemble(int voters, int observers) {
         this(voters, observers, ZabOptions.COUNTER_MAX, false);
     }
@@ -353,7 +356,7 @@ final class Ensemble {
         public void dialLeader(long leader) {
             events.add(() -> {
                 Server other = servers.get(leader);
-                if (other == null) {
+                if (other == null || unreachable.contains(leader)) {
                     zab.onDialFailed(leader);
                     return;
                 }

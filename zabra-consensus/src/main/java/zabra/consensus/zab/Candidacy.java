@@ -1,0 +1,51 @@
+package zabra.consensus.zab;
+
+import zabra.consensus.election.Election;
+
+/**
+ * Lets another server win the election if the voters cannot connect to this one. Votes travel on
+ * connections that this server opens, so it would otherwise be elected again and again.
+ *
+ * <p>The server then names a shorter history in its vote, which ZooKeeper understands, too. That is
+ * safe, because a leader checks the real histories of its quorum before it begins.
+ */
+final class Candidacy {
+    /** One failure can be a race between two elections. */
+    private static final int FAILURES_MAX = 2;
+
+    /** Below every zxid, and not {@link Election#NO_DATABASE}. */
+    private static final long WORST_ZXID = -2;
+
+    private int failures;
+
+    /** This server was elected, and no quorum connected. Returns whether it now withdraws. */
+    boolean failed() {
+        return ++failures >= FAILURES_MAX;
+    }
+
+    /** This server is part of an established epoch. */
+    void established() {
+        failures = 0;
+    }
+
+    /**
+     * The zxid with which this server votes for itself.
+     *
+     * @param previous its last vote, which has not led to an established epoch
+     */
+    long zxid(long lastLogged, long epoch, Election.Vote previous) {
+        boolean shorter =
+                previous.peerEpoch() == epoch
+                        ? previous.zxid() < lastLogged
+                        : previous.peerEpoch() < epoch;
+        if (failures >= FAILURES_MAX && shorter) {
+            // The others may be unable to begin without the history of this server.
+            failures = 0;
+        }
+        if (failures < FAILURES_MAX) {
+            return lastLogged;
+        }
+        // In epoch 0, a zxid below 1 would tell the others that this server has no data.
+        return epoch == 0 && lastLogged > 0 ? 1 : WORST_ZXID;
+    }
+}
