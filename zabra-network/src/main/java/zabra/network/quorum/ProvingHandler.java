@@ -74,6 +74,9 @@ final class ProvingHandler extends ChannelDuplexHandler {
             introduced = promise;
             introduction = message;
             begin(ctx);
+        } else if (over && held.isEmpty()) {
+            // The end of one write can start the next while this handler is being removed.
+            ctx.write(message, promise);
         } else {
             held.add(message, promise);
         }

@@ -159,4 +159,13 @@ final class ProvingHandlerTest {
         channel.close();
         assertThat(failures).isEmpty();
     }
+
+    /** An election connection sends its next vote when the one before is written. */
+    @Test
+    void aWriteThatFollowsAHeldOneIsSent() {
+        EmbeddedChannel channel = channel(false, "", "");
+        channel.writeAndFlush(bytes("01")).addListener(_ -> channel.writeAndFlush(bytes("02")));
+        hear(channel, ACCEPTED);
+        assertThat(said(channel)).isEqualTo(FIRST + "0102");
+    }
 }
