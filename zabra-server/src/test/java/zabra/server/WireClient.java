@@ -22,6 +22,7 @@ final class WireClient implements AutoCloseable {
     private final Socket socket = new Socket();
     private final DataInputStream in;
     private int xid;
+    private JuteReader reply;
     private ConnectResponse session;
 
     /** A connection without a session. */
@@ -84,7 +85,8 @@ final class WireClient implements AutoCloseable {
         body.accept(out);
         out.endFrame(frame);
         send(out.toByteArray());
-        ReplyHeader header = ReplyHeader.read(frame());
+        reply = frame();
+        ReplyHeader header = ReplyHeader.read(reply);
         if (header.xid() != xid) {
             throw new IOException("asked " + xid + ", answered " + header.xid());
         }
@@ -107,6 +109,11 @@ final class WireClient implements AutoCloseable {
                     Acl.writeList(out, Acl.OPEN);
                     out.writeInt(flags);
                 });
+    }
+
+    String get(String path) throws IOException {
+        call(OpCode.GET_DATA, out -> out.writeString(path).writeBoolean(false));
+        return reply.readString();
     }
 
     int exists(String path) throws IOException {

@@ -95,6 +95,17 @@ public final class DataTree {
         putConfig();
     }
 
+    /**
+     * Empties {@code /zookeeper/config}. Clients of a standalone copy would otherwise move to the
+     * ensemble that the data came from.
+     */
+    public void forgetEnsemble() {
+        ZnodeView view = new ZnodeView();
+        if (find(ENSEMBLE, view) && view.dataLength() > 0) {
+            describeEnsemble("", view.mzxid(), view.mtime());
+        }
+    }
+
     /** The text in {@code /zookeeper/config}; empty if there is none. */
     public String ensemble() {
         ZnodeView view = new ZnodeView();

@@ -66,6 +66,7 @@ public final class AdminSnapshots {
         } catch (StorageException e) {
             throw new IOException("the snapshot is damaged: " + e.getMessage(), e);
         }
+        state.forgetEnsemble();
         long zxid = state.lastZxid();
         await(peer.replica().restoration().begin(state));
         return zxid;

@@ -163,6 +163,7 @@ public final class ServerStorage {
                             + config.dirs().log()
                             + " to begin with an empty database");
         }
+        tree.forgetEnsemble();
         if (recovered.snapshotZxid() < 0) {
             writeFirst(tree);
         } else if (recovered.txnCount() > 0) {
