@@ -7,6 +7,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import zabra.consensus.quorum.Membership;
 import zabra.network.client.ClientListener;
 import zabra.network.client.EventLoops;
 import zabra.network.sasl.SaslServers;
@@ -104,9 +105,18 @@ public final class ZabraServer implements AutoCloseable {
         MemoryLimits memory = PeerLimits.memory(config, environment);
         TreeLock lock = new TreeLock();
         if (config.ensemble().isPresent()) {
+            Membership inFile = configured.ensemble().orElseThrow().membership();
             member =
                     new EnsembleMember(
-                            config, memory, disks, lock, events, certificates, clock, fatal);
+                            config,
+                            inFile,
+                            memory,
+                            disks,
+                            lock,
+                            events,
+                            certificates,
+                            clock,
+                            fatal);
         } else {
             member = null;
             disks.beginAlone();
@@ -291,7 +301,12 @@ public final class ZabraServer implements AutoCloseable {
         Optional<VoterScaling> scaling =
                 config.ensemble()
                         .flatMap(own ->
-                                ScalingAdapter.scaling(own, peer, status, events.membership()));
+                                ScalingAdapter.scaling(
+                                        own,
+                                        peer,
+                                        status,
+                                        events.membership(),
+                                        member.ensemble().port()));
         scaling.ifPresent(VoterScaling::start);
         scaling.ifPresent(parts::push);
         pages.running(loops, peer.replica(), disks.journal(), status);

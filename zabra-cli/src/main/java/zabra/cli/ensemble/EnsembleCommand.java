@@ -114,6 +114,13 @@ public final class EnsembleCommand implements Callable<Integer> {
     private boolean dryRun;
 
     @Option(
+            names = "--observer-first",
+            description =
+                    "Add a new server as an observer before it connects. Servers that log in to"
+                            + " each other by Kerberos accept only the hosts of members.")
+    private boolean observerFirst;
+
+    @Option(
             names = "--timeout",
             paramLabel = "SECONDS",
             defaultValue = "600",
@@ -145,18 +152,20 @@ public final class EnsembleCommand implements Callable<Integer> {
             Optional<MembershipChange> change =
                     request.isEmpty()
                             ? Optional.empty()
-                            : MembershipChange.of(
-                                    request.get(), status.membership(), live.clientPort());
+                            : MembershipChange.of(request.get(), status.membership());
             if (change.isPresent()) {
                 ChangeRunner runner = runner(live);
                 if (dryRun) {
                     return show(runner.dryRun(change.get(), status));
                 }
                 try (var _ = new ShutdownHook(() -> say("\nStopped. " + runner.state()))) {
-                    return show(runner.run(change.get(), status));
+                    return show(runner.run(change.get(), status, observerFirst));
                 }
             }
-            if (request.isPresent()) {
+            if (action == ChangeRequest.Action.REMOVE) {
+                long sid = request.orElseThrow().server();
+                say("Nothing to do: " + MembershipChange.unknown(sid, status.membership()) + ".");
+            } else if (request.isPresent()) {
                 say("Nothing to do: the members are already as you want them.");
             }
             return show(status);

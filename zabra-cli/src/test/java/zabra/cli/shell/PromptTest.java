@@ -75,7 +75,7 @@ final class PromptTest {
                         new Connection.Options(
                                 Duration.ofSeconds(30),
                                 false,
-                                new Connector(Socket::new, Optional.empty()),
+                                new Connector(Socket::new, false, Optional.empty()),
                                 false),
                         output);
         Shell shell = new Shell(connection, output, true);

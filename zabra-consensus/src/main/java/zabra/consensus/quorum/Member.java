@@ -11,7 +11,9 @@ import zabra.protocol.quorum.PeerAddress;
  * One server of an ensemble, as a {@code server.N} line describes it:
  *
  * <pre>
- * address[|address…][;[clientHost:]clientPort]     address = host:quorumPort:electionPort[:role]
+ * address[|address…][;[client][;secureClient]]
+ * client, secureClient = [host:]port
+ * address = host:quorumPort:electionPort[:role]
  * </pre>
  *
  * <p>The role is {@code participant} (also where it is not said) or {@code observer}; said more
@@ -21,8 +23,14 @@ import zabra.protocol.quorum.PeerAddress;
  * @param endpoints where other servers reach it, at least one, in order of preference
  * @param role whether it votes
  * @param client where clients reach it; empty where this config does not say
+ * @param secureClient the same for TLS
  */
-public record Member(long sid, List<Endpoint> endpoints, Role role, Optional<PeerAddress> client) {
+public record Member(
+        long sid,
+        List<Endpoint> endpoints,
+        Role role,
+        Optional<PeerAddress> client,
+        Optional<PeerAddress> secureClient) {
     private static final String ANY_HOST = "0.0.0.0";
 
     /** Whether a server votes. */
@@ -86,6 +94,11 @@ public record Member(long sid, List<Endpoint> endpoints, Role role, Optional<Pee
         }
     }
 
+    /** Without a TLS port. */
+    public Member(long sid, List<Endpoint> endpoints, Role role, Optional<PeerAddress> client) {
+        this(sid, endpoints, role, client, Optional.empty());
+    }
+
     /**
      * Reads the text after {@code server.N=}.
      *
@@ -101,20 +114,20 @@ public record Member(long sid, List<Endpoint> endpoints, Role role, Optional<Pee
     }
 
     private static Member parseParts(long sid, String text) {
-        int semicolon = text.indexOf(';');
-        String servers = semicolon < 0 ? text : text.substring(0, semicolon);
-        // An empty client part means the same as none, as in ZooKeeper.
-        Optional<PeerAddress> client =
-                semicolon < 0 || semicolon + 1 == text.length()
-                        ? Optional.empty()
-                        : Optional.of(parseClient(text.substring(semicolon + 1)));
+        // As in ZooKeeper, empty parts at the end mean nothing.
+        String[] sections = text.replaceFirst("(?<!;);++$", "").split(";", -1);
+        if (sections.length > 3) {
+            throw new InvalidMembershipException("more than two client addresses");
+        }
+        String servers = sections[0];
         List<Endpoint> endpoints = new ArrayList<>();
         Role role = null;
         int from = 0;
         while (from <= servers.length()) {
             int bar = servers.indexOf('|', from);
             int end = bar < 0 ? servers.length() : bar;
-            List<String> parts = PeerAddress.split(servers.substring(from, end));
+            List<String> parts =
+                    PeerAddress.split(servers.substring(from, end).strip().replaceFirst(":$", ""));
             if (parts.size() < 3 || parts.size() > 4) {
                 throw new InvalidMembershipException(
                         "not host:quorumPort:electionPort[:role][;[clientHost:]clientPort]");
@@ -133,7 +146,12 @@ public record Member(long sid, List<Endpoint> endpoints, Role role, Optional<Pee
             }
             from = end + 1;
         }
-        return new Member(sid, endpoints, role == null ? Role.PARTICIPANT : role, client);
+        return new Member(
+                sid,
+                endpoints,
+                role == null ? Role.PARTICIPANT : role,
+                parseClient(sections, 1),
+                parseClient(sections, 2));
     }
 
     private static Role parseRole(String text) {
@@ -145,15 +163,36 @@ public record Member(long sid, List<Endpoint> endpoints, Role role, Optional<Pee
         throw new InvalidMembershipException("role \"" + text + "\": participant or observer");
     }
 
-    private static PeerAddress parseClient(String text) {
-        return PeerAddress.split(text).size() == 1 && !text.startsWith("[")
-                ? new PeerAddress(ANY_HOST, PeerAddress.parsePort(text))
-                : PeerAddress.parse(text);
+    private static Optional<PeerAddress> parseClient(String[] sections, int index) {
+        String text = index < sections.length ? sections[index] : "";
+        if (text.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                PeerAddress.split(text).size() == 1 && !text.startsWith("[")
+                        ? new PeerAddress(ANY_HOST, PeerAddress.parsePort(text))
+                        : PeerAddress.parse(text.startsWith(":") ? "localhost" + text : text));
+    }
+
+    /** Whether the line names a port for clients, with or without TLS. */
+    public boolean hasClientAddress() {
+        return client.isPresent() || secureClient.isPresent();
+    }
+
+    /** The same with this client port on every address of its machine. */
+    public Member withClientPort(int port) {
+        return new Member(
+                sid, endpoints, role, Optional.of(new PeerAddress(ANY_HOST, port)), secureClient);
+    }
+
+    /** The same with other addresses for servers. */
+    public Member withEndpoints(List<Endpoint> others) {
+        return new Member(sid, others, role, client, secureClient);
     }
 
     /** The same in that role. */
     public Member withRole(Role newRole) {
-        return newRole == role ? this : new Member(sid, endpoints, newRole, client);
+        return newRole == role ? this : new Member(sid, endpoints, newRole, client, secureClient);
     }
 
     /** Whether it votes. */
@@ -170,6 +209,8 @@ public record Member(long sid, List<Endpoint> endpoints, Role role, Optional<Pee
         }
         text.append(':').append(role);
         client.ifPresent(address -> text.append(';').append(address));
+        secureClient.ifPresent(
+                address -> text.append(client.isPresent() ? ";" : ";;").append(address));
         return text.toString();
     }
 }

@@ -1,9 +1,14 @@
 package zabra.consensus.quorum;
 
+import java.io.IOException;
+import java.io.StringReader;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import zabra.protocol.MarshallingException;
 import zabra.protocol.quorum.PeerAddress;
 
@@ -17,7 +22,12 @@ import zabra.protocol.quorum.PeerAddress;
  *     change the present one. The other two are ignored if this is given
  */
 public record MembershipRequest(String joining, String leaving, String members) {
-    private static final String SERVER = "server.";
+    /**
+     * A request for this version changes nothing, because no membership has it. A Zabra leader
+     * answers NewConfigNoQuorum until it has connected to each new voter, and then BadVersion.
+     * Other leaders answer BadVersion at once.
+     */
+    public static final long PROBE_VERSION = Long.MAX_VALUE;
 
     /**
      * The membership after the change.
@@ -32,8 +42,19 @@ public record MembershipRequest(String joining, String leaving, String members) 
         return next;
     }
 
+    /**
+     * ZooKeeper reads the list as a properties file, in which the last of two equal keys counts.
+     */
     private Membership whole(long version) {
-        return Membership.parse(members.replace(',', '\n')).withVersion(version);
+        Properties read = new Properties();
+        try {
+            read.load(new StringReader(members.replace(',', '\n')));
+        } catch (IOException | IllegalArgumentException e) {
+            throw new InvalidMembershipException("the list cannot be read: " + e.getMessage());
+        }
+        Map<String, String> lines = new TreeMap<>();
+        read.stringPropertyNames().forEach(key -> lines.put(key, read.getProperty(key).strip()));
+        return MembershipText.of(lines).withVersion(version);
     }
 
     private Membership changed(Membership present, long version) {
@@ -47,12 +68,12 @@ public record MembershipRequest(String joining, String leaving, String members) 
         }
         for (String text : parts(joining)) {
             int equals = text.indexOf('=');
-            if (!text.startsWith(SERVER) || equals < 0) {
+            if (equals < 0) {
                 throw new InvalidMembershipException("\"" + text + "\" is not server.N=…");
             }
-            long sid = number(text.substring(SERVER.length(), equals));
+            long sid = number(text.substring(text.lastIndexOf('.', equals) + 1, equals));
             Member member = Member.parse(sid, text.substring(equals + 1).strip());
-            if (member.client().isEmpty()) {
+            if (!member.hasClientAddress()) {
                 throw new InvalidMembershipException(
                         "\"" + text + "\" has no client port; add ;2181 or the port in use");
             }
@@ -61,8 +82,13 @@ public record MembershipRequest(String joining, String leaving, String members) 
         return Membership.majority(version, next.values());
     }
 
-    private static String[] parts(String list) {
-        return list == null || list.isBlank() ? new String[0] : list.strip().split("\\s*,\\s*", -1);
+    private static List<String> parts(String list) {
+        return list == null
+                ? List.of()
+                : Stream.of(list.split(",", -1))
+                        .map(String::strip)
+                        .filter(part -> !part.isEmpty())
+                        .toList();
     }
 
     private static long number(String text) {
@@ -82,16 +108,17 @@ public record MembershipRequest(String joining, String leaving, String members) 
                 use(used, endpoint.electionAddress(), member);
             }
             member.client().ifPresent(client -> use(used, client, member));
+            member.secureClient().ifPresent(client -> use(used, client, member));
         }
     }
 
     private static void use(Map<PeerAddress, Long> used, PeerAddress address, Member member) {
-        // One address of many machines.
-        if (address.host().equals("0.0.0.0") || address.host().equals("::")) {
+        // Every machine has these addresses.
+        if (address.isWildcard() || address.isLoopback()) {
             return;
         }
         Long other = used.put(address, member.sid());
-        if (other != null) {
+        if (other != null && other != member.sid()) {
             throw new InvalidMembershipException(
                     "servers " + other + " and " + member.sid() + " both use " + address);
         }

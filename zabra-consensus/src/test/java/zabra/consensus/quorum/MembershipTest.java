@@ -106,7 +106,7 @@ class MembershipTest {
                 "a:1:2:foo",
                 "a:1:2:participant:x",
                 "a:1:2;h:x",
-                "a:1:2;b:3;4",
+                "a:1:2;b:3;4;5",
                 "a:1:2; 3",
                 "a : 1 : 2",
                 ":1:2",
@@ -116,10 +116,10 @@ class MembershipTest {
                 "a:1:2|",
                 "|a:1:2",
                 "a:1:2;[::1]",
-                "a:1:2;:3",
+                "a:1:2;::3",
                 "a:1:2:observer|b:3:4:participant",
                 "a:1:2,b:3:4",
-                "a:1:2:"
+                "a:1:2:voter"
             })
     void refusesAServerLine(String line) {
         assertThatThrownBy(() -> Member.parse(7, line))

@@ -55,7 +55,7 @@ public final class ClientListener {
     private volatile boolean finishing;
     private volatile boolean turningAway;
     private volatile Channel plain;
-    private Channel secure;
+    private volatile Channel secure;
 
     /**
      * @param x509 says who a client with a certificate is
@@ -86,25 +86,17 @@ public final class ClientListener {
         plain = bind(port, accepted -> serve(accepted, false, Optional.empty()));
     }
 
-    /**
-     * Binds another port in the place of the first, which is free for others first. Its clients
-     * stay connected.
-     *
-     * @throws IOException where it cannot be bound; may be tried again
-     */
-    public void move(ClientPortOptions port) throws IOException {
-        plain.close().awaitUninterruptibly();
-        start(port);
-    }
-
-    /**
-     * The same for a port that also takes TLS.
-     *
-     * @throws IOException where it cannot be bound; may be tried again
-     */
-    public void move(ClientPortOptions port, TlsPort tls) throws IOException {
-        plain.close().awaitUninterruptibly();
-        start(port, tls);
+    /** Closes the TLS port or the other one, if it is open. Its clients stay connected. */
+    public void unbind(boolean tls) {
+        Channel listening = tls ? secure : plain;
+        if (tls) {
+            secure = null;
+        } else {
+            plain = null;
+        }
+        if (listening != null) {
+            listening.close().awaitUninterruptibly();
+        }
     }
 
     /**

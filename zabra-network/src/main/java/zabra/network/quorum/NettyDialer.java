@@ -3,6 +3,7 @@ package zabra.network.quorum;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ConnectTimeoutException;
+import io.netty.util.NetUtil;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -46,19 +47,31 @@ final class NettyDialer implements Dialer {
 
     @Override
     public void dial(List<PeerAddress> addresses, Outcome outcome) {
-        new Attempt(addresses, outcome).start();
+        new Attempt(null, addresses, outcome).start();
+    }
+
+    @Override
+    public void dialAs(String name, List<PeerAddress> addresses, Outcome outcome) {
+        new Attempt(isNumeric(name) ? null : name, addresses, outcome).start();
+    }
+
+    private static boolean isNumeric(String host) {
+        return NetUtil.isValidIpV4Address(host) || NetUtil.isValidIpV6Address(host);
     }
 
     private static String problem(Throwable cause) {
         return switch (cause) {
             case ConnectTimeoutException _ -> NO_ANSWER;
             case NoRouteToHostException _ -> "no route to host";
-            case ConnectException _ -> "connection refused";
+            case ConnectException _ -> REFUSED;
             default -> cause.toString();
         };
     }
 
     private final class Attempt {
+        /** The name that a server at a numeric address must prove; null for that address. */
+        private final String name;
+
         private final List<PeerAddress> addresses;
         private final Outcome outcome;
         private final Set<String> problems = new LinkedHashSet<>();
@@ -66,7 +79,8 @@ final class NettyDialer implements Dialer {
         private int pending;
         private boolean done;
 
-        Attempt(List<PeerAddress> addresses, Outcome outcome) {
+        Attempt(String name, List<PeerAddress> addresses, Outcome outcome) {
+            this.name = name;
             this.addresses = addresses;
             this.outcome = outcome;
         }
@@ -108,14 +122,15 @@ final class NettyDialer implements Dialer {
                 connected.channel().close();
             } else {
                 Channel channel = connected.channel();
+                String host = name != null && isNumeric(address.host()) ? name : address.host();
                 tls.connected(
                         channel,
-                        address.host(),
+                        host,
                         address.port(),
                         new TlsDialer.Outcome() {
                             @Override
                             public void secured() {
-                                ready(channel, address.host());
+                                ready(channel, host);
                             }
 
                             @Override

@@ -17,7 +17,6 @@ import zabra.peer.network.NetworkPorts;
 import zabra.peer.network.ServerConnections;
 import zabra.peer.network.SyncStorage;
 import zabra.peer.network.Wire;
-import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.PeerAddress;
 import zabra.protocol.quorum.QuorumMessage;
 
@@ -25,10 +24,9 @@ import zabra.protocol.quorum.QuorumMessage;
  * The other servers, over sockets: the election port and the quorum port of this server, on one
  * event loop.
  *
- * <p>{@link #start} and {@link #stop} once each, on any thread; between them the replica thread
- * calls the rest.
+ * <p>{@link #start} and {@link #stop} once each, on any thread.
  */
-public final class QuorumNetwork implements EnsemblePort {
+public final class QuorumNetwork {
     private static final Logger LOG = LoggerFactory.getLogger(QuorumNetwork.class);
 
     private final long sid;
@@ -155,29 +153,9 @@ public final class QuorumNetwork implements EnsemblePort {
         return connections.contacts();
     }
 
-    @Override
-    public void sendVote(long to, Notification notification) {
-        connections.sendVote(to, notification);
-    }
-
-    @Override
-    public void dialVoters() {
-        connections.dialVoters();
-    }
-
-    @Override
-    public void dialLeader(long leader) {
-        connections.dialLeader(leader);
-    }
-
-    @Override
-    public void locate(PeerLink link, long zxid) {
-        connections.locate(link, zxid);
-    }
-
-    @Override
-    public void flush() {
-        connections.flush();
+    /** What the replica thread uses between start and stop. */
+    public EnsemblePort port() {
+        return connections;
     }
 
     /** Closes everything; nothing is reported once it returns. The replica no longer calls. */

@@ -48,6 +48,7 @@ final class ServerPort {
     private final QuorumTls tls;
     private final QuorumSasl sasl;
     private final Consumer<Wire> accepted;
+    private volatile Set<PeerAddress> wanted = Set.of();
     private final Map<PeerAddress, Channel> listeners = new ConcurrentHashMap<>();
 
     /**
@@ -78,7 +79,8 @@ final class ServerPort {
      * @throws QuorumBindException where none of them could be bound in the last attempt
      */
     void open(List<PeerAddress> addresses) throws QuorumBindException {
-        List<PeerAddress> missing = new ArrayList<>(distinct(addresses));
+        wanted = distinct(addresses);
+        List<PeerAddress> missing = new ArrayList<>(wanted);
         for (int attempt = 1; ; attempt++) {
             QuorumBindException problem = null;
             for (PeerAddress address : List.copyOf(missing)) {
@@ -118,7 +120,14 @@ final class ServerPort {
 
     /** Listens on these addresses from now on, and on no others. Connections stay. */
     void move(List<PeerAddress> addresses) {
-        Set<PeerAddress> wanted = distinct(addresses);
+        wanted = distinct(addresses);
+        // First, because a new address may overlap an old one.
+        for (PeerAddress address : List.copyOf(listeners.keySet())) {
+            if (!wanted.contains(address)) {
+                LOG.info("The {} port does not listen on {} any more", kind, address);
+                listeners.remove(address).close().awaitUninterruptibly();
+            }
+        }
         for (PeerAddress address : wanted) {
             if (!listeners.containsKey(address)) {
                 bind(address)
@@ -128,12 +137,6 @@ final class ServerPort {
                                 retryLater(address, options.bindPauseMillis());
                             }
                         });
-            }
-        }
-        for (PeerAddress address : List.copyOf(listeners.keySet())) {
-            if (!wanted.contains(address)) {
-                LOG.info("The {} port does not listen on {} any more", kind, address);
-                listeners.remove(address).close();
             }
         }
     }
@@ -191,18 +194,18 @@ final class ServerPort {
     }
 
     private void retryLater(PeerAddress address, long millis) {
-        loop.execute(() ->
-                loop.after(
-                        millis,
-                        () ->
-                                bind(address)
-                                        .whenComplete((_, failure) -> {
-                                            if (failure != null) {
-                                                retryLater(
-                                                        address,
-                                                        Math.min(2 * millis, RETRY_MILLIS_MAX));
-                                            }
-                                        })));
+        loop.execute(() -> loop.after(millis, () -> retry(address, millis)));
+    }
+
+    private void retry(PeerAddress address, long waitedMillis) {
+        if (wanted.contains(address) && !listeners.containsKey(address)) {
+            bind(address)
+                    .whenComplete((_, failure) -> {
+                        if (failure != null) {
+                            retryLater(address, Math.min(2 * waitedMillis, RETRY_MILLIS_MAX));
+                        }
+                    });
+        }
     }
 
     /** On how many addresses it listens now. */

@@ -153,7 +153,8 @@ public final class QuorumLogins {
                         "it is "
                                 + proved
                                 + ", and the configuration has no server on that host; use a"
-                                + " principal NAME/HOST@REALM whose HOST is in the server list");
+                                + " principal NAME/HOST@REALM whose HOST is in the server list. Add"
+                                + " a new server with zabra ensemble add --observer-first");
             }
         }
 

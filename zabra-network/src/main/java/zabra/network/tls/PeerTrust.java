@@ -6,6 +6,9 @@ import java.net.UnknownHostException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.X509ExtendedTrustManager;
 
@@ -16,6 +19,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
 final class PeerTrust extends X509ExtendedTrustManager {
     private final X509ExtendedTrustManager jdk;
     private final NameRules names;
+    private volatile Collection<String> members = List.of();
 
     PeerTrust(X509ExtendedTrustManager jdk, NameRules names) {
         this.jdk = jdk;
@@ -36,10 +40,14 @@ final class PeerTrust extends X509ExtendedTrustManager {
         }
     }
 
+    void setMembers(Collection<String> hosts) {
+        members = hosts;
+    }
+
     private void checkCaller(X509Certificate certificate, String address)
             throws CertificateException {
         if (CertificateNames.has(certificate, address)
-                || names.hosts().stream()
+                || Stream.concat(names.hosts().stream(), members.stream())
                         .anyMatch(host -> CertificateNames.has(certificate, host))) {
             return;
         }

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keys, certificates and rules as they were when their files were read. New connections are made
- * with it; those that are there do not need it any more. Immutable, thread-safe.
+ * with it; those that are there do not need it any more. Thread-safe.
  */
 public final class TlsContext {
     private static final Logger LOG = LoggerFactory.getLogger(TlsContext.class);
@@ -48,14 +48,14 @@ public final class TlsContext {
     private final TlsOptions options;
     private final List<String> cipherSuites;
     private final SSLContext context;
-    private final X509ExtendedTrustManager trust;
+    private final PeerTrust trust;
     private final List<X509Certificate> certificates;
 
     private TlsContext(
             TlsOptions options,
             List<String> cipherSuites,
             SSLContext context,
-            X509ExtendedTrustManager trust,
+            PeerTrust trust,
             List<X509Certificate> certificates) {
         this.options = options;
         this.cipherSuites = cipherSuites;
@@ -198,6 +198,15 @@ public final class TlsContext {
     /** The server's certificates, each before those that vouch for it. */
     public List<X509Certificate> certificates() {
         return certificates;
+    }
+
+    /**
+     * Also accepts callers whose certificates name these hosts, because members may have been added
+     * since the start.
+     */
+    public TlsContext acceptMembers(Collection<String> hosts) {
+        trust.setMembers(hosts);
+        return this;
     }
 
     /** Keys and authorities alone, for a client that decides the rest. */

@@ -33,7 +33,7 @@ class ContactsTest {
                         new Contact(2, address(2), false, ""),
                         new Contact(4, "unknown:3888", false, ""));
 
-        three.network().dialVoters();
+        three.network().port().dialVoters();
         for (int i = 0; i < 3; i++) {
             three.inbox().next(Reachable.class);
         }

@@ -59,10 +59,10 @@ class ElectionConnectionsTest {
     void bothMayDialAtOnce() {
         Server one = ensemble.start(1);
         Server two = ensemble.start(2);
-        one.network().sendVote(2, vote(1));
-        two.network().sendVote(1, vote(2));
-        one.network().flush();
-        two.network().flush();
+        one.network().port().sendVote(2, vote(1));
+        two.network().port().sendVote(1, vote(2));
+        one.network().port().flush();
+        two.network().port().flush();
         assertThat(one.inbox().next(Vote.class)).isEqualTo(new Vote(2, vote(2)));
         assertThat(two.inbox().next(Vote.class)).isEqualTo(new Vote(1, vote(1)));
         assertThat(one.inbox().next(Reachable.class)).isEqualTo(new Reachable(2, true));
@@ -73,11 +73,11 @@ class ElectionConnectionsTest {
     void nothingLeavesBeforeTheTurnIsOver() {
         Server one = ensemble.start(1);
         Server two = ensemble.start(2);
-        two.network().sendVote(1, vote(1));
+        two.network().port().sendVote(1, vote(1));
         one.vote(2, vote(2));
         assertThat(two.inbox().next(Vote.class).notification()).isEqualTo(vote(2));
-        two.network().sendVote(1, vote(3));
-        two.network().flush();
+        two.network().port().sendVote(1, vote(3));
+        two.network().port().flush();
         assertThat(one.inbox().next(Vote.class).notification()).isEqualTo(vote(3));
     }
 
@@ -110,7 +110,7 @@ class ElectionConnectionsTest {
     void aRefusedConnectionIsReported(long caller, long absent) {
         ensemble.absent(absent);
         Server one = ensemble.start(caller);
-        one.network().dialVoters();
+        one.network().port().dialVoters();
         assertThat(one.inbox().next()).isEqualTo(new Reachable(absent, false));
         one.vote(absent, vote(1));
         assertThat(one.inbox().next()).isEqualTo(new Reachable(absent, false));
@@ -121,7 +121,7 @@ class ElectionConnectionsTest {
         Server one = ensemble.start(1);
         Server two = ensemble.start(2);
         Server three = ensemble.start(3);
-        two.network().dialVoters();
+        two.network().port().dialVoters();
         assertThat(one.inbox().next()).isEqualTo(new Reachable(2, true));
         assertThat(three.inbox().next()).isEqualTo(new Reachable(2, true));
         assertThat(List.of(two.inbox().next(), two.inbox().next()))
@@ -133,9 +133,9 @@ class ElectionConnectionsTest {
         Server one = ensemble.start(1);
         Server two = ensemble.start(2);
         for (int i = 1; i <= 1000; i++) {
-            one.network().sendVote(2, vote(i));
+            one.network().port().sendVote(2, vote(i));
         }
-        one.network().flush();
+        one.network().port().flush();
         // While the connection is made all but the last are replaced.
         assertThat(two.inbox().next(Vote.class).notification()).isEqualTo(vote(1000));
     }

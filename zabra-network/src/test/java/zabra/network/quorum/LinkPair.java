@@ -27,11 +27,11 @@ record LinkPair(Server learner, PeerLink up, Server leader, PeerLink down) {
     }
 
     static LinkPair make(Server learner, Server leader) {
-        learner.network().dialLeader(leader.sid());
+        learner.network().port().dialLeader(leader.sid());
         Dialed dialed = (Dialed) learner.inbox().next();
         assertThat(dialed.leader()).isEqualTo(leader.sid());
         dialed.link().send(HELLO);
-        learner.network().flush();
+        learner.network().port().flush();
         PeerLink down = leader.inbox().next(Accepted.class).link();
         assertThat(leader.inbox().next()).isEqualTo(new Message(down, HELLO));
         return new LinkPair(learner, dialed.link(), leader, down);

@@ -55,12 +55,12 @@ class LinksTest {
         LinkPair pair = LinkPair.make(ensemble);
         pair.down().send(new Diff(7));
         pair.down().send(new NewLeader(1, "version=0"));
-        pair.leader().network().flush();
+        pair.leader().network().port().flush();
         assertThat(pair.learner().inbox().next()).isEqualTo(new Message(pair.up(), new Diff(7)));
         assertThat(pair.learner().inbox().next())
                 .isEqualTo(new Message(pair.up(), new NewLeader(1, "version=0")));
         pair.up().send(new Ack(7));
-        pair.learner().network().flush();
+        pair.learner().network().port().flush();
         assertThat(pair.leader().inbox().next()).isEqualTo(new Message(pair.down(), new Ack(7)));
         assertThat(pair.up().remoteAddress())
                 .isEqualTo("127.0.0.1:" + pair.leader().network().quorumPort());
@@ -73,10 +73,10 @@ class LinksTest {
         one.down().send(new Ping(1));
         // That the other link's message is there says that the loop had its chance.
         other.up().send(new Ack(1));
-        other.learner().network().flush();
+        other.learner().network().port().flush();
         assertThat(one.leader().inbox().next(Message.class).message()).isEqualTo(new Ack(1));
         assertThat(one.learner().inbox().rest()).isEmpty();
-        one.leader().network().flush();
+        one.leader().network().port().flush();
         assertThat(one.learner().inbox().next()).isEqualTo(new Message(one.up(), new Ping(1)));
     }
 
@@ -84,9 +84,9 @@ class LinksTest {
     void aLeaderThatIsNotThereIsReportedOnce() {
         ensemble.absent(2);
         Server learner = ensemble.start(1);
-        learner.network().dialLeader(2);
+        learner.network().port().dialLeader(2);
         assertThat(learner.inbox().next()).isEqualTo(new DialFailed(2));
-        learner.network().dialLeader(99);
+        learner.network().port().dialLeader(99);
         assertThat(learner.inbox().next()).isEqualTo(new DialFailed(99));
         assertThat(learner.inbox().rest()).isEmpty();
     }
@@ -101,7 +101,7 @@ class LinksTest {
             try (Socket call = learner.connectElection()) {
                 ElectionConnectionsTest.introduce(call, InitialMessage.Form.V1, 2, 1);
                 assertThat(learner.inbox().next()).isEqualTo(new Reachable(2, true));
-                learner.network().dialLeader(2);
+                learner.network().port().dialLeader(2);
                 try (Socket link = leader.accept()) {
                     assertThat(learner.inbox().next(Dialed.class).leader()).isEqualTo(2);
                     assertThat(link.isConnected()).isTrue();
@@ -116,7 +116,7 @@ class LinksTest {
         pair.down().close();
         assertThat(pair.learner().inbox().next()).isEqualTo(new Closed(pair.up()));
         pair.down().send(new Ping(1));
-        pair.leader().network().flush();
+        pair.leader().network().port().flush();
         // The loop has seen the end of the other link when this one stands.
         LinkPair.make(pair.learner(), pair.leader());
         assertThat(pair.leader().inbox().rest()).isEmpty();
@@ -148,7 +148,7 @@ class LinksTest {
             }
         }
         other.down().send(new Ping(1));
-        one.leader().network().flush();
+        one.leader().network().port().flush();
         for (LinkPair pair : List.of(one, other)) {
             for (long zxid = 1; zxid <= 500; zxid++) {
                 assertProposal(pair.learner().inbox().next(), zxid, 2000);
@@ -164,7 +164,7 @@ class LinksTest {
     void aLargeMessageTravels() {
         LinkPair pair = LinkPair.make(ensemble);
         pair.down().send(proposal(9, 1 << 20));
-        pair.leader().network().flush();
+        pair.leader().network().port().flush();
         assertProposal(pair.learner().inbox().next(), 9, 1 << 20);
     }
 
@@ -180,7 +180,7 @@ class LinksTest {
             // The sockets take some, too.
             for (long zxid = 1; zxid <= 64; zxid++) {
                 link.send(proposal(zxid, 1 << 20));
-                leader.network().flush();
+                leader.network().port().flush();
             }
             assertThat(leader.inbox().next()).isEqualTo(new Closed(link));
         }
@@ -212,7 +212,7 @@ class LinksTest {
             assertThat(leader.inbox().next()).isInstanceOf(Message.class);
             for (int i = 0; i < 100; i++) {
                 other.up().send(new Ack(i));
-                other.learner().network().flush();
+                other.learner().network().port().flush();
                 assertThat(leader.inbox().next()).isEqualTo(new Message(other.down(), new Ack(i)));
             }
             for (int i = 1; i < count; i++) {
@@ -244,7 +244,7 @@ class LinksTest {
             assertThat(leader.inbox().next())
                     .isEqualTo(new Message(link, new FollowerInfo(0, LearnerInfo.of(3, 0))));
             link.send(new Ping(0x100000003L));
-            leader.network().flush();
+            leader.network().port().flush();
             InputStream in = learner.getInputStream();
             assertThat(HexFormat.of().formatHex(in.readNBytes(20)))
                     .isEqualTo("000000050000000100000003ffffffffffffffff");

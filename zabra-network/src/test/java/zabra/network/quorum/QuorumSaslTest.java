@@ -95,9 +95,9 @@ final class QuorumSaslTest {
     void aServerWithAWrongPasswordIsNotServed() throws IOException {
         ensemble.start(2, QuorumTls.OFF, sasl("s3cret", true, true));
         Server stranger = ensemble.start(1, QuorumTls.OFF, sasl("gu3ss", true, true));
-        stranger.network().dialLeader(2);
+        stranger.network().port().dialLeader(2);
         stranger.inbox().next(Dialed.class).link().send(LinkPair.HELLO);
-        stranger.network().flush();
+        stranger.network().port().flush();
         stranger.inbox().next(RecordingInbox.Closed.class);
     }
 }

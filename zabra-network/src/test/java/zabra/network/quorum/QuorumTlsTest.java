@@ -8,11 +8,13 @@ import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import zabra.consensus.quorum.Member;
 import zabra.network.quorum.RecordingInbox.DialFailed;
 import zabra.network.quorum.RecordingInbox.Dialed;
 import zabra.network.quorum.RecordingInbox.Message;
@@ -22,6 +24,7 @@ import zabra.network.tls.NameRules;
 import zabra.network.tls.PortMode;
 import zabra.network.tls.TestStores;
 import zabra.network.tls.TlsContext;
+import zabra.peer.ensemble.EnsemblePort;
 import zabra.protocol.quorum.QuorumMessage.Diff;
 import zabra.protocol.quorum.QuorumMessage.NewLeader;
 
@@ -80,7 +83,7 @@ final class QuorumTlsTest {
             pair.down().send(proposal(zxid, 1000));
         }
         pair.down().send(new NewLeader(1, null));
-        leader.network().flush();
+        leader.network().port().flush();
         learner.inbox().next(Message.class);
         for (long zxid = 1; zxid <= 3000; zxid++) {
             assertProposal(learner.inbox().next(), zxid, FakeStorage.TXN_BYTES);
@@ -120,11 +123,11 @@ final class QuorumTlsTest {
     void aServerThatSpeaksPlainTextIsNotServed() throws Exception {
         Server locked = ensemble.start(2, tls(true, PortMode.TLS));
         Server plain = ensemble.start(1);
-        locked.network().dialLeader(1);
+        locked.network().port().dialLeader(1);
         assertThat(locked.inbox().next(DialFailed.class).leader()).isEqualTo(1);
-        plain.network().dialLeader(2);
+        plain.network().port().dialLeader(2);
         plain.inbox().next(Dialed.class).link().send(LinkPair.HELLO);
-        plain.network().flush();
+        plain.network().port().flush();
         plain.inbox().next(RecordingInbox.Closed.class);
     }
 
@@ -134,9 +137,9 @@ final class QuorumTlsTest {
         TlsContext alice = context(NameRules.UNCHECKED, "alice");
         Server strict = ensemble.start(1, QuorumTls.of(() -> right, true, PortMode.TLS));
         Server other = ensemble.start(2, QuorumTls.of(() -> alice, true, PortMode.TLS));
-        strict.network().dialLeader(2);
+        strict.network().port().dialLeader(2);
         assertThat(strict.inbox().next(DialFailed.class).leader()).isEqualTo(2);
-        other.network().dialLeader(1);
+        other.network().port().dialLeader(1);
         other.inbox().next(RecordingInbox.Closed.class);
     }
 
@@ -149,5 +152,59 @@ final class QuorumTlsTest {
         Server one = ensemble.start(1, QuorumTls.of(() -> strict, true, PortMode.TLS));
         Server two = ensemble.start(2, QuorumTls.of(() -> listed, true, PortMode.TLS));
         LinkPair.make(two, one);
+    }
+
+    private Server startAs(long sid, String host) throws Exception {
+        TlsContext context =
+                context(new NameRules(true, false, List.of("zk1.test", "zk2.test"), true), host);
+        Server server = ensemble.start(sid, QuorumTls.of(() -> context, true, PortMode.TLS));
+        ensemble.named(at(host, server));
+        return server;
+    }
+
+    private Member at(String host, Server server) {
+        ensemble.names.put(host, "127.0.0.1");
+        return Member.parse(
+                server.sid(),
+                host + ":" + server.network().quorumPort() + ":" + server.network().electionPort());
+    }
+
+    @Test
+    void aServerWithAnOutdatedAddressInDnsProvesItsConfiguredName() throws Exception {
+        Server moved = startAs(1, "zk1.test");
+        Server other = startAs(2, "zk2.test");
+        ensemble.names.put("zk1.test", "127.0.0.2");
+        assertVotesPass(moved, other);
+        other.network().port().dialLeader(1);
+        assertThat(other.inbox().next(Dialed.class).link()).isNotNull();
+    }
+
+    @Test
+    void aProbeFailsIfTheCertificateLacksTheNameOfTheNewVoter() throws Exception {
+        Server leader = startAs(1, "zk1.test");
+        Server added = startAs(2, "zk2.test");
+        assertThat(probe(leader, at("zk2.test", added))).isEmpty();
+        assertThat(probe(leader, at("zk9.test", added)))
+                .get()
+                .asString()
+                .contains("zk9.test", "certificate");
+    }
+
+    private static Optional<String> probe(Server from, Member to) {
+        Optional<String> result;
+        do {
+            result = from.network().port().probe(to);
+        } while (result.equals(Optional.of(EnsemblePort.PROBING)));
+        return result;
+    }
+
+    @Test
+    void aCertificateOfAMemberThatWasAddedLaterIsAccepted() throws Exception {
+        TlsContext strict =
+                context(new NameRules(true, false, List.of(), false), "x")
+                        .acceptMembers(List.of("zk4.test"));
+        TlsContext added = context(NameRules.UNCHECKED, "zk4.test");
+        Server one = ensemble.start(1, QuorumTls.of(() -> strict, true, PortMode.TLS));
+        assertVotesPass(ensemble.start(4, QuorumTls.of(() -> added, true, PortMode.TLS)), one);
     }
 }

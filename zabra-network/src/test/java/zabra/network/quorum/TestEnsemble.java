@@ -39,8 +39,8 @@ final class TestEnsemble implements AutoCloseable {
             FakeStorage storage,
             RecordedBugs fatal) {
         void vote(long to, Notification notification) {
-            network.sendVote(to, notification);
-            network.flush();
+            network.port().sendVote(to, notification);
+            network.port().flush();
         }
 
         Socket connectElection() throws IOException {

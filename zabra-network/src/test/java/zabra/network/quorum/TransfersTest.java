@@ -50,9 +50,9 @@ class TransfersTest {
         pair.down().send(new Diff(3000));
         pair.down().sendHistory(0, 3000);
         pair.down().send(new NewLeader(1, null));
-        pair.leader().network().flush();
+        pair.leader().network().port().flush();
         pair.down().send(new UpToDate());
-        pair.leader().network().flush();
+        pair.leader().network().port().flush();
         RecordingInbox inbox = pair.learner().inbox();
         assertThat(inbox.next()).isEqualTo(new Message(pair.up(), new Diff(3000)));
         for (long zxid = 1; zxid <= 3000; zxid++) {
@@ -75,7 +75,7 @@ class TransfersTest {
         pair.down().sendHistory(recent);
         pair.down().send(proposal(5001, 300));
         pair.down().send(new NewLeader(1, null));
-        pair.leader().network().flush();
+        pair.leader().network().port().flush();
         RecordingInbox inbox = pair.learner().inbox();
         assertThat(inbox.next()).isEqualTo(new Message(pair.up(), new Diff(5000)));
         for (long zxid = 1; zxid <= 5000; zxid++) {
@@ -91,7 +91,7 @@ class TransfersTest {
         LinkPair pair = LinkPair.make(ensemble);
         pair.leader().storage().logEnd = 5;
         pair.down().sendHistory(0, 10);
-        pair.leader().network().flush();
+        pair.leader().network().port().flush();
         assertThat(pair.leader().inbox().next()).isEqualTo(new Closed(pair.down()));
         pair.learner().inbox().next(Closed.class);
     }
@@ -109,7 +109,7 @@ class TransfersTest {
             long txns = 20_000;
             link.sendHistory(0, txns);
             link.send(new UpToDate());
-            leader.network().flush();
+            leader.network().port().flush();
             QuorumDecoder decoder = new QuorumDecoder(1 << 20);
             byte[] piece = new byte[8 << 10];
             long proposals = 0;
@@ -142,7 +142,7 @@ class TransfersTest {
         pair.down().sendSnapshot(new Image(42));
         pair.down().send(proposal(43, 1000));
         pair.down().send(new NewLeader(1, null));
-        pair.leader().network().flush();
+        pair.leader().network().port().flush();
         RecordingInbox inbox = pair.learner().inbox();
         assertThat(inbox.next()).isEqualTo(new Message(pair.up(), new Snap(42)));
         Snapshot snapshot = (Snapshot) inbox.next();
@@ -151,7 +151,7 @@ class TransfersTest {
         assertProposal(inbox.next(), 43, 1000);
         assertThat(inbox.next()).isEqualTo(new Message(pair.up(), new NewLeader(1, null)));
         pair.down().send(new UpToDate());
-        pair.leader().network().flush();
+        pair.leader().network().port().flush();
         assertThat(inbox.next()).isEqualTo(new Message(pair.up(), new UpToDate()));
     }
 
@@ -161,7 +161,7 @@ class TransfersTest {
             ensemble.played(2, 1, leader.getLocalPort());
             Server learner = ensemble.start(1);
             learner.storage().stateBytes = 0;
-            learner.network().dialLeader(2);
+            learner.network().port().dialLeader(2);
             PeerLink up = learner.inbox().next(Dialed.class).link();
             try (Socket down = leader.accept()) {
                 down.getOutputStream().write(bytes(new Snap(5), new Commit(6), new Commit(7)));
@@ -182,7 +182,7 @@ class TransfersTest {
             byte[] wrong = new byte[100];
             wrong[99] = 1;
             for (byte[] stream : List.of(new byte[1], wrong)) {
-                learner.network().dialLeader(2);
+                learner.network().port().dialLeader(2);
                 PeerLink up = learner.inbox().next(Dialed.class).link();
                 try (Socket down = leader.accept()) {
                     down.getOutputStream().write(bytes(new Snap(5)));
@@ -204,7 +204,7 @@ class TransfersTest {
         pair.leader().storage().stateBytes = Long.MAX_VALUE;
         pair.learner().storage().stateBytes = Long.MAX_VALUE;
         pair.down().sendSnapshot(new Image(1));
-        pair.leader().network().flush();
+        pair.leader().network().port().flush();
         assertThat(pair.learner().inbox().next()).isEqualTo(new Message(pair.up(), new Snap(1)));
         pair.up().close();
         assertThat(pair.leader().inbox().next()).isEqualTo(new Closed(pair.down()));
@@ -217,7 +217,7 @@ class TransfersTest {
         pair.leader().storage().stateBytes = Long.MAX_VALUE;
         pair.learner().storage().stateBytes = Long.MAX_VALUE;
         pair.down().sendSnapshot(new Image(1));
-        pair.leader().network().flush();
+        pair.leader().network().port().flush();
         pair.leader().inbox().awaitProgress(pair.down());
         pair.learner().inbox().awaitProgress(pair.up());
         pair.up().close();
@@ -227,10 +227,10 @@ class TransfersTest {
     @Test
     void aZxidIsLookedUpElsewhere() {
         LinkPair pair = LinkPair.make(ensemble);
-        pair.leader().network().locate(pair.down(), 42);
+        pair.leader().network().port().locate(pair.down(), 42);
         assertThat(pair.leader().inbox().next()).isEqualTo(new Located(pair.down(), 41));
         pair.leader().storage().failure = new IOException("of the test");
-        pair.leader().network().locate(pair.down(), 42);
+        pair.leader().network().port().locate(pair.down(), 42);
         assertThat(pair.leader().inbox().next()).isEqualTo(new Located(pair.down(), -1));
     }
 
@@ -246,7 +246,7 @@ class TransfersTest {
         for (long zxid = 2; zxid <= 20; zxid++) {
             pair.down().send(proposal(zxid, 1 << 20));
         }
-        leader.network().flush();
+        leader.network().port().flush();
         learner.inbox().next(Snapshot.class);
         learner.inbox().next();
         for (long zxid = 2; zxid <= 20; zxid++) {

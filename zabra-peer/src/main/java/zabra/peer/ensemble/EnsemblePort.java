@@ -1,5 +1,7 @@
 package zabra.peer.ensemble;
 
+import java.util.Optional;
+import zabra.consensus.quorum.Member;
 import zabra.protocol.quorum.Notification;
 
 /**
@@ -7,6 +9,9 @@ import zabra.protocol.quorum.Notification;
  * Replica thread only; nothing here blocks.
  */
 public interface EnsemblePort {
+    /** The result of {@link #probe} before the first attempt has ended. */
+    String PROBING = "no answer yet";
+
     /** Sends a vote. It replaces an earlier one to the same server that has not left yet. */
     void sendVote(long sid, Notification notification);
 
@@ -43,5 +48,14 @@ public interface EnsemblePort {
      */
     default boolean isCongested() {
         return false;
+    }
+
+    /**
+     * Tries to connect to that server in the background. Any thread.
+     *
+     * @return why the last attempt failed; empty if one has succeeded in the last seconds
+     */
+    default Optional<String> probe(Member server) {
+        return Optional.empty();
     }
 }

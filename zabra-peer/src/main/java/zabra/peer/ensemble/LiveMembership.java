@@ -1,5 +1,6 @@
 package zabra.peer.ensemble;
 
+import java.util.List;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.quorum.Memberships;
@@ -9,19 +10,44 @@ public final class LiveMembership {
     private record View(Memberships now, Membership everybody) {}
 
     private final Member self;
+    private final Membership configured;
     private volatile View view;
 
     /**
      * @param self this server, which may belong to no membership
+     * @param configured the members in the configuration file
      */
-    public LiveMembership(Member self, Memberships start) {
+    public LiveMembership(Member self, Membership configured, Memberships start) {
         this.self = self;
+        this.configured = configured;
         change(start);
     }
 
     /** The membership has changed. */
     public void change(Memberships now) {
-        view = new View(now, now.everybody(self));
+        Membership all = now.everybody(self);
+        List<Member> reachable = all.members().values().stream().map(this::withRealHost).toList();
+        view = new View(now, Membership.majority(all.version(), reachable));
+    }
+
+    /**
+     * Many servers call themselves 0.0.0.0, and the first leader's list becomes everybody's. This
+     * server's own file then has the better host.
+     */
+    private Member withRealHost(Member member) {
+        Member known = configured.members().get(member.sid());
+        if (known == null || member.sid() == self.sid()) {
+            return member;
+        }
+        String host = known.endpoints().getFirst().host();
+        return member.withEndpoints(
+                member.endpoints().stream()
+                        .map(at ->
+                                at.quorumAddress().isWildcard()
+                                        ? new Member.Endpoint(
+                                                host, at.quorumPort(), at.electionPort())
+                                        : at)
+                        .toList());
     }
 
     /** This server, as its own configuration describes it. */

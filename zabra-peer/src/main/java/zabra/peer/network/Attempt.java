@@ -22,6 +22,7 @@ final class Attempt {
     private final Set<PeerAddress> known = new HashSet<>();
     private Loop.Timer headStart;
     private int pending;
+    private List<PeerAddress> configured;
     private boolean done;
 
     /** The first failure. */
@@ -39,9 +40,10 @@ final class Attempt {
     /**
      * Tries the first of these places.
      *
-     * @param places at least one, each with all its addresses
+     * @param places at least one, each with all its addresses. The first is the configured one
      */
     void start(List<List<PeerAddress>> places) {
+        configured = places.getFirst();
         places.forEach(this::add);
         if (left.isEmpty()) {
             left.add(List.of());
@@ -74,7 +76,11 @@ final class Attempt {
         if (!left.isEmpty()) {
             headStart = loop.after(HEAD_START_MILLIS, this::headStartIsOver);
         }
-        dialer.dial(place, new Place());
+        if (configured.isEmpty() || configured.containsAll(place)) {
+            dialer.dial(place, new Place());
+        } else {
+            dialer.dialAs(configured.getFirst().host(), place, new Place());
+        }
     }
 
     private void headStartIsOver() {

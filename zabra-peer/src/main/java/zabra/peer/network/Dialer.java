@@ -5,6 +5,9 @@ import zabra.protocol.quorum.PeerAddress;
 
 /** Connects to other servers. Loop only. */
 public interface Dialer {
+    /** The problem if the host answers, and nothing listens on the port. */
+    String REFUSED = "connection refused";
+
     /**
      * Connects to all these addresses at once, and keeps the first connection. Names are resolved
      * each time.
@@ -13,6 +16,14 @@ public interface Dialer {
      *     timeout
      */
     void dial(List<PeerAddress> addresses, Outcome outcome);
+
+    /**
+     * The same for a server that is configured under another host name. Its certificate and its
+     * Kerberos principal have that name.
+     */
+    default void dialAs(String name, List<PeerAddress> addresses, Outcome outcome) {
+        dial(addresses, outcome);
+    }
 
     /** The result of an attempt to connect. */
     interface Outcome {

@@ -125,7 +125,7 @@ final class ElectionPort {
     private List<List<PeerAddress>> elsewhere(String host, InitialMessage message) {
         List<PeerAddress> named = message.addresses();
         List<PeerAddress> ports = named.isEmpty() ? configured(message.sid()) : named;
-        return List.of(at(host, ports), named);
+        return List.of(at(host, ports), named.stream().filter(each -> !each.isWildcard()).toList());
     }
 
     private static List<PeerAddress> at(String host, List<PeerAddress> ports) {
@@ -172,8 +172,7 @@ final class ElectionPort {
 
     /** The addresses of a server in the configuration; empty if it is not there. */
     List<PeerAddress> configured(long of) {
-        Member member = connections.membership().members().get(of);
-        return member == null ? List.of() : electionAddresses(member);
+        return connections.addresses(of, Member.Endpoint::electionAddress);
     }
 
     private static List<PeerAddress> electionAddresses(Member member) {

@@ -62,7 +62,10 @@ final class QuorumPort {
     void dialLeader(long leader) {
         List<PeerAddress> configured = quorumAddresses(leader);
         new Attempt(loop(), ports.quorumDialer(), new Dialed(leader))
-                .start(List.of(configured, connections.connectedHost(leader, configured)));
+                .start(
+                        List.of(
+                                connections.addresses(leader, Member.Endpoint::quorumAddress),
+                                connections.connectedHost(leader, configured)));
     }
 
     private final class Dialed implements Dialer.Outcome {

@@ -4,8 +4,11 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.peer.ensemble.Contact;
 import zabra.peer.ensemble.EnsembleInbox;
@@ -27,6 +30,7 @@ public final class ServerConnections implements EnsemblePort {
     private final LinkEncoder encoder;
     private final ElectionPort electionPort;
     private final QuorumPort quorumPort;
+    private final VoterProbes probes;
 
     private volatile EnsembleInbox inbox;
 
@@ -46,6 +50,7 @@ public final class ServerConnections implements EnsemblePort {
         this.membership = membership;
         this.loop = ports.loop();
         this.encoder = ports.encoder();
+        this.probes = new VoterProbes(ports);
         this.electionPort =
                 new ElectionPort(this, sid, options.election(), options.electionStrangers(), ports);
         this.quorumPort = new QuorumPort(this, options.links(), options.quorumStrangers(), ports);
@@ -77,6 +82,26 @@ public final class ServerConnections implements EnsemblePort {
     /** As {@link ElectionPort#connectedHost}. */
     List<PeerAddress> connectedHost(long sid, List<PeerAddress> configured) {
         return electionPort.connectedHost(sid, configured);
+    }
+
+    /**
+     * The addresses at which this server connects to a member. A wildcard address with this
+     * server's own port is left out, because it would lead back here.
+     */
+    List<PeerAddress> addresses(long of, Function<Member.Endpoint, PeerAddress> port) {
+        Map<Long, Member> members = membership().members();
+        if (!members.containsKey(of)) {
+            return List.of();
+        }
+        List<Integer> own =
+                members.get(electionPort.sid()).endpoints().stream()
+                        .map(port)
+                        .map(PeerAddress::port)
+                        .toList();
+        return members.get(of).endpoints().stream()
+                .map(port)
+                .filter(address -> !address.isWildcard() || !own.contains(address.port()))
+                .toList();
     }
 
     Membership membership() {
@@ -113,6 +138,11 @@ public final class ServerConnections implements EnsemblePort {
         if (!used.contains(link)) {
             used.add(link);
         }
+    }
+
+    @Override
+    public Optional<String> probe(Member server) {
+        return probes.problem(server);
     }
 
     @Override

@@ -245,6 +245,9 @@ public final class ZabAdapter implements EnsembleEffects, LeaderLink {
     /** Decides on a client's request, if this server leads. */
     MembershipChanges.Decision changeMembership(
             MembershipRequest request, long version, long zxid) {
+        if (version == MembershipRequest.PROBE_VERSION) {
+            return MembershipChanges.Decision.refused(probe(request, zxid));
+        }
         try {
             return MembershipChanges.Decision.accepted(zab.change(request, version, zxid).text());
         } catch (MembershipRefusedException e) {
@@ -257,6 +260,33 @@ public final class ZabAdapter implements EnsembleEffects, LeaderLink {
                         case NO_QUORUM -> ErrorCode.NEWCONFIGNOQUORUM;
                     });
         }
+    }
+
+    /** See {@link MembershipRequest#PROBE_VERSION}. */
+    private ErrorCode probe(MembershipRequest request, long zxid) {
+        Membership next;
+        try {
+            next = request.apply(inForce, zxid);
+        } catch (InvalidMembershipException e) {
+            return ErrorCode.BADVERSION;
+        }
+        for (long voter : next.voters()) {
+            Optional<String> problem =
+                    inForce.isVoter(voter)
+                            ? Optional.empty()
+                            : port.probe(next.members().get(voter));
+            if (problem.isPresent()) {
+                problem.filter(why -> !why.equals(EnsemblePort.PROBING))
+                        .ifPresent(why ->
+                                events.membershipRefused(
+                                        "this leader cannot connect to server "
+                                                + voter
+                                                + " at "
+                                                + why));
+                return ErrorCode.NEWCONFIGNOQUORUM;
+            }
+        }
+        return ErrorCode.BADVERSION;
     }
 
     @Override

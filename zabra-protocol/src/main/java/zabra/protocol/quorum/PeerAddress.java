@@ -114,6 +114,11 @@ public record PeerAddress(String host, int port) {
         return colon;
     }
 
+    /** Whether the host means the local machine, on every machine. */
+    public boolean isLoopback() {
+        return host.equalsIgnoreCase("localhost") || host.matches("127(\\.\\d+){3}|[0:]*:0*1");
+    }
+
     /** The host as it stands before a colon: an IPv6 literal in brackets. */
     public String hostText() {
         return host.indexOf(':') >= 0 ? '[' + host + ']' : host;

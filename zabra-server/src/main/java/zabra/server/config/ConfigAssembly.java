@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import zabra.consensus.quorum.Member;
 import zabra.network.client.ClientPortOptions;
 import zabra.network.client.ConnectionOptions;
 import zabra.network.http.HttpPortOptions;
@@ -41,12 +42,13 @@ final class ConfigAssembly {
         DataDirs dirs = dirs();
         IdentityConfig identity = identity();
         TlsAssembly certificates = new TlsAssembly(settings);
-        TlsConfig tls = certificates.assemble();
+
         EnsembleAssembly.Assembled ensemble =
                 new EnsembleAssembly(settings, families).assemble(dirs.data(), identity);
+        TlsConfig tls = certificates.assemble(ensemble.listen().flatMap(Member::secureClient));
         return new ServerConfig(
                 dirs,
-                clientPort(ensemble.client(), tls),
+                clientPort(ensemble.listen().flatMap(Member::client), tls),
                 tls,
                 sessions(),
                 storage(ensemble.config().isPresent()),

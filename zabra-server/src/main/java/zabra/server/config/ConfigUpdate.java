@@ -6,7 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFileAttributeView;
+import java.util.HashSet;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import zabra.consensus.quorum.InvalidMembershipException;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
@@ -80,11 +83,11 @@ public final class ConfigUpdate {
         if (proposed(file, present).isEmpty()) {
             Files.deleteIfExists(Path.of(file.toAbsolutePath() + NEXT));
         }
-        if (Files.exists(members) && edit(before, members, false).equals(before)) {
+        if (Files.exists(members) && edit(before, members, Set.of()).equals(before)) {
             // The server started with these files, or has written them already.
             return false;
         }
-        String after = edit(before, members, self.client().isPresent() && !advertised);
+        String after = edit(before, members, advertised ? Set.of() : replacedKeys(self));
         replace(members, present.lines().strip(), place);
         if (hasMembers(before)) {
             Files.copy(
@@ -95,6 +98,21 @@ public final class ConfigUpdate {
         }
         replace(place, (read.hasMark() ? TextFile.MARK : "") + after, place);
         return true;
+    }
+
+    /**
+     * An address key stays unless the line has a host, so that the port is not opened on more
+     * networks.
+     */
+    private static Set<String> replacedKeys(Member self) {
+        Set<String> keys = new HashSet<>();
+        Map.of("clientPort", self.client(), "secureClientPort", self.secureClient())
+                .forEach((key, address) -> {
+                    address.ifPresent(_ -> keys.add(key));
+                    address.filter(at -> !at.isWildcard())
+                            .ifPresent(_ -> keys.add(key + "Address"));
+                });
+        return keys;
     }
 
     private static boolean hasMembers(String text) throws IOException {
@@ -109,9 +127,9 @@ public final class ConfigUpdate {
     /**
      * The text of {@code zoo.cfg} that names this file of members.
      *
-     * @param withoutClientPort whether the server's line says where clients connect
+     * @param replaced the keys whose values are in the server's line
      */
-    static String edit(String text, Path members, boolean withoutClientPort) throws IOException {
+    static String edit(String text, Path members, Set<String> replaced) throws IOException {
         String pointer = POINTER + "=" + escaped(members.toString()) + "\n";
         StringBuilder edited = new StringBuilder();
         boolean named = false;
@@ -122,9 +140,7 @@ public final class ConfigUpdate {
                 edited.append(pointer);
                 named = true;
             }
-            boolean redundant =
-                    key.equals("peerType") || (withoutClientPort && key.startsWith("clientPort"));
-            if (!moved && (!redundant || key.equals("clientPortListenBacklog"))) {
+            if (!moved && !key.equals("peerType") && !replaced.contains(key)) {
                 edited.append(line);
             }
         }

@@ -16,9 +16,9 @@ final class EnsembleAssembly {
      * The result of the assembly.
      *
      * @param config empty for a standalone server
-     * @param client where clients connect, as this server's line says
+     * @param listen this server's line, if it decides where the server listens for clients
      */
-    record Assembled(Optional<EnsembleConfig> config, Optional<PeerAddress> client) {
+    record Assembled(Optional<EnsembleConfig> config, Optional<Member> listen) {
         static final Assembled ALONE = new Assembled(Optional.empty(), Optional.empty());
     }
 
@@ -130,7 +130,8 @@ final class EnsembleAssembly {
                         + ": Invalid configuration, only one server specified (ignoring): the"
                         + " server stands alone");
         warnOfQuorumLines(servers);
-        return new Assembled(Optional.empty(), servers.members().firstEntry().getValue().client());
+        return new Assembled(
+                Optional.empty(), Optional.of(servers.members().firstEntry().getValue()));
     }
 
     private Assembled member(
@@ -159,8 +160,8 @@ final class EnsembleAssembly {
         checkTtl(self.sid(), servers);
         checkRole(self, servers);
         checkClientAddress(self, servers);
-        Optional<PeerAddress> listen =
-                settings.get(OwnKeys.CLIENT_ADVERTISED) ? Optional.empty() : self.client();
+        Optional<Member> listen =
+                settings.get(OwnKeys.CLIENT_ADVERTISED) ? Optional.empty() : Optional.of(self);
         return new Assembled(Optional.of(config(self, membership.get(), set)), listen);
     }
 
@@ -301,7 +302,7 @@ final class EnsembleAssembly {
     private void checkClientAddress(Member self, ServerLines servers) {
         int port = settings.get(AppliedKeys.CLIENT_PORT);
         if (settings.get(OwnKeys.CLIENT_ADVERTISED)) {
-            if (port == 0) {
+            if (port == 0 && settings.get(TlsKeys.PORT) == 0) {
                 settings.problem(
                         settings.say(
                                 OwnKeys.CLIENT_ADVERTISED,

@@ -62,7 +62,11 @@ public record EnsembleConfig(
 
     /** The hosts by which other servers connect to this one. */
     public List<String> ownHosts() {
-        return self.endpoints().stream().map(Member.Endpoint::host).distinct().toList();
+        return self.endpoints().stream()
+                .filter(at -> !at.quorumAddress().isWildcard())
+                .map(Member.Endpoint::host)
+                .distinct()
+                .toList();
     }
 
     /** This server's number. */

@@ -25,8 +25,9 @@ final class ServerLines {
     private static final String SERVER = "server.";
     private static final String HOST = "(?:\\[[^\\]]+]|[^:;|\\[\\]]+)";
     private static final Pattern ADDRESS =
-            Pattern.compile(HOST + ":(\\d{1,5}):(\\d{1,5})(?::(\\w+))?");
-    private static final Pattern CLIENT = Pattern.compile("(?:" + HOST + ":)?(\\d{1,5})");
+            Pattern.compile(HOST + ":(\\d{1,5}):(\\d{1,5})(?::(\\w*))?");
+    private static final Pattern CLIENT =
+            Pattern.compile("(?:(?:(?:" + HOST + "?:)?\\d{1,5})?(?:;|$)){1,2};*");
     private static final String FORM =
             " does not have the form server_config or server_config;client_config where"
                     + " server_config is the pipe separated list of host:port:port or"
@@ -86,7 +87,7 @@ final class ServerLines {
         }
         String servers = semicolon < 0 ? value : value.substring(0, semicolon);
         for (String address : servers.split("\\|", -1)) {
-            Matcher matcher = ADDRESS.matcher(address);
+            Matcher matcher = ADDRESS.matcher(address.strip());
             if (!matcher.matches()) {
                 return wrong(given.place() + "=" + given.shown() + FORM + given.hint());
             }
@@ -97,7 +98,10 @@ final class ServerLines {
                                 + " configuration file on "
                                 + given.name());
             }
-            String role = matcher.group(3) == null ? "participant" : matcher.group(3);
+            String role =
+                    matcher.group(3) == null || matcher.group(3).isEmpty()
+                            ? "participant"
+                            : matcher.group(3);
             if (!List.of("participant", "observer").contains(role.toLowerCase(Locale.ROOT))) {
                 return wrong(
                         at(given)

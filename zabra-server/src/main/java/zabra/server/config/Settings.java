@@ -112,7 +112,10 @@ final class Settings {
     /** Prefixes a message with the key's origin, name and value. */
     String say(ConfigKey key, String text) {
         RawSetting value = given.get(key);
-        return value.place() + "=" + value.shown() + ": " + text;
+        // A server line can set a port without its key.
+        return (value == null ? key.names().key() : value.place() + "=" + value.shown())
+                + ": "
+                + text;
     }
 
     private static String example(Applied<?> key) {

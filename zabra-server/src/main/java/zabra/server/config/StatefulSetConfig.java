@@ -68,7 +68,7 @@ public record StatefulSetConfig(String name, long first, Member example, List<Me
                                         at.quorumPort(),
                                         at.electionPort()))
                         .toList();
-        return new Member(sid, endpoints, example.role(), example.client());
+        return new Member(sid, endpoints, example.role(), example.client(), example.secureClient());
     }
 
     /** The server id of the last pod, given the replica count. */

@@ -15,6 +15,7 @@ import zabra.network.tls.StoreOptions;
 import zabra.network.tls.StoreType;
 import zabra.network.tls.TlsOptions;
 import zabra.network.tls.TlsOptions.Revocation;
+import zabra.protocol.quorum.PeerAddress;
 
 /** Builds the TLS configuration from its keys. It does not read the stores. */
 final class TlsAssembly {
@@ -26,10 +27,26 @@ final class TlsAssembly {
         this.settings = settings;
     }
 
-    TlsConfig assemble() {
+    /**
+     * @param named the TLS port in this server's own line
+     */
+    TlsConfig assemble(Optional<PeerAddress> named) {
         // Invalid values are reported even if TLS is off.
         TlsKeys.all().forEach(settings::get);
         int port = settings.get(TlsKeys.PORT);
+        String host = settings.get(TlsKeys.ADDRESS);
+        if (named.isPresent()) {
+            if (port != 0 && port != named.get().port()) {
+                settings.problem(
+                        settings.say(
+                                TlsKeys.PORT,
+                                "this server's line has the TLS port "
+                                        + named.get().port()
+                                        + "; remove one of them"));
+            }
+            port = named.get().port();
+            host = host.isEmpty() && !named.get().isWildcard() ? named.get().host() : host;
+        }
         checkPort(port);
         checkOwnKeys();
         PortMode clientPort = clientPort(port);
@@ -41,7 +58,7 @@ final class TlsAssembly {
                 clientPort,
                 new ClientPortOptions(
                         port == 0 ? ClientPortOptions.NONE : port,
-                        settings.get(TlsKeys.ADDRESS),
+                        host,
                         settings.get(AppliedKeys.CLIENT_PORT_BACKLOG)),
                 settings.get(TlsKeys.HANDSHAKES),
                 tls ? clients(port != 0 ? TlsKeys.PORT : TlsKeys.BOTH) : Optional.empty(),

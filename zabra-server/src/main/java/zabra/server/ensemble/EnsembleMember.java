@@ -66,6 +66,7 @@ public final class EnsembleMember {
 
     public EnsembleMember(
             ServerConfig config,
+            Membership configured,
             MemoryLimits memory,
             ServerStorage disks,
             TreeLock treeLock,
@@ -84,13 +85,15 @@ public final class EnsembleMember {
         ZabState state = disks.beginMember(member);
         LiveMembership live =
                 new LiveMembership(
-                        member.self(), new Memberships(member.membership(), state.proposed()));
+                        member.self(),
+                        configured,
+                        new Memberships(member.membership(), state.proposed()));
         network =
                 new QuorumNetwork(
                         member.sid(),
                         live::everybody,
                         networkOptions(config, member, memory),
-                        tls(member, certificates),
+                        tls(member, certificates, live),
                         sasl(config, member, live),
                         disks.syncStorage(member.historyShare(), treeLock),
                         fatal::end);
@@ -103,17 +106,25 @@ public final class EnsembleMember {
                         network::contacts),
                 live);
         ensemble =
-                new Ensemble(zabOptions(config, member, memory), state, network, member.clients());
+                new Ensemble(
+                        zabOptions(config, member, memory),
+                        state,
+                        network.port(),
+                        member.clients());
     }
 
-    private static QuorumTls tls(EnsembleConfig member, Certificates certificates) {
+    private static QuorumTls tls(
+            EnsembleConfig member, Certificates certificates, LiveMembership live) {
         if (member.ports().tls().isEmpty()) {
             return QuorumTls.OFF;
         }
         QuorumTlsOptions tls = member.ports().tls().get();
         Supplier<TlsContext> context = certificates.of(tls.options());
         context.get().faults(member.ownHosts()).forEach(LOG::warn);
-        return QuorumTls.of(context, tls.calls(), tls.accepts());
+        return QuorumTls.of(
+                () -> context.get().acceptMembers(hosts(live.everybody())),
+                tls.calls(),
+                tls.accepts());
     }
 
     private static ZabOptions zabOptions(

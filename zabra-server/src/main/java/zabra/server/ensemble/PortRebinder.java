@@ -28,6 +28,9 @@ public final class PortRebinder implements AutoCloseable {
     private volatile Member present;
     private volatile boolean closed;
 
+    /** The line for which the ports were moved last. Guarded by this. */
+    private Member applied;
+
     /**
      * @param config with the membership in force
      */
@@ -39,6 +42,7 @@ public final class PortRebinder implements AutoCloseable {
         this.sid = config.sid();
         this.advertised = config.advertised();
         this.present = config.present();
+        this.applied = present;
         this.member = member;
         this.ports = ports;
         this.listener = listener;
@@ -50,28 +54,50 @@ public final class PortRebinder implements AutoCloseable {
         if (next == null || next.equals(present)) {
             return;
         }
-        Member before = present;
         present = next;
-        Thread.ofPlatform().name("moving ports").daemon().start(() -> move(before, next));
+        Thread.ofPlatform().name("moving ports").daemon().start(this::move);
     }
 
-    private synchronized void move(Member before, Member next) {
+    private synchronized void move() {
+        Member before = applied;
+        Member next = present;
+        applied = next;
         if (!next.endpoints().equals(before.endpoints())) {
             member.move(next);
         }
-        Optional<PeerAddress> client = next.client();
-        if (!advertised && client.isPresent() && !client.equals(before.client())) {
-            boolean told = false;
-            while (!closed && next.equals(present) && !tryMove(client.get(), told)) {
-                told = true;
-                LockSupport.parkNanos(PAUSE_NANOS);
+        if (advertised || !next.hasClientAddress()) {
+            return;
+        }
+        boolean plainDone = false;
+        boolean secureDone = false;
+        for (boolean told = false; !closed; told = true) {
+            plainDone = plainDone || tryMove(false, before.client(), next.client(), told);
+            secureDone =
+                    secureDone || tryMove(true, before.secureClient(), next.secureClient(), told);
+            if ((plainDone && secureDone) || !next.equals(present)) {
+                return;
             }
+            LockSupport.parkNanos(PAUSE_NANOS);
         }
     }
 
-    private boolean tryMove(PeerAddress client, boolean told) {
+    private boolean tryMove(
+            boolean secure,
+            Optional<PeerAddress> before,
+            Optional<PeerAddress> next,
+            boolean told) {
+        if (next.isEmpty()) {
+            before.ifPresent(_ -> listener.unbind(secure));
+            return true;
+        }
+        PeerAddress client = next.get();
+        int bound = secure ? listener.securePort() : listener.port();
+        boolean sameHost = before.isEmpty() ? client.isWildcard() : before.equals(next);
+        if (client.port() == 0 || (sameHost && client.port() == bound)) {
+            return true;
+        }
         try {
-            ports.move(listener, client);
+            ports.move(listener, secure, client);
             return true;
         } catch (IOException e) {
             if (!told) {

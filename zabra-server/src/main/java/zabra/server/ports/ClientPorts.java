@@ -81,21 +81,29 @@ public final class ClientPorts {
     }
 
     /**
-     * Listens for clients at another address, and not at the old one, which may be another server's
-     * now. Clients that are connected stay.
+     * Closes a port, and opens it at another address. Connected clients stay.
      *
-     * @throws IOException if that is not possible; may be tried again
+     * @param secure whether it is the TLS port
+     * @throws IOException if the new address cannot be bound; the caller may try again
      */
-    public void move(ClientListener listener, PeerAddress address) throws IOException {
+    public void move(ClientListener listener, boolean secure, PeerAddress address)
+            throws IOException {
+        if (secure && tls.clients().isEmpty()) {
+            throw new IOException(
+                    "this server started without TLS for clients, and must be restarted with a key"
+                            + " store");
+        }
         ClientPortOptions port =
                 new ClientPortOptions(address.port(), address.host(), plain.backlog());
-        PortMode mode = tls.clientPort();
-        if (mode.takesTls()) {
-            listener.move(port, port(mode));
+        listener.unbind(secure);
+        if (secure) {
+            listener.startSecure(port, port(PortMode.TLS));
+        } else if (tls.clientPort().takesTls()) {
+            listener.start(port, port(tls.clientPort()));
         } else {
-            listener.move(port);
+            listener.start(port);
         }
-        LOG.info("Serving clients on port {}", listener.port());
+        LOG.info("Serving clients on port {}{}", address.port(), secure ? " by TLS" : "");
     }
 
     private TlsPort port(PortMode mode) {

@@ -6,9 +6,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.network.http.KubernetesApi;
 import zabra.peer.Peer;
+import zabra.peer.ensemble.EnsemblePort;
 import zabra.peer.ensemble.LiveMembership;
 import zabra.server.config.EnsembleConfig;
 import zabra.server.config.StatefulSetConfig;
@@ -23,23 +25,30 @@ public final class ScalingAdapter implements VoterScaling.Ensemble {
     private final Peer peer;
     private final QuorumStatus status;
     private final LiveMembership members;
+    private final EnsemblePort port;
 
-    private ScalingAdapter(Peer peer, QuorumStatus status, LiveMembership members) {
+    private ScalingAdapter(
+            Peer peer, QuorumStatus status, LiveMembership members, EnsemblePort port) {
         this.peer = peer;
         this.status = status;
         this.members = members;
+        this.port = port;
     }
 
     /** Empty if this server does not follow the replicas of a StatefulSet, or cannot. */
     public static Optional<VoterScaling> scaling(
-            EnsembleConfig config, Peer peer, ServerStatus status, LiveMembership members) {
+            EnsembleConfig config,
+            Peer peer,
+            ServerStatus status,
+            LiveMembership members,
+            EnsemblePort port) {
         StatefulSetConfig set = config.scaling().orElse(null);
         if (set == null || !set.example().isParticipant()) {
             return Optional.empty();
         }
         try {
             KubernetesApi api = KubernetesApi.ofThisPod(System.getenv());
-            var ensemble = new ScalingAdapter(peer, status.member().orElseThrow(), members);
+            var ensemble = new ScalingAdapter(peer, status.member().orElseThrow(), members, port);
             return Optional.of(new VoterScaling(set, config.sid(), api, ensemble));
         } catch (IOException e) {
             LOG.warn("member.scaling has no effect: {}", e.getMessage());
@@ -76,5 +85,10 @@ public final class ScalingAdapter implements VoterScaling.Ensemble {
                 .execute(() ->
                         peer.replica()
                                 .changeMembers(step.joiningText(), step.leavingText(), version));
+    }
+
+    @Override
+    public Optional<String> probe(Member server) {
+        return port.probe(server);
     }
 }

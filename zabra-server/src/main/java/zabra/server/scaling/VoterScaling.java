@@ -1,6 +1,7 @@
 package zabra.server.scaling;
 
 import java.io.IOException;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -8,8 +9,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.network.http.KubernetesApi;
+import zabra.peer.ensemble.EnsemblePort;
 import zabra.server.config.StatefulSetConfig;
 
 /**
@@ -36,6 +39,9 @@ public final class VoterScaling implements AutoCloseable {
         /** The servers that follow this leader and have all its data. */
         Set<Long> following();
 
+        /** See {@link EnsemblePort#probe}. */
+        Optional<String> probe(Member server);
+
         /** Proposes a change. The leader logs why it refuses one. */
         void propose(ScalingStep step, long version);
     }
@@ -48,6 +54,7 @@ public final class VoterScaling implements AutoCloseable {
             Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().name("zabra-scaling").daemon().factory());
     private String problem = "";
+    private String unreachable = "";
 
     /**
      * @param self the number of this server
@@ -74,6 +81,7 @@ public final class VoterScaling implements AutoCloseable {
             problem = "";
             Membership present = ensemble.membership();
             ScalingStep.next(set, replicas, present, ensemble.following())
+                    .filter(this::isReachable)
                     .ifPresent(step -> {
                         LOG.info(
                                 "StatefulSet {} is to have {} replicas: {}",
@@ -84,7 +92,26 @@ public final class VoterScaling implements AutoCloseable {
                     });
         } catch (IOException e) {
             warnOnce(e);
+        } catch (RuntimeException e) {
+            // The timer would never run this again.
+            LOG.warn("The number of voters was not checked; trying again", e);
         }
+    }
+
+    private boolean isReachable(ScalingStep step) {
+        Optional<String> why =
+                step.joining().filter(Member::isParticipant).flatMap(ensemble::probe);
+        if (why.isPresent()
+                && !why.get().equals(EnsemblePort.PROBING)
+                && !why.get().equals(unreachable)) {
+            unreachable = why.get();
+            LOG.warn(
+                    "Server {} follows, but does not become a voter until this leader can connect"
+                            + " to it at {}",
+                    step.joining().orElseThrow().sid(),
+                    unreachable);
+        }
+        return why.isEmpty();
     }
 
     /** Logs a problem once, although each poll repeats it. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -109,7 +110,7 @@ class ConfigUpdateTest {
 
     @Test
     void namesThatAreNotAsciiAreEscaped() throws IOException {
-        assertThat(ConfigUpdate.edit("tickTime=1", Path.of("/z\u00fc/zoo.cfg.dynamic.1"), false))
+        assertThat(ConfigUpdate.edit("tickTime=1", Path.of("/z\u00fc/zoo.cfg.dynamic.1"), Set.of()))
                 .isEqualTo("tickTime=1\ndynamicConfigFile=/z\\u00fc/zoo.cfg.dynamic.1\n");
     }
 
@@ -118,9 +119,9 @@ class ConfigUpdateTest {
         String text =
                 "clientPort=2181@clientPortListenBacklog=7@server.1=a:1:2@peerType=observer@"
                         .replace("@", "\r\n");
-        assertThat(ConfigUpdate.edit(text, Path.of("m"), false))
+        assertThat(ConfigUpdate.edit(text, Path.of("m"), Set.of()))
                 .isEqualTo("clientPort=2181\r\nclientPortListenBacklog=7\r\ndynamicConfigFile=m\n");
-        assertThat(ConfigUpdate.edit(text, Path.of("m"), true))
+        assertThat(ConfigUpdate.edit(text, Path.of("m"), Set.of("clientPort", "clientPortAddress")))
                 .isEqualTo("clientPortListenBacklog=7\r\ndynamicConfigFile=m\n");
     }
 

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -141,12 +142,31 @@ class VoterScalingTest {
         }
     }
 
+    @Test
+    void aServerThatTheLeaderCannotConnectToDoesNotBecomeAVoter() {
+        try (VoterScaling scaling = new VoterScaling(SET, 1, api, ensemble)) {
+            spec = "\"replicas\":4";
+            ensemble.unreachable = Optional.of("its certificate is for another host");
+            scaling.work();
+            assertThat(ensemble.proposed).isEmpty();
+            ensemble.unreachable = Optional.empty();
+            scaling.work();
+            assertThat(ensemble.proposed).containsExactly("add server 4");
+        }
+    }
+
     private static final class FakeEnsemble implements VoterScaling.Ensemble {
         private final List<String> proposed = new ArrayList<>();
         private Membership membership =
                 Membership.majority(7, List.of(SET.member(1), SET.member(2), SET.member(3)));
         private boolean leads = true;
         private boolean changes;
+        private Optional<String> unreachable = Optional.empty();
+
+        @Override
+        public Optional<String> probe(Member server) {
+            return unreachable;
+        }
 
         @Override
         public boolean leads() {

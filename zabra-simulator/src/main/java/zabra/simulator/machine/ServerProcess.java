@@ -118,7 +118,8 @@ final class ServerProcess {
 
         MembershipFiles members = new MembershipFiles(files);
         Memberships memberships = alone ? null : memberships(place, members, recovered.lastZxid());
-        membership = alone ? null : new LiveMembership(place.self(), memberships);
+        membership =
+                alone ? null : new LiveMembership(place.self(), memberships.current(), memberships);
         DiskFailure failure = machine::diskFailed;
         TxnLog log = new TxnLog(files, options.log());
         ReplacedData replaced = new ReplacedData(files, files, files, machine::trace);

@@ -78,7 +78,7 @@ public final class ClientSettings {
 
     /** Opens sessions with these settings. */
     public Connector connector() throws IOException {
-        return new Connector(sockets(), login());
+        return new Connector(sockets(), tls().isPresent(), login());
     }
 
     /** Plain or TLS sockets. Four-letter words need no more than this. */

@@ -9,7 +9,7 @@ import zabra.client.Sockets;
 import zabra.client.ZabraClient;
 
 /** Gives every session of a command the same TLS and SASL settings. */
-public record Connector(Sockets sockets, Optional<Login> login) {
+public record Connector(Sockets sockets, boolean usesTls, Optional<Login> login) {
     /** A client whose requests fail once it has tried every server. */
     public ClientBuilder client(ConnectString servers, Duration sessionTimeout) {
         ClientBuilder builder = ZabraClient.to(servers).timeout(sessionTimeout).sockets(sockets);

@@ -3,6 +3,7 @@ package zabra.tools.connect;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import zabra.consensus.quorum.Member;
 import zabra.network.client.ClientPortOptions;
@@ -36,11 +37,11 @@ public record ServerAddress(OptionalLong sid, InetSocketAddress address, boolean
         EnsembleConfig ensemble = config.ensemble().get();
         List<ServerAddress> targets = new ArrayList<>();
         for (Member member : ensemble.membership().members().values()) {
-            if (known || member.client().isPresent()) {
+            if (known || member.hasClientAddress()) {
                 targets.add(
                         new ServerAddress(
                                 OptionalLong.of(member.sid()),
-                                address(member, port(config)),
+                                address(member, port(config), !config.clientPort().isListening()),
                                 member.sid() == ensemble.sid()));
             }
         }
@@ -57,17 +58,19 @@ public record ServerAddress(OptionalLong sid, InetSocketAddress address, boolean
      * Where clients reach a member.
      *
      * @param otherwise the port to use if its server line has none
+     * @param tls whether to prefer its TLS port
      */
-    public static InetSocketAddress address(Member member, int otherwise) {
-        String host = member.endpoints().getFirst().host();
-        int port = otherwise;
-        if (member.client().isPresent()) {
-            port = member.client().get().port();
-            if (!member.client().get().isWildcard()) {
-                host = member.client().get().host();
-            }
-        }
-        return InetSocketAddress.createUnresolved(host, port);
+    public static InetSocketAddress address(Member member, int otherwise, boolean tls) {
+        Optional<PeerAddress> named =
+                tls
+                        ? member.secureClient().or(member::client)
+                        : member.client().or(member::secureClient);
+        String host =
+                named.filter(at -> !at.isWildcard())
+                        .map(PeerAddress::host)
+                        .orElse(member.endpoints().getFirst().host());
+        return InetSocketAddress.createUnresolved(
+                host, named.map(PeerAddress::port).orElse(otherwise));
     }
 
     @Override

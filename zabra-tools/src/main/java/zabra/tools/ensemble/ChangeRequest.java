@@ -83,7 +83,7 @@ public record ChangeRequest(
         } catch (InvalidMembershipException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }
-        if (newcomer.client().isEmpty()) {
+        if (!newcomer.hasClientAddress()) {
             throw new IllegalArgumentException(
                     "'"
                             + text

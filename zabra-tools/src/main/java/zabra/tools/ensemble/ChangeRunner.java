@@ -4,13 +4,16 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.protocol.ErrorCode;
+import zabra.protocol.quorum.PeerAddress;
 
 /**
  * Makes one change: waits until a new server has caught up, sends the change, and waits until the
@@ -23,12 +26,19 @@ public final class ChangeRunner {
     /** The leader may count a server a little later than that server serves. */
     private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(10);
 
+    /** The leader gets this many pauses to connect to a new voter. */
+    private static final int PROBE_PAUSES = 40;
+
     private final EnsembleAdmin servers;
     private final Consumer<String> steps;
     private final Consumer<String> progress;
     private final Duration pause;
     private final long deadline;
-    private volatile String state = "Nothing was changed.";
+
+    /** The state if the last step is not taken. */
+    private String unchanged = "Nothing was changed";
+
+    private volatile String state = unchanged + ".";
 
     /**
      * @param steps gets a line for each step
@@ -78,11 +88,13 @@ public final class ChangeRunner {
     /**
      * Makes the change.
      *
+     * @param observerFirst whether a new server becomes an observer before it has connected
      * @return the ensemble afterwards
      * @throws IOException says what went wrong, and whether anything was changed
      */
-    public EnsembleStatus run(MembershipChange change, EnsembleStatus before)
+    public EnsembleStatus run(MembershipChange asked, EnsembleStatus before, boolean observerFirst)
             throws IOException, InterruptedException {
+        MembershipChange change = asked;
         Optional<String> obstacle = obstacle(change, before);
         if (obstacle.isPresent()) {
             throw new IOException(obstacle.get());
@@ -90,7 +102,13 @@ public final class ChangeRunner {
         steps.accept(change.text() + ".");
         EnsembleMessages.warnings(change.present(), change.next()).forEach(steps);
         if (change.newcomer().isPresent()) {
-            awaitNewcomer(change, change.newcomer().get());
+            Member newcomer = change.newcomer().get();
+            Map<Long, Integer> ports = missingClientPorts(change, before);
+            change = observerFirst ? addObserver(change, ports) : change.withClientPorts(ports);
+            awaitNewcomer(asked, newcomer);
+        }
+        if (change.joining().filter(Member::isParticipant).isPresent()) {
+            awaitReachable(change);
         }
         state =
                 "The change was sent. The servers decide on it without this command: see zabra"
@@ -141,6 +159,81 @@ public final class ChangeRunner {
         return new DryRun(obstacle.isEmpty(), lines);
     }
 
+    /**
+     * Curator replaces its list of servers by the members that have a client address. So if the new
+     * server has one, the others need one, too.
+     */
+    private Map<Long, Integer> missingClientPorts(MembershipChange change, EnsembleStatus status)
+            throws IOException {
+        Member newcomer = change.newcomer().orElseThrow();
+        Map<Long, Integer> ports = new TreeMap<>();
+        for (Member member : change.present().members().values()) {
+            if (newcomer.client().isEmpty() || member.hasClientAddress()) {
+                continue;
+            }
+            if (servers.usesTls() && newcomer.secureClient().isPresent()) {
+                throw new IOException(
+                        "The line of server "
+                                + member.sid()
+                                + " has no client port, so Curator would use only the new server."
+                                + " Connect to a port without TLS, so that this command can add the"
+                                + " missing ones");
+            }
+            Optional<MemberStatus> serving =
+                    status.server(member.sid()).filter(MemberStatus::serves);
+            if (serving.isPresent()) {
+                ports.put(member.sid(), PeerAddress.parse(serving.get().address()).port());
+            } else if (member.sid() != change.leaving()) {
+                steps.accept(
+                        "Server "
+                                + member.sid()
+                                + " does not answer, so its line gets no client port. Curator will"
+                                + " not use it until you add one with reconfig.");
+            }
+        }
+        if (!ports.isEmpty()) {
+            steps.accept(
+                    "The lines of "
+                            + EnsembleMessages.list(List.copyOf(ports.keySet()))
+                            + " get their client ports, too, so that Curator keeps using these"
+                            + " servers.");
+        }
+        return ports;
+    }
+
+    /** Returns the rest of the change. */
+    private MembershipChange addObserver(MembershipChange change, Map<Long, Integer> ports)
+            throws IOException, InterruptedException {
+        MembershipChange first = change.observerFirst().withClientPorts(ports);
+        long sid = change.newcomer().orElseThrow().sid();
+        state = "Server " + sid + " may be an observer now: see zabra ensemble.";
+        commit(first);
+        unchanged = "Server " + sid + " is an observer now. Promote or remove it";
+        state = unchanged + ".";
+        steps.accept("Server " + sid + " is an observer now.");
+        return change.after(
+                await(Optional.empty(), seen -> first.isIn(seen.membership()), state).membership());
+    }
+
+    private void awaitReachable(MembershipChange change) throws IOException, InterruptedException {
+        long end = System.nanoTime() + pause.toNanos() * PROBE_PAUSES;
+        long sid = change.joining().orElseThrow().sid();
+        while (!servers.isReachable(change)) {
+            progress.accept("The leader is connecting to server " + sid);
+            if (isOver(end)) {
+                progress.accept("");
+                throw new IOException(
+                        "The leader cannot connect to server "
+                                + sid
+                                + ", so that server must not vote. The leader's log says why: check"
+                                + " the host name, the firewall, and the names in the certificate. "
+                                + unchanged);
+            }
+            TimeUnit.NANOSECONDS.sleep(pause.toNanos());
+        }
+        progress.accept("");
+    }
+
     private void awaitNewcomer(MembershipChange change, Member newcomer)
             throws IOException, InterruptedException {
         String name = "Server " + newcomer.sid();
@@ -164,8 +257,7 @@ public final class ChangeRunner {
             progress.accept(name + " " + now);
             if (isOver(deadline)) {
                 progress.accept("");
-                throw new IOException(
-                        name + " has not caught up: it " + now + ". Nothing was changed");
+                throw new IOException(name + " has not caught up: it " + now + ". " + unchanged);
             }
             TimeUnit.NANOSECONDS.sleep(pause.toNanos());
         }
@@ -199,7 +291,7 @@ public final class ChangeRunner {
                             default -> false;
                         };
                 if (!again) {
-                    state = "Nothing was changed.";
+                    state = unchanged + ".";
                     throw new IOException(EnsembleMessages.refusal(e, change), e);
                 }
                 if (e.code() != ErrorCode.NEWCONFIGNOQUORUM && isMade(change)) {

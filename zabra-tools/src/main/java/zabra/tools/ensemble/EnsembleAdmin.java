@@ -27,4 +27,10 @@ public interface EnsembleAdmin {
      * @throws RefusedException if the servers refuse, or if the connection is lost
      */
     void change(MembershipChange change) throws RefusedException, IOException, InterruptedException;
+
+    /** Whether the leader has connected to the new voter. It keeps trying while it is asked. */
+    boolean isReachable(MembershipChange change) throws IOException, InterruptedException;
+
+    /** Whether this command connects by TLS. */
+    boolean usesTls();
 }

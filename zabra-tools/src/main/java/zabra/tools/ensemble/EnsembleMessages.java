@@ -104,7 +104,7 @@ final class EnsembleMessages {
                 "Start server "
                         + newcomer.sid()
                         + " with a copy of another server's zoo.cfg, with these lines in the place"
-                        + " of its server lines:");
+                        + " of its server lines or its dynamicConfigFile line:");
         lines.add("  reconfigEnabled=true");
         for (Member member : change.present().members().values()) {
             lines.add("  server." + member.sid() + "=" + member);

@@ -2,14 +2,16 @@ package zabra.tools.ensemble;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import zabra.consensus.quorum.InvalidMembershipException;
 import zabra.consensus.quorum.Majority;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Member.Role;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.quorum.MembershipRequest;
-import zabra.protocol.quorum.PeerAddress;
 
 /**
  * A change of one server, with the members before and after it.
@@ -22,17 +24,15 @@ import zabra.protocol.quorum.PeerAddress;
  */
 public record MembershipChange(
         Membership present, Membership next, Optional<Member> joining, long leaving, String text) {
-    private static final String ANY_HOST = "0.0.0.0";
 
     /**
      * Finds out what has to change.
      *
-     * @param clientPort where clients connect to a member whose line does not say it
      * @return nothing if the members are already as they should be
      * @throws IOException says why it cannot be done
      */
-    public static Optional<MembershipChange> of(
-            ChangeRequest request, Membership present, int clientPort) throws IOException {
+    public static Optional<MembershipChange> of(ChangeRequest request, Membership present)
+            throws IOException {
         if (!(present.quorums() instanceof Majority)) {
             throw new IOException(
                     "This ensemble has groups or weights, so its members can only be changed all at"
@@ -42,8 +42,8 @@ public record MembershipChange(
             case ADD -> add(request.newcomer().orElseThrow(), present);
             case REMOVE -> remove(request.server(), present);
             case REPLACE -> replace(request, present);
-            case PROMOTE -> role(request.server(), Role.PARTICIPANT, present, clientPort);
-            case DEMOTE -> role(request.server(), Role.OBSERVER, present, clientPort);
+            case PROMOTE -> role(request.server(), Role.PARTICIPANT, present);
+            case DEMOTE -> role(request.server(), Role.OBSERVER, present);
         };
     }
 
@@ -55,6 +55,14 @@ public record MembershipChange(
         }
         if (known.equals(newcomer)) {
             return Optional.empty();
+        }
+        if (known.equals(newcomer.withRole(Role.OBSERVER))) {
+            throw new IOException(
+                    "Server "
+                            + known.sid()
+                            + " is a member already, as an observer. To let it vote, type: zabra"
+                            + " ensemble promote "
+                            + known.sid());
         }
         throw new IOException(
                 "Server "
@@ -99,8 +107,8 @@ public record MembershipChange(
                 "Replace server " + old.sid() + " by server " + describe(successor));
     }
 
-    private static Optional<MembershipChange> role(
-            long sid, Role role, Membership present, int clientPort) throws IOException {
+    private static Optional<MembershipChange> role(long sid, Role role, Membership present)
+            throws IOException {
         Member member = present.members().get(sid);
         if (member == null) {
             throw new IOException(unknown(sid, present));
@@ -109,11 +117,7 @@ public record MembershipChange(
             return Optional.empty();
         }
         Member changed = member.withRole(role);
-        if (changed.client().isEmpty()) {
-            // A reconfig request needs the client port, even if zoo.cfg uses clientPort.
-            PeerAddress client = new PeerAddress(ANY_HOST, clientPort);
-            changed = new Member(sid, changed.endpoints(), role, Optional.of(client));
-        }
+
         return change(
                 present,
                 changed,
@@ -125,21 +129,52 @@ public record MembershipChange(
 
     private static Optional<MembershipChange> change(
             Membership present, Member joining, long leaving, String text) throws IOException {
-        MembershipChange change =
-                new MembershipChange(present, present, Optional.ofNullable(joining), leaving, text);
+        SortedMap<Long, Member> members = new TreeMap<>(present.members());
+        members.remove(leaving);
+        if (joining != null) {
+            members.put(joining.sid(), joining);
+        }
         try {
-            Membership next =
-                    new MembershipRequest(change.joiningText(), change.leavingText(), null)
-                            .apply(present, present.version());
-            return Optional.of(
+            Membership next = Membership.majority(present.version(), members.values());
+            MembershipChange change =
                     new MembershipChange(
-                            present, next, Optional.ofNullable(joining), leaving, text));
+                            present, next, Optional.ofNullable(joining), leaving, text);
+            // Finds addresses that two servers use.
+            change.request().apply(present, present.version());
+            return Optional.of(change);
         } catch (InvalidMembershipException e) {
             throw new IOException("This cannot be done: " + e.getMessage(), e);
         }
     }
 
-    private static String unknown(long sid, Membership present) {
+    /**
+     * The same change, which also gives members without a client address the port at which they
+     * answer.
+     */
+    MembershipChange withClientPorts(Map<Long, Integer> ports) {
+        List<Member> members =
+                next.members().values().stream()
+                        .map(each ->
+                                ports.containsKey(each.sid())
+                                        ? each.withClientPort(ports.get(each.sid()))
+                                        : each)
+                        .toList();
+        return new MembershipChange(
+                present, Membership.majority(next.version(), members), joining, leaving, text);
+    }
+
+    /** The first half of this change: the new server becomes an observer. */
+    MembershipChange observerFirst() throws IOException {
+        return add(newcomer().orElseThrow().withRole(Role.OBSERVER), present).orElseThrow();
+    }
+
+    /** The second half, for the members after the first. */
+    MembershipChange after(Membership observed) throws IOException {
+        return change(observed, joining.orElseThrow(), leaving, text).orElseThrow();
+    }
+
+    /** Says that a server is no member. */
+    public static String unknown(long sid, Membership present) {
         return "Server "
                 + sid
                 + " is no member. The members are "
@@ -158,14 +193,9 @@ public record MembershipChange(
         return joining.filter(server -> !present.members().containsKey(server.sid()));
     }
 
-    /** The line of the server that joins, as a request has it; null for none. */
-    String joiningText() {
-        return joining.map(server -> "server." + server.sid() + "=" + server).orElse(null);
-    }
-
-    /** The number of the server that leaves, as a request has it; null for none. */
-    String leavingText() {
-        return leaving < 0 ? null : Long.toString(leaving);
+    /** Names all members, because only that form allows lines without a client port. */
+    MembershipRequest request() {
+        return new MembershipRequest(null, null, next.lines());
     }
 
     /** Whether a membership already contains this change. */

@@ -24,6 +24,7 @@ import zabra.client.Znode;
 import zabra.consensus.quorum.InvalidMembershipException;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
+import zabra.consensus.quorum.MembershipRequest;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.Zxid;
 import zabra.tools.connect.Connector;
@@ -71,7 +72,7 @@ public final class RemoteEnsemble implements EnsembleAdmin, AutoCloseable {
     }
 
     /** Where clients connect to servers whose lines do not say it. */
-    public int clientPort() {
+    private int clientPort() {
         return given.getFirst().getPort();
     }
 
@@ -111,12 +112,14 @@ public final class RemoteEnsemble implements EnsembleAdmin, AutoCloseable {
         Membership membership = membership();
         Map<InetSocketAddress, OptionalLong> targets = new LinkedHashMap<>();
         for (Member member : membership.members().values()) {
-            targets.put(ServerAddress.address(member, clientPort()), OptionalLong.of(member.sid()));
+            targets.put(
+                    ServerAddress.address(member, clientPort(), usesTls()),
+                    OptionalLong.of(member.sid()));
         }
         addresses.addAll(targets.keySet());
         newcomer.ifPresent(server ->
                 targets.putIfAbsent(
-                        ServerAddress.address(server, clientPort()),
+                        ServerAddress.address(server, clientPort(), usesTls()),
                         OptionalLong.of(server.sid())));
         given.forEach(address -> targets.putIfAbsent(address, OptionalLong.empty()));
         // A server that was removed has to say again which members it knows.
@@ -282,11 +285,29 @@ public final class RemoteEnsemble implements EnsembleAdmin, AutoCloseable {
             throws RefusedException, IOException, InterruptedException {
         long version = change.present().version();
         try {
-            client().reconfigure(change.joiningText(), change.leavingText(), null, version).await();
+            client().reconfigure(null, null, change.request().members(), version).await();
 
         } catch (ClientException e) {
             throw new RefusedException(e);
         }
+    }
+
+    @Override
+    public boolean isReachable(MembershipChange change) throws IOException, InterruptedException {
+        try {
+            client().reconfigure(
+                            null, null, change.request().members(), MembershipRequest.PROBE_VERSION)
+                    .await();
+            return true;
+        } catch (ClientException e) {
+            // The change itself gets any other error, too, and explains it.
+            return e.code() != ErrorCode.NEWCONFIGNOQUORUM && !e.isUncertain();
+        }
+    }
+
+    @Override
+    public boolean usesTls() {
+        return connector.usesTls();
     }
 
     @Override

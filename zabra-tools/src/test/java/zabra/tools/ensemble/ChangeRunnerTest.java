@@ -22,9 +22,10 @@ class ChangeRunnerTest {
     private final List<String> steps = new ArrayList<>();
     private Duration timeout = Duration.ofMinutes(1);
     private ChangeRunner runner;
+    private boolean observerFirst;
 
     private static MembershipChange change(Action action, String... words) throws IOException {
-        return MembershipChange.of(ChangeRequest.parse(action, List.of(words)), THREE, 2181)
+        return MembershipChange.of(ChangeRequest.parse(action, List.of(words)), THREE)
                 .orElseThrow();
     }
 
@@ -34,7 +35,7 @@ class ChangeRunnerTest {
 
     private EnsembleStatus run(MembershipChange change, EnsembleStatus before) throws Exception {
         runner = new ChangeRunner(servers, steps::add, _ -> {}, timeout, Duration.ZERO);
-        return runner.run(change, before);
+        return runner.run(change, before, observerFirst);
     }
 
     private static EnsembleStatus after(MembershipChange change) {
@@ -104,7 +105,7 @@ class ChangeRunnerTest {
         assertThatThrownBy(() -> run(addition(), BEFORE)).hasMessageContaining("--auth-file");
         Membership fixed = THREE.withVersion(0);
         MembershipChange change =
-                MembershipChange.of(ChangeRequest.parse(Action.REMOVE, List.of("7")), fixed, 2181)
+                MembershipChange.of(ChangeRequest.parse(Action.REMOVE, List.of("7")), fixed)
                         .orElseThrow();
         assertThatThrownBy(() -> run(change, FakeEnsemble.healthy(fixed)))
                 .hasMessageContaining("reconfigEnabled=true");
@@ -146,5 +147,43 @@ class ChangeRunnerTest {
                 .sees(FakeEnsemble.with(settled, FakeEnsemble.server(7, Mode.SEARCHING, 0)))
                 .sees(settled);
         assertThat(run(change, BEFORE)).isSameAs(settled);
+    }
+
+    @Test
+    void aServerThatTheLeaderCannotConnectToIsNotAdded() {
+        servers.sees(fourth(Mode.FOLLOWING, 0)).reachable = false;
+        assertThatThrownBy(() -> run(addition(), BEFORE))
+                .hasMessageContaining("cannot connect to server 4")
+                .hasMessageEndingWith("Nothing was changed");
+        assertThat(servers.changes).isEmpty();
+    }
+
+    @Test
+    void membersWithoutAClientPortGetTheirsWhenAServerIsAdded() throws Exception {
+        Membership plain = Membership.parse("server.1=zk1:1:2\nserver.2=zk2:1:2\nversion=5");
+        MembershipChange change =
+                MembershipChange.of(
+                                ChangeRequest.parse(Action.ADD, List.of("3=zk3:1:2;2181")), plain)
+                        .orElseThrow();
+        servers.sees(after(change));
+        run(change, FakeEnsemble.healthy(plain));
+        assertThat(servers.changes.getFirst().request().members().lines())
+                .hasSize(3)
+                .allMatch(line -> line.endsWith(";0.0.0.0:2181"));
+    }
+
+    @Test
+    void observerFirstAddsTheServerBeforeItFollows() throws Exception {
+        observerFirst = true;
+        MembershipChange change = change(Action.REPLACE, "3", "4=zk4:2888:3888;2181");
+        EnsembleStatus observing = after(change.observerFirst());
+        servers.sees(FakeEnsemble.with(observing, FakeEnsemble.server(4, Mode.SEARCHING, 0)))
+                .sees(observing)
+                .sees(after(change));
+        run(change, BEFORE);
+        assertThat(servers.changes)
+                .map(each -> each.next().voters().toString())
+                .containsExactly("[1, 2, 3]", "[1, 2, 4]");
+        assertThat(servers.changes.getLast().present()).isEqualTo(observing.membership());
     }
 }

@@ -25,6 +25,7 @@ final class FakeEnsemble implements EnsembleAdmin {
 
     final List<MembershipChange> changes = new ArrayList<>();
     RefusedException notAllowed;
+    boolean reachable = true;
 
     /** Voters 1, 2, … and the observers. */
     static Membership members(int voters, long... observers) {
@@ -100,5 +101,15 @@ final class FakeEnsemble implements EnsembleAdmin {
         if (!refusals.isEmpty()) {
             throw refusals.remove();
         }
+    }
+
+    @Override
+    public boolean isReachable(MembershipChange change) {
+        return reachable;
+    }
+
+    @Override
+    public boolean usesTls() {
+        return false;
     }
 }

@@ -16,7 +16,7 @@ class MembershipChangeTest {
 
     private static Optional<MembershipChange> change(
             Membership present, Action action, String... words) throws IOException {
-        return MembershipChange.of(ChangeRequest.parse(action, List.of(words)), present, 2181);
+        return MembershipChange.of(ChangeRequest.parse(action, List.of(words)), present);
     }
 
     private static MembershipChange change(Action action, String... words) throws IOException {
@@ -33,9 +33,9 @@ class MembershipChangeTest {
     void aServerIsAdded() throws IOException {
         MembershipChange change = change(Action.ADD, "4=zk4:2888:3888;2181");
         assertThat(change.next().voters()).containsExactly(1L, 2L, 3L, 4L);
-        assertThat(change.joiningText())
-                .isEqualTo("server.4=zk4:2888:3888:participant;0.0.0.0:2181");
-        assertThat(change.leavingText()).isNull();
+        assertThat(change.request().members())
+                .contains("server.4=zk4:2888:3888:participant;0.0.0.0:2181");
+
         assertThat(change.newcomer()).isPresent();
         assertThat(change.isIn(MEMBERS)).isFalse();
         assertThat(change.isIn(change.next())).isTrue();
@@ -59,13 +59,13 @@ class MembershipChangeTest {
         assertThat(change(Action.DEMOTE, "3").next().voters()).containsExactly(1L, 2L);
     }
 
-    /** Most configurations have clientPort instead, and a request must say it. */
+    /** Curator would use only this server if it got one. */
     @Test
-    void aMemberWithoutAClientPortGetsTheOneInUse() throws IOException {
+    void aMemberWithoutAClientPortKeepsItsLine() throws IOException {
         Membership old =
                 Membership.parse("server.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2:observer");
-        assertThat(change(old, Action.PROMOTE, "3").orElseThrow().joiningText())
-                .isEqualTo("server.3=c:1:2:participant;0.0.0.0:2181");
+        assertThat(change(old, Action.PROMOTE, "3").orElseThrow().request().members())
+                .endsWith("server.3=c:1:2:participant");
     }
 
     @Test
