@@ -165,7 +165,7 @@ class ReferenceLeaderTest {
                 "server 2 listens to learners",
                 PATIENCE,
                 () -> {
-                    network.dialLeader(2);
+                    network.port().dialLeader(2);
                     link[0] = reports.await(Dialed.class).link();
                     return link[0] != null;
                 });
@@ -180,13 +180,13 @@ class ReferenceLeaderTest {
     }
 
     private static void send(QuorumNetwork network, long to, Notification notification) {
-        network.sendVote(to, notification);
-        network.flush();
+        network.port().sendVote(to, notification);
+        network.port().flush();
     }
 
     private static void send(QuorumNetwork network, PeerLink link, QuorumMessage message) {
         link.send(message);
-        network.flush();
+        network.port().flush();
     }
 
     private QuorumNetwork network(long sid, Reports reports) throws IOException {
