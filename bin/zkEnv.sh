@@ -8,9 +8,10 @@
 #   ZOO_LOG_FILE      the log's name in it (zabra.log)
 #   ZOOPIDFILE        where `zkServer.sh start` notes its process (zookeeper_server.pid in dataDir)
 #   JMXPORT           lets JMX in from other machines, by this port; see JMXAUTH, JMXSSL (false) and JMXHOSTNAME
+#   JMXDISABLE        any value but false switches JMXPORT off
 #   ZOO_DATADIR_AUTOCREATE_DISABLE   set, a server makes no directory for its data
 #
-# Files in that directory may set these and JVMFLAGS, SERVER_JVMFLAGS, CLIENT_JVMFLAGS, JAVA_HOME, ZK_SERVER_HEAP and
+# Files in that directory may set these and JVMFLAGS, SERVER_JVMFLAGS, CLIENT_JVMFLAGS, CLASSPATH, JAVA_HOME, ZK_SERVER_HEAP and
 # ZK_CLIENT_HEAP: zookeeper-env.sh, java.env, and environment, where Debian's package has JAVA_OPTS for the server.
 
 ZOOBINDIR=${ZOOBINDIR:-$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")}
@@ -21,18 +22,23 @@ if [ -z "${ZOOCFGDIR:-}" ]; then
         [ ! -d "$ZOOCFGDIR" ] || break
     done
 fi
-if [ -f "$ZOOCFGDIR/environment" ]; then
-    JAVA_OPTS=
-    # shellcheck disable=SC1091
-    . "$ZOOCFGDIR/environment"
-    # They may be older than this JVM.
-    [ -z "$JAVA_OPTS" ] || SERVER_JVMFLAGS="-XX:+IgnoreUnrecognizedVMOptions $JAVA_OPTS ${SERVER_JVMFLAGS:-}"
-fi
-for file in zookeeper-env.sh java.env; do
+# These files were written for a shell without -e, -u and pipefail. Options that they set end with them.
+zabra_options=$SHELLOPTS
+for zabra_file in environment zookeeper-env.sh java.env; do
+    # zkServer.sh runs itself again as another user. A second reading would append each flag twice.
+    [[ -f $ZOOCFGDIR/$zabra_file && -z ${ZABRA_ENV_READ:-} ]] || continue
+    set +eu +o pipefail
+    [ $zabra_file != environment ] || JAVA_OPTS=
     # shellcheck disable=SC1090
-    [ ! -f "$ZOOCFGDIR/$file" ] || . "$ZOOCFGDIR/$file"
+    . "$ZOOCFGDIR/$zabra_file"
+    if [[ $zabra_file == environment && -n ${JAVA_OPTS:-} ]]; then
+        SERVER_JVMFLAGS="-XX:+IgnoreUnrecognizedVMOptions $JAVA_OPTS ${SERVER_JVMFLAGS:-}"
+    fi
 done
-unset file
+for zabra_option in allexport errexit nounset pipefail; do
+    case :$zabra_options: in *:$zabra_option:*) set -o $zabra_option ;; *) set +o $zabra_option ;; esac
+done
+unset zabra_file zabra_option zabra_options ZABRA_ENV_READ
 
 ZOOCFG=${ZOOCFG:-zoo.cfg}
 export ZOOBINDIR ZOOCFGDIR ZOOCFG
@@ -43,8 +49,22 @@ elif [ ! -d "$ZOOKEEPER_PREFIX/conf" ] && [ -d /var/log/zookeeper ]; then
 else
     ZOO_LOG_DIR=$ZOOKEEPER_PREFIX/logs
 fi
-for name in ZOO_LOG_FILE JAVA_HOME JVMFLAGS SERVER_JVMFLAGS CLIENT_JVMFLAGS ZK_SERVER_HEAP ZK_CLIENT_HEAP; do
-    # shellcheck disable=SC2163
-    [ -z "${!name:-}" ] || export "$name"
-done
-unset name
+# The directory for a user's logback.xml, if ZOO_LOG_DIR was not set.
+export ZABRA_DEFAULT_LOG_DIR=${ZABRA_DEFAULT_LOG_DIR:-$ZOO_LOG_DIR}
+export ZOO_LOG_FILE ZOOPIDFILE ZOO_DATADIR_AUTOCREATE_DISABLE JAVA_HOME CLASSPATH ZK_SERVER_HEAP ZK_CLIENT_HEAP
+export JVMFLAGS SERVER_JVMFLAGS CLIENT_JVMFLAGS JMXDISABLE JMXPORT JMXAUTH JMXSSL JMXHOSTNAME
+
+zabra_jmx_enabled() { [ "${JMXDISABLE:-false}" = false ]; }
+
+# Puts all flags into SERVER_JVMFLAGS and CLIENT_JVMFLAGS, in the order of ZooKeeper's scripts. The last one wins.
+zabra_merge_flags() {
+    local jmx=-Dcom.sun.management.jmxremote
+    SERVER_JVMFLAGS=${ZOO_DATADIR_AUTOCREATE_DISABLE:+-Dzookeeper.datadir.autocreate=false }${SERVER_JVMFLAGS:-}
+    SERVER_JVMFLAGS+=${JVMFLAGS:+ $JVMFLAGS}
+    CLIENT_JVMFLAGS+=${JVMFLAGS:+ $JVMFLAGS}
+    JVMFLAGS=
+    if zabra_jmx_enabled && [ -n "${JMXPORT:-}" ]; then
+        SERVER_JVMFLAGS+=" $jmx.port=$JMXPORT $jmx.authenticate=${JMXAUTH:-false} $jmx.ssl=${JMXSSL:-false}"
+        SERVER_JVMFLAGS+=${JMXHOSTNAME:+ -Djava.rmi.server.hostname=$JMXHOSTNAME}
+    fi
+}

@@ -40,24 +40,23 @@ as_owner() {
     owner=$(stat -L -c %U "$data" 2>/dev/null)
     case $owner in '' | root | UNKNOWN) return 0 ;; esac
     echo "Running as $owner, who owns $data" >&2
-    exec setpriv --reuid "$owner" --regid "$(id -g "$owner")" --init-groups "$self" "${given[@]}"
+    ZABRA_ENV_READ=yes exec setpriv --reuid "$owner" --regid "$(id -g "$owner")" --init-groups "$self" "${given[@]}"
 }
 
-# What the variables of zkEnv.sh come to for a server; false where there is no configuration.
+has_config() {
+    [ ! -f "$config" ] || [ ! -r "$config" ] || return 0
+    if [ -e "$config" ]; then
+        echo "User $(id -un) cannot read $config." >&2
+    else
+        echo "There is no $config. Give the path of the file, or make it from zoo_sample.cfg." >&2
+    fi
+    return 1
+}
+
+# A server finds logback.xml, and the files that it includes, in the directory of the configuration.
 prepare() {
-    local flags=
-    if [ ! -f "$config" ]; then
-        echo "There is no $config. Make it from zoo_sample.cfg, and set dataDir in it." >&2
-        return 1
-    fi
-    [ -z "${ZOO_DATADIR_AUTOCREATE_DISABLE:-}" ] || flags=-Dzookeeper.datadir.autocreate=false
-    if [ -n "${JMXPORT:-}" ] && [ -z "${JMXDISABLE:-}" ]; then
-        flags="$flags -Dcom.sun.management.jmxremote.port=$JMXPORT \
-            -Dcom.sun.management.jmxremote.authenticate=${JMXAUTH:-false} \
-            -Dcom.sun.management.jmxremote.ssl=${JMXSSL:-false}"
-        [ -z "${JMXHOSTNAME:-}" ] || flags="$flags -Djava.rmi.server.hostname=$JMXHOSTNAME"
-    fi
-    if [ -n "$flags" ]; then export SERVER_JVMFLAGS="$flags ${SERVER_JVMFLAGS:-}"; fi
+    has_config || return
+    CLASSPATH=$ZOOCFGDIR${CLASSPATH:+:$CLASSPATH}
 }
 
 pid_file() {
@@ -100,8 +99,11 @@ is_open() { timeout 1 bash -c ': <"/dev/tcp/$0/$1"' "$host" "$port" 2>/dev/null;
 
 # The number of the process that the file names, if it runs.
 running() {
-    local pid
-    pid=$(cat "$(pid_file)" 2>/dev/null) && [ -n "$pid" ] && kill -0 "$pid" 2>/dev/null && echo "$pid"
+    local pid said
+    pid=$(cat "$(pid_file)" 2>/dev/null) && [[ $pid =~ ^[[:space:]]*[1-9][0-9]*[[:space:]]*$ ]] || return
+    # Another user's process runs, too.
+    said=$(LC_ALL=C && kill -0 "$pid" 2>&1) || [[ $said == *"not permitted"* ]] || return
+    echo "$pid"
 }
 
 start() {
@@ -156,14 +158,22 @@ start() {
 
 stop() {
     local pid file
+    [ -n "${ZOOPIDFILE:-}" ] || has_config || return
     file=$(pid_file)
     printf 'Stopping zookeeper ... '
+    if [[ $(LC_ALL=C cat "$file" 2>&1) == *"Permission denied" ]]; then
+        echo "FAILED TO STOP: user $(id -un) cannot read $file"
+        return 1
+    fi
     if [ ! -f "$file" ]; then
         echo "no zookeeper to stop (could not find file $file)"
         return 0
     fi
     if pid=$(running); then
-        kill "$pid"
+        if ! kill "$pid" 2>/dev/null; then
+            echo "FAILED TO STOP: user $(id -un) may not stop process $pid"
+            return 1
+        fi
         # It hands over leadership and answers its clients first.
         while kill -0 "$pid" 2>/dev/null; do sleep 0.2; done
     fi
@@ -186,8 +196,9 @@ status() {
     fi
     echo "Client port found: $port. Client address: $host. Client SSL: $ssl."
     if [ $ssl = true ]; then
-        # --tls or ZABRA_TLS names the certificate to show.
-        answer=$("$ZOOBINDIR/zabra" ask srvr --server "$host:$port" 2>/dev/null)
+        # The client flags or ZABRA_TLS name the certificate. The port needs TLS, whatever the flags say.
+        answer=$(CLIENT_JVMFLAGS="$CLIENT_JVMFLAGS -Dzookeeper.client.secure=true" \
+            "$ZOOBINDIR/zabra" ask srvr --server "$host:$port")
     else
         answer=$(srvr "$host" "$port")
     fi
@@ -199,11 +210,12 @@ status() {
 
 case $verb in
     start | start-foreground | stop | restart | status | version | print-cmd)
-        [ -n "${JMXDISABLE:-}" ] || echo "ZooKeeper JMX enabled by default" >&2
+        if zabra_jmx_enabled; then echo "ZooKeeper JMX enabled by default"; else echo "JMX disabled by user request"; fi >&2
         echo "Using config: $config" >&2
         ;;
 esac
 case $verb in start | start-foreground | restart) as_owner ;; esac
+zabra_merge_flags
 case $verb in
     start) prepare && start ;;
     start-foreground)
@@ -211,11 +223,7 @@ case $verb in
         exec "$ZOOBINDIR/zabra" server "$config"
         ;;
     stop) stop ;;
-    restart)
-        prepare || exit
-        stop
-        start
-        ;;
+    restart) prepare && stop && start ;;
     status) status ;;
     version)
         said=$("$ZOOBINDIR/zabra" version) || exit

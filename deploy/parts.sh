@@ -4,8 +4,13 @@
 readonly JAVA_MIN=25
 
 # What the server and the commands need of Java: what jdeps finds, and what is looked up by name, such as naming by
-# logback, and XML for its configuration.
-readonly JAVA_MODULES=java.base,java.logging,java.management,java.naming,java.security.jgss,java.security.sasl,java.xml,jdk.management,jdk.security.auth,jdk.security.jgss,jdk.unsupported
+# logback, XML for its configuration, and DNS by Kerberos to find a KDC.
+readonly JAVA_MODULES=java.base,java.logging,java.management,java.naming,java.security.jgss,java.security.sasl,java.xml,jdk.management,jdk.naming.dns,jdk.security.auth,jdk.security.jgss,jdk.unsupported
+
+# What users' flags and jars need. Agents: java.desktop (java.beans), java.instrument, java.net.http, jdk.httpserver,
+# jdk.jdwp.agent, jdk.net, jdk.zipfs. Log encoders: java.sql, jdk.charsets. The others are for remote JMX, the flight
+# recorder and PKCS #11 key stores.
+readonly USER_MODULES=java.desktop,java.instrument,java.net.http,java.sql,jdk.charsets,jdk.crypto.cryptoki,jdk.httpserver,jdk.jdwp.agent,jdk.jfr,jdk.management.agent,jdk.management.jfr,jdk.naming.rmi,jdk.net,jdk.zipfs
 
 # java_places: prints the directories where JDKs are looked for, as the build does it (CONTRIBUTING.md).
 java_places() {
@@ -90,6 +95,12 @@ java_runtime() {
     # Debian's JDKs bring hundreds of megabytes for debuggers of the JVM itself.
     "$jdk/bin/jlink" --add-modules "$modules" --output "$directory" --vm server --strip-java-debug-attributes \
         --no-header-files --no-man-pages --exclude-files '**.debuginfo' "$@" || return
+    if grep -qE '^JAVA_VERSION="25(\.0\.[0-2])?"' "$directory/release"; then
+        echo "Use JDK 25.0.3 or newer. The G1 of this one can damage compressed snapshots (JDK-8377811)." >&2
+        return 1
+    fi
+    # The native parts of java.desktop are for windows, fonts and sound, and need libraries that a server lacks.
+    rm -f "$directory"/lib/lib{awt*,fontmanager,freetype,javajpeg,jawt,jsound,lcms,mlib_image,splashscreen}.so
     [ ! -f "$jdk/NOTICE" ] || cp "$jdk/NOTICE" "$directory/legal/"
     # Debian's JDKs keep their licence outside the modules.
     [ -s "$directory/legal/java.base/LICENSE" ] ||

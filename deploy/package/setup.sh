@@ -36,7 +36,9 @@ tell_of_takeover() {
     case $(setting dataDir) in
         /tmp/*) echo "zabra: that is a directory for temporary files. Move it, and set dataDir, before it is emptied" ;;
     esac
-    if ! said=$(/usr/lib/zabra/bin/zabra server --check "$conf/zoo.cfg" 2>&1); then
+    # As the service would start: the check runs the environment files.
+    if ! said=$(chroot --userspec=zookeeper / env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin USER=zookeeper \
+        ZOOCFGDIR="$conf" ZOO_LOG_DIR=/var/log/zookeeper /usr/lib/zabra/bin/zabra server --check "$conf/zoo.cfg" 2>&1); then
         echo "zabra: the server will not start with this configuration:"
         echo "$said"
     fi

@@ -9,6 +9,9 @@ files=
 history=
 manifest=
 tags=()
+# Zabra, its libraries, the Java runtime and the C library. Debian's packages have their texts in /usr/share/doc.
+licenses='Apache-2.0 AND BSD-3-Clause AND MIT AND EPL-2.0 AND GPL-2.0-only WITH Classpath-exception-2.0 AND LGPL-2.1-or-later'
+licenses+=${drop_in:+ AND GPL-2.0-only AND GPL-3.0-or-later}
 
 hash() { sha256sum "$1" | cut -d' ' -f1; }
 
@@ -50,7 +53,7 @@ add_image() {
     cat >"$image/config.json" <<CONFIG
 {"architecture":"$arch","os":"linux","created":"1970-01-01T00:00:00Z","config":{$start,"StopSignal":"SIGTERM",\
 "Labels":{"org.opencontainers.image.title":"zabra","org.opencontainers.image.version":"$version",\
-"org.opencontainers.image.licenses":"Apache-2.0",\
+"org.opencontainers.image.licenses":"$licenses",\
 "org.opencontainers.image.description":"A coordination server that replaces Apache ZooKeeper"}},\
 "rootfs":{"type":"layers","diff_ids":[$diffs]},"history":[$history]}
 CONFIG
@@ -63,7 +66,8 @@ CONFIG
 # write_archive FILE: with all images so far.
 write_archive() {
     printf '[%s]\n' "$manifest" >"$image/manifest.json"
-    pack "$image" "$work/archive.tar" 0:0
+    # Some tools do not find ./manifest.json.
+    (cd "$image" && pack . "$work/archive.tar" 0:0 *)
     mkdir -p "$(dirname "$1")"
     mv "$work/archive.tar" "$1"
     printf '%s: %s for %s, %d bytes, %d compressed, sha256 %s\n' "$1" "${tags[*]}" "$arch" "$(stat -c %s "$1")" \

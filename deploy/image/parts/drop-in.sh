@@ -41,7 +41,7 @@ entry_points() {
 
 # add_drop_ins TAG: one image for each that it takes the place of. They differ in what happens where nobody says more.
 add_drop_ins() {
-    local paths='"PATH=/app/bin:/jre/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin","JAVA_HOME=/jre"'
+    local paths='"PATH=/app/bin:/jre/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin","JAVA_HOME=/jre","LANG=C.UTF-8"'
     local ports='"ExposedPorts":{"2181/tcp":{},"2888/tcp":{},"3888/tcp":{},"8080/tcp":{}}'
     add_image "$1-zookeeper" <<CONFIG
 "WorkingDir":"/app","Env":[$paths,"ZOOCFGDIR=/conf"],$ports,"Volumes":{"/data":{},"/datalog":{},"/logs":{}},

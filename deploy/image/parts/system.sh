@@ -32,6 +32,16 @@ lean_system() {
     printf 'hosts: files dns\n' >"$1/etc/nsswitch.conf"
 }
 
+# utf8_locale ROOT: the JVM takes the encoding of its arguments and output from the locale.
+utf8_locale() {
+    [ -d /usr/lib/locale/C.utf8 ] || die "this machine has no /usr/lib/locale/C.utf8, which the image needs"
+    install -d -m 0755 "$1"/usr/{,lib,lib/locale}
+    cp -rL /usr/lib/locale/C.utf8 "$1/usr/lib/locale/"
+    readable "$1/usr/lib/locale"
+    # Manifests that were written for other images name this one.
+    ln -s C.utf8 "$1/usr/lib/locale/en_US.utf8"
+}
+
 # system_licenses ROOT: the licences of the libraries that lean_system took, from the places of Debian or Red Hat.
 system_licenses() {
     local text texts=(doc/libc6/copyright common-licenses/LGPL-2.1 licenses/glibc) target=$1/app/licenses/system

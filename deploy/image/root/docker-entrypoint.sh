@@ -57,6 +57,7 @@ write_myid "$data" "${ZOO_MY_ID:-1}"
 
 # The log goes to the console, and into files only where log4j was told so: INFO,ROLLINGFILE
 unset ZOO_LOG_DIR
+export ZABRA_DEFAULT_LOG_DIR=$server_log
 if [ -n "${ZOO_LOG4J_PROP:-}" ]; then
     log_level "${ZOO_LOG4J_PROP%%,*}"
     case $ZOO_LOG4J_PROP in *ROLLINGFILE*) export ZOO_LOG_DIR=$server_log ;; esac

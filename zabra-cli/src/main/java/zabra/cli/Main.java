@@ -9,6 +9,9 @@ import zabra.cli.terminal.TerminalWriter;
 
 /** Where the process begins. */
 public final class Main {
+    /** The JVM puts this character in the place of bytes that it cannot decode. */
+    private static final int UNDECODED = 0xFFFD;
+
     private Main() {}
 
     /** Ends the process with the subcommand's exit code. */
@@ -32,6 +35,17 @@ public final class Main {
      * @return the exit code
      */
     static int execute(PrintWriter out, PrintWriter err, boolean terminal, String... args) {
+        for (int i = 0; i < args.length; i++) {
+            if (args[i].indexOf(UNDECODED) >= 0) {
+                err.println(
+                        "zabra: argument "
+                                + (i + 1)
+                                + " is not valid "
+                                + System.getProperty("native.encoding")
+                                + ", the encoding of the locale. For UTF-8, set LC_ALL=C.UTF-8.");
+                return ExitCode.INVALID;
+            }
+        }
         if (args.length == 2 && args[0].equals("server") && isFile(args[1])) {
             return ForegroundServer.run(Path.of(args[1]), List.of(), false, err);
         }

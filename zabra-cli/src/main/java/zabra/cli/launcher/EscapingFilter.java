@@ -2,12 +2,9 @@ package zabra.cli.launcher;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.IThrowableProxy;
-import ch.qos.logback.classic.spi.LoggerContextListener;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.classic.spi.StackTraceElementProxy;
-import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.spi.FilterReply;
 import java.util.Arrays;
 import org.slf4j.Marker;
@@ -19,15 +16,7 @@ import zabra.server.audit.AuditLog;
  * statement has to know which of its values come from a client, and the rule also holds with an
  * operator's {@code logback.xml}. Any thread.
  */
-final class EscapingFilter extends TurboFilter implements LoggerContextListener {
-    private EscapingFilter() {}
-
-    static void install(LoggerContext context) {
-        EscapingFilter filter = new EscapingFilter();
-        context.addListener(filter);
-        filter.onReset(context);
-    }
-
+final class EscapingFilter extends PermanentFilter {
     @Override
     public FilterReply decide(
             Marker marker,
@@ -86,25 +75,4 @@ final class EscapingFilter extends TurboFilter implements LoggerContextListener 
         }
         return copy;
     }
-
-    /** Logback removes all filters when it reads a changed {@code logback.xml}. */
-    @Override
-    public void onReset(LoggerContext context) {
-        start();
-        context.addTurboFilter(this);
-    }
-
-    @Override
-    public boolean isResetResistant() {
-        return true;
-    }
-
-    @Override
-    public void onStart(LoggerContext context) {}
-
-    @Override
-    public void onStop(LoggerContext context) {}
-
-    @Override
-    public void onLevelChange(Logger logger, Level level) {}
 }

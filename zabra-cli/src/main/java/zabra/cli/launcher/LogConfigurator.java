@@ -36,8 +36,15 @@ public final class LogConfigurator extends DefaultJoranConfigurator {
 
     @Override
     public ExecutionStatus configure(LoggerContext context) {
-        EscapingFilter.install(context);
-        if (performMultiStepConfigurationFileSearch(false) != null) {
+        // A check has the server's settings, but must not create or roll the server's files.
+        boolean consoleOnly = Boolean.parseBoolean(setting("zabra.log.consoleOnly", ""));
+        boolean custom = !consoleOnly && performMultiStepConfigurationFileSearch(false) != null;
+        String myid = setting("zabra.myid", "");
+        if (custom && !myid.isEmpty()) {
+            new MyidFilter(myid).install(context);
+        }
+        new EscapingFilter().install(context);
+        if (custom) {
             return super.configure(context);
         }
         // Logback would tell the console about itself.
@@ -49,7 +56,7 @@ public final class LogConfigurator extends DefaultJoranConfigurator {
         start.setAdditive(false);
         root.addAppender(console());
         String directory = setting(DIRECTORY, "");
-        if (!directory.isEmpty()) {
+        if (!consoleOnly && !directory.isEmpty()) {
             OutputStreamAppender<ILoggingEvent> file =
                     file(directory + "/" + setting("ZOO_LOG_FILE", "zabra.log"));
             root.addAppender(file);

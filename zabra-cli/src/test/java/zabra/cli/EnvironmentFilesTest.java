@@ -1,0 +1,202 @@
+package zabra.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The scripts, with environment files that were written for ZooKeeper. */
+final class EnvironmentFilesTest {
+    private static final String START = "bin/zkServer.sh start-foreground";
+    private static final String CHECK = "bin/zabra server --check conf/zoo.cfg";
+
+    /**
+     * Prints its arguments. The real JVM answers questions about flags, and runs if REAL is set.
+     */
+    private static final String JAVA =
+            """
+            #!/bin/sh
+            case "$REAL $*" in yes* | *-Xlast-flag*) exec "$JDK/bin/java" "$@" ;; esac
+            echo "java $*"
+            """;
+
+    @TempDir private Path home;
+
+    private record Outcome(int code, String said) {}
+
+    @BeforeEach
+    void install() throws IOException {
+        for (String each : List.of("bin", "conf", "lib", "native", "jre/bin")) {
+            Files.createDirectories(home.resolve(each));
+        }
+        for (String each : List.of("zabra", "zkCli.sh", "zkEnv.sh", "zkServer.sh")) {
+            Files.copy(Path.of("../bin", each), home.resolve("bin").resolve(each));
+        }
+        write("jre/release", "JAVA_VERSION=\"25.0.3\"");
+        write("conf/zoo.cfg", "dataDir=" + home + "/data\nclientPort=2181");
+        assertThat(write("jre/bin/java", JAVA).toFile().setExecutable(true)).isTrue();
+    }
+
+    private Path write(String name, String text) throws IOException {
+        return Files.writeString(home.resolve(name), text + "\n");
+    }
+
+    private Outcome run(String command) throws Exception {
+        ProcessBuilder builder =
+                new ProcessBuilder("bash", "-c", command)
+                        .directory(home.toFile())
+                        .redirectErrorStream(true);
+        builder.environment().clear();
+        builder.environment().put("PATH", "/usr/bin:/bin");
+        builder.environment().put("JDK", System.getProperty("java.home"));
+        builder.environment().put("JARS", System.getProperty("java.class.path"));
+        Process process = builder.start();
+        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        return new Outcome(process.waitFor(), said);
+    }
+
+    private Outcome runWithRealJava(String command) throws Exception {
+        return run("REAL=yes CLASSPATH=$JARS " + command);
+    }
+
+    private String javaCommand(String command) throws Exception {
+        Outcome outcome = run(command);
+        assertThat(outcome.code()).as(outcome.said()).isZero();
+        return outcome.said().lines().toList().getLast();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    JVMFLAGS="$JVMFLAGS -Xmx1g"                          | -Xmx1g
+                    export CLASSPATH=$CLASSPATH:/more/*                  | /lib/\\*:.*/more/\\*
+                    CLASSPATH=/more.jar                                  | /lib/\\*:.*/more.jar
+                    JVMFLAGS=-Da; [ -f /no/such ] && . /no/such          | -Da
+                    false; no-such-command; JVMFLAGS=-Da                 | -Da
+                    set -eu; file=x; home=x; JVMFLAGS=-Da                | -Da
+                    JVMFLAGS=-Db SERVER_JVMFLAGS=-Da CLIENT_JVMFLAGS=-Da | -Da -Db
+                    JVMFLAGS=-Djava.library.path=/mine                   | /native:/mine
+                    """)
+    void serverShellAndChecksGetTheSameSettings(String line, String expected) throws Exception {
+        write("conf/zookeeper-env.sh", line);
+        for (String command :
+                List.of(START, CHECK, "bin/zkCli.sh", "bin/zabra check conf/zoo.cfg")) {
+            assertThat(javaCommand(command)).as(command).containsPattern(expected);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', true", "false, true", "true, false", "no, false"})
+    void jmxStaysOnIfItsSwitchIsEmptyOrFalse(String value, boolean on) throws Exception {
+        write("conf/java.env", "JMXPORT=9 JMXDISABLE=" + value);
+        assertThat(javaCommand(START).contains("jmxremote.port=9")).isEqualTo(on);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "-XX:-UseBiasedLocking",
+                "-XX:+UseConcMarkSweepGC",
+                "-XX:MaxPermSize=1g",
+                "-Xincgc",
+                "-d64"
+            })
+    void aFlagOfAnOlderJavaIsNamedAndLeftOut(String flag) throws Exception {
+        write("conf/java.env", "JVMFLAGS='" + flag + " -XX:MaxGCPauseMillis=9'");
+        assertThat(run(START).said()).contains("no effect: " + flag + "\n");
+        assertThat(javaCommand(START)).contains("+UseG1GC", "PauseMillis=9").doesNotContain(flag);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    exit 0                                         | ends the script
+                    JVMFLAGS=-javaagent:none.jar=7071              | cannot read none.jar
+                    JVMFLAGS=-javaagent:jre/release=7071:none.yaml | cannot read none.yaml
+                    JVMFLAGS=-Xloggc:none/gc.log                   | cannot write none/gc.log
+                    JVMFLAGS=-Xlog:gc*:file=none/gc.log:time       | cannot write none/gc.log
+                    JMXPORT=many                                   | no port
+                    JMXPORT=9 JMXAUTH=true                         | Password file
+                    ZK_SERVER_HEAP=1g                              | Invalid maximum heap size
+                    """)
+    void theCheckFailsIfTheFileWouldEndTheStart(String line, String reason) throws Exception {
+        write("conf/java.env", line);
+        Outcome outcome = runWithRealJava(CHECK);
+        assertThat(outcome.said()).contains(reason);
+        assertThat(outcome.code()).isNotZero();
+    }
+
+    @Test
+    void theCheckTakesNoPortOrFileOfTheRunningServer() throws Exception {
+        write("conf/java.env", "JMXPORT=9 JVMFLAGS='-javaagent:jre/release -Xloggc:gc.log'");
+        assertThat(javaCommand(CHECK)).doesNotContain("port=", "javaagent", "gc.log");
+    }
+
+    @Test
+    void aLogbackFileGetsZooKeepersProperties() throws Exception {
+        write("conf/java.env", "ZOO_LOG_DIR=$PWD/'my logs' ZOO_LOG_FILE=zk.log");
+        write(
+                "conf/logback.xml",
+                """
+                <configuration>
+                  <appender name="F" class="ch.qos.logback.core.FileAppender">
+                    <File>${zookeeper.log.dir}/${zookeeper.log.file}</File>
+                    <encoder><pattern>[myid:%X{myid}] %m%n</pattern></encoder>
+                  </appender>
+                  <root level="INFO"><appender-ref ref="F"/></root>
+                </configuration>
+                """);
+        write("myid", "2");
+        // The server logs, and then ends because it cannot make this dataLogDir.
+        write(
+                "conf/zoo.cfg",
+                """
+                dataDir=.
+                dataLogDir=myid/log
+                clientPort=2181
+                initLimit=5
+                syncLimit=2
+                server.1=127.0.0.1:1:2
+                server.2=127.0.0.1:3:4
+                """);
+        Outcome outcome = runWithRealJava(START);
+        assertThat(home.resolve("my logs/zk.log"))
+                .as(outcome.said())
+                .content()
+                .contains("[myid:2] Zabra");
+    }
+
+    @Test
+    void anArgumentThatJavaCannotDecodeIsRefused() throws Exception {
+        Outcome outcome = runWithRealJava("bin/zabra version $'Z\\xfcrich'");
+        assertThat(outcome.said()).contains("argument 2 is not valid");
+        assertThat(outcome.code()).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"25, true", "25.0.2, true", "25.0.3, false", "25.0.10, false"})
+    void aJavaWithTheFaultyCollectorIsNamed(String version, boolean named) throws Exception {
+        write("jre/release", "JAVA_VERSION=\"" + version + "\"");
+        assertThat(run(START).said().contains("JDK-8377811")).isEqualTo(named);
+    }
+
+    @Test
+    void stopFailsWithoutItsConfiguration() throws Exception {
+        Outcome outcome = run("bin/zkServer.sh stop other.cfg");
+        assertThat(outcome.said()).contains("There is no ");
+        assertThat(outcome.code()).isOne();
+    }
+}
