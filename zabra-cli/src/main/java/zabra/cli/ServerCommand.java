@@ -22,6 +22,7 @@ import zabra.cli.launcher.ForegroundServer;
 import zabra.network.tls.Certificates;
 import zabra.network.tls.TlsException;
 import zabra.server.PeerLimits;
+import zabra.server.config.ConfigReader;
 import zabra.server.config.LoadedConfig;
 import zabra.server.config.ServerConfig;
 import zabra.server.ensemble.StoredMembership;
@@ -93,7 +94,13 @@ final class ServerCommand implements Callable<Integer> {
         if (!check) {
             return ForegroundServer.run(file, overrides, untilEof, err);
         }
-        LoadedConfig loaded = ForegroundServer.read(file, overrides, err, new ArrayList<>());
+        LoadedConfig loaded =
+                ForegroundServer.read(
+                        ConfigReader.ofThisProcess().strict(),
+                        file,
+                        overrides,
+                        err,
+                        new ArrayList<>());
         return loaded == null ? ExitCode.INVALID : report(loaded);
     }
 

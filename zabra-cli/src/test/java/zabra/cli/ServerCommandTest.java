@@ -29,7 +29,7 @@ class ServerCommandTest {
 
     @Test
     void everyMistakeOfAConfigurationIsNamed() throws IOException {
-        Path file = config("dataDir=/d\ntickTme=5\nclientPort=x\n");
+        Path file = config("dataDir=/d\ntickTme=5\nclientPort=x\nconfig.strict=true\n");
         Run run = Run.of("server", file.toString());
         assertThat(run.code()).isEqualTo(ExitCode.INVALID);
         assertThat(run.out()).isEmpty();
@@ -38,8 +38,8 @@ class ServerCommandTest {
                         "Invalid config, exiting abnormally",
                         "  "
                                 + file
-                                + ":2: unknown key tickTme; did you mean tickTime? ZooKeeper"
-                                + " ignores it: remove the line to keep the present behaviour",
+                                + ":2: unknown key tickTme; did you mean tickTime? It has no"
+                                + " effect: correct or remove it",
                         "  "
                                 + file
                                 + ":3: clientPort=x: For input string: \"x\"; expected a whole"
@@ -203,5 +203,16 @@ class ServerCommandTest {
 
         Files.writeString(stored, "server.1=x:1:2\nserver.2=y:1:2");
         assertThat(Run.of("server", "--check", file.toString()).code()).isEqualTo(ExitCode.INVALID);
+    }
+
+    @Test
+    void checkRefusesAnUnknownKey() throws IOException {
+        Run run =
+                Run.of(
+                        "server",
+                        "--check",
+                        config("dataDir=" + directory + "\nvendor=1\n").toString());
+        assertThat(run.code()).isEqualTo(ExitCode.INVALID);
+        assertThat(run.err()).contains("unknown key vendor");
     }
 }

@@ -37,6 +37,7 @@ import zabra.server.metrics.LiveServerStatus;
 import zabra.server.ports.AuthProviders;
 import zabra.server.ports.ClientPorts;
 import zabra.server.ports.HttpPorts;
+import zabra.server.ports.ServerLogins;
 import zabra.server.run.Fatal;
 import zabra.server.run.HeapMonitor;
 import zabra.server.run.ReplicaThread;
@@ -98,6 +99,8 @@ public final class ZabraServer implements AutoCloseable {
         pages = new HttpPorts(configured, certificates, fatal);
         parts.push(pages);
         pages.open();
+        ServerLogins logins = ServerLogins.read(configured);
+        logins.clients().ifPresent(_ -> events.audit().loggedIn());
         config = claimDirectories(configured);
         disks = new ServerStorage(config, environment.disks(), events, fatal);
         parts.push(disks::stopSnapshots);
@@ -115,6 +118,7 @@ public final class ZabraServer implements AutoCloseable {
                             lock,
                             events,
                             certificates,
+                            logins.servers(),
                             clock,
                             fatal);
         } else {
@@ -137,7 +141,7 @@ public final class ZabraServer implements AutoCloseable {
                         peer.budget()::storedBytes);
         status = new LiveServerStatus(config, peer, clock, events, disks.stats(), heap);
         FourLetterWords words = new FourLetterWords(status, config);
-        SaslServers sasl = AuthProviders.sasl(config.auth());
+        SaslServers sasl = logins.clients().orElse(null);
         listener = new ClientListener(loops, config.connections(), words, x509, sasl);
         parts.push(listener::stop);
         ports = new ClientPorts(config.clientPort(), config.tls(), certificates);

@@ -21,7 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import zabra.network.client.ClientPortOptions;
+import zabra.protocol.Acl;
 import zabra.protocol.ErrorCode;
+import zabra.protocol.OpCode;
 import zabra.server.config.ConfigReader;
 import zabra.server.config.ServerConfig;
 
@@ -236,6 +238,58 @@ final class AdminServerTest {
                     .isEqualTo(403);
             assertThat(ask(server, "GET", "/snapshot", SUPER, new byte[0]).statusCode())
                     .isEqualTo(200);
+        }
+    }
+
+    @Test
+    void shedsConnections() throws Exception {
+        try (ZabraServer server = ZabraServer.start(open(config()));
+                WireClient client = WireClient.open(server.clientPort())) {
+            assertThat(shed(server, "", "100").statusCode()).isEqualTo(401);
+            for (String wrong : List.of("101", "-1", "\"x\"", "")) {
+                assertThat(shed(server, SUPER, wrong).statusCode()).isEqualTo(400);
+            }
+            assertThat(text(ask(server, "OPTIONS", "/shed", SUPER, new byte[0]))).isEmpty();
+            assertThat(text(shed(server, SUPER, "0"))).contains("\"connections_shed\" : 0");
+            assertThat(client.exists("/")).isZero();
+            assertThat(text(shed(server, SUPER, "100")))
+                    .contains("\"connections_shed\" : 1", "\"percentage_requested\" : 100");
+            assertThat(client.readAll()).isEmpty();
+        }
+    }
+
+    private static HttpResponse<byte[]> shed(ZabraServer server, String user, String percentage)
+            throws Exception {
+        return ask(
+                server,
+                "POST",
+                "/shed",
+                user,
+                ("{\"percentage\":" + percentage + "}").getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Test
+    void countsOperationsAndTtlZnodes() throws Exception {
+        try (ZabraServer server = ZabraServer.start(open(config("extendedTypesEnabled=true")));
+                WireClient client = WireClient.open(server.clientPort())) {
+            client.create("/plain", 0);
+            client.call(
+                    OpCode.CREATE_TTL,
+                    out -> {
+                        out.writeString("/ttl").writeBuffer(new byte[0]);
+                        Acl.writeList(out, Acl.OPEN);
+                        out.writeInt(5).writeLong(60_000);
+                    });
+            for (String path : List.of("/plain", "/ttl")) {
+                client.call(OpCode.DELETE, out -> out.writeString(path).writeInt(-1));
+            }
+            assertThat(get(server, "/monitor"))
+                    .contains(
+                            "\"op_count_create\" : 2,",
+                            "\"op_count_total\" : 5,",
+                            "\"ttl_node_created_count\" : 1,",
+                            "\"ttl_node_deleted_count\" : 1,");
+            assertThat(get(server, "/environment")).contains("os.memory.max", "jvm.memory.max");
         }
     }
 }

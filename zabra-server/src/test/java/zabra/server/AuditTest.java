@@ -6,15 +6,17 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 import zabra.network.client.ClientPortOptions;
 import zabra.protocol.OpCode;
-import zabra.server.config.MonitorConfig;
-import zabra.server.config.PauseConfig;
+import zabra.server.config.ConfigReader;
 import zabra.server.config.ServerConfig;
 
 /** The audit log of a whole server in this process. */
@@ -32,9 +34,21 @@ final class AuditTest {
         logger.setLevel(Level.INFO);
         logger.setAdditive(false);
         logger.addAppender(lines);
+        Path jaas =
+                Files.writeString(
+                        directory.resolve("jaas.conf"), "Server { Digest required user_a=b; };");
         ServerConfig config =
-                ServerConfig.standalone(directory, ClientPortOptions.ANY_FREE)
-                        .withMonitor(new MonitorConfig(true, PauseConfig.OFF));
+                ConfigReader.of(Map.of(), new Properties())
+                        .read(
+                                null,
+                                List.of(
+                                        "dataDir=" + directory,
+                                        "audit.enable=true",
+                                        "admin.enableServer=false",
+                                        "java.security.auth.login.config=" + jaas))
+                        .config()
+                        .withClientPort(
+                                new ClientPortOptions(ClientPortOptions.ANY_FREE, "127.0.0.1", -1));
         try (ZabraServer server = ZabraServer.start(config);
                 WireClient client = WireClient.open(server.clientPort())) {
             client.create("/a", 0);
@@ -52,6 +66,7 @@ final class AuditTest {
         String own = "user=" + System.getProperty("user.name") + "\toperation=";
         List<String> expected =
                 List.of(
+                        own + "login\tresult=success",
                         own + "serverStart\tresult=success",
                         mine + "create\tznode=/a\tznode_type=persistent\tresult=success",
                         mine + "create\tznode=/a\tznode_type=persistent\tresult=failure",
@@ -68,6 +83,6 @@ final class AuditTest {
         for (int i = 0; i < expected.size(); i++) {
             assertThat(lines.list.get(i).getMessage()).matches(expected.get(i));
         }
-        assertThat(lines.list.get(2).getLevel()).isEqualTo(Level.ERROR);
+        assertThat(lines.list.get(3).getLevel()).isEqualTo(Level.ERROR);
     }
 }

@@ -60,6 +60,7 @@ final class HttpPortsTest {
             assertThat(metrics.body())
                     .contains("\n# TYPE znode_count gauge\nznode_count 5.0\n")
                     .contains("\nis_serving 1.0\n")
+                    .contains("\n# TYPE op_count_total counter\nop_count_total 0.0\n")
                     .contains("\n# TYPE heap_in_use_ratio gauge\nheap_in_use_ratio 0.")
                     .contains("\n# TYPE heap_refuses_growth gauge\nheap_refuses_growth 0.0\n")
                     .contains("\n# TYPE fsynctime summary\nfsynctime{quantile=\"0.5\"} ")

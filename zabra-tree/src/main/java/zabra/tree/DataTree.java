@@ -39,6 +39,8 @@ public final class DataTree {
     private final Map<Long, Integer> sessionsView = Collections.unmodifiableMap(sessions);
     private final Quotas quotas = new CurrentQuotas();
     private TreeState state;
+    private long ttlCreated;
+    private long ttlDeleted;
     private long incarnation;
     private boolean unloaded;
     private long digestBeforeUnload;
@@ -233,18 +235,24 @@ public final class DataTree {
                             zxid,
                             time,
                             listener);
-            case Txn.CreateTtl t ->
-                    state.create(
-                            t.path(),
-                            t.data(),
-                            t.acl(),
-                            ttlOwner(t.ttlMillis()),
-                            t.parentCversion(),
-                            false,
-                            zxid,
-                            time,
-                            listener);
-            case Txn.Delete t -> state.delete(t.path(), zxid, listener);
+            case Txn.CreateTtl t -> {
+                ttlCreated++;
+                state.create(
+                        t.path(),
+                        t.data(),
+                        t.acl(),
+                        ttlOwner(t.ttlMillis()),
+                        t.parentCversion(),
+                        false,
+                        zxid,
+                        time,
+                        listener);
+            }
+            case Txn.Delete t -> {
+                int before = state.owners.ttlCount();
+                state.delete(t.path(), zxid, listener);
+                ttlDeleted += before - state.owners.ttlCount();
+            }
             case Txn.SetData t ->
                     state.setData(t.path(), t.data(), t.version(), zxid, time, listener);
             case Txn.SetAcl t -> state.setAcl(t.path(), t.acl(), t.version());
@@ -310,6 +318,16 @@ public final class DataTree {
     /** All znodes, the root once. */
     public int znodeCount() {
         return state.store.znodeCount();
+    }
+
+    /** How many TTL znodes the applied transactions have created. */
+    public long ttlCreatedCount() {
+        return ttlCreated;
+    }
+
+    /** How many they have deleted. */
+    public long ttlDeletedCount() {
+        return ttlDeleted;
     }
 
     public int ephemeralCount() {

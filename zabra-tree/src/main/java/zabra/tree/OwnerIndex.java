@@ -66,6 +66,10 @@ final class OwnerIndex {
         return heapBytes;
     }
 
+    int ttlCount() {
+        return ttlNodes.size();
+    }
+
     int ephemeralCount() {
         return ephemeralCount;
     }

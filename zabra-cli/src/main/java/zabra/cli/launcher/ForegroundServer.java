@@ -55,7 +55,7 @@ public final class ForegroundServer {
             boolean untilEof,
             PrintWriter err) {
         List<String> problems = new ArrayList<>();
-        LoadedConfig loaded = read(file, overrides, err, problems);
+        LoadedConfig loaded = read(ConfigReader.ofThisProcess(), file, overrides, err, problems);
         if (loaded == null) {
             if (settleLog(file).isEmpty()) {
                 problems.forEach(LoggerFactory.getLogger(LogConfigurator.START_LOGGER)::error);
@@ -90,9 +90,13 @@ public final class ForegroundServer {
      * @param problems also receives the errors
      */
     public static LoadedConfig read(
-            Path file, List<String> overrides, PrintWriter err, List<String> problems) {
+            ConfigReader reader,
+            Path file,
+            List<String> overrides,
+            PrintWriter err,
+            List<String> problems) {
         try {
-            return ConfigReader.ofThisProcess().read(file, overrides);
+            return reader.read(file, overrides);
         } catch (ConfigException e) {
             err.println("Invalid config, exiting abnormally");
             e.problems().forEach(problem -> err.println("  " + problem));

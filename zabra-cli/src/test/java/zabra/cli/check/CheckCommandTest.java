@@ -123,7 +123,8 @@ class CheckCommandTest {
                         "clientPort=2181",
                         "autopurge.snapRetainCont=3",
                         "electionAlg=1",
-                        "flushDelay=5");
+                        "flushDelay=5",
+                        "config.strict=true");
         assertThat(check("--offline", file)).isEqualTo(1);
         assertThat(out.toString())
                 .contains("IN THE WAY  line 3: unknown key autopurge.snapRetainCont; did you mean")
@@ -135,7 +136,12 @@ class CheckCommandTest {
     /** What is only refused by strictness does not hide what is behind it. */
     @Test
     void aTypoDoesNotHideTheData() throws IOException {
-        Path file = config("dataDir=" + directory.resolve("new"), "clientPort=2181", "tickTme=5");
+        Path file =
+                config(
+                        "dataDir=" + directory.resolve("new"),
+                        "clientPort=2181",
+                        "tickTme=5",
+                        "config.strict=true");
         assertThat(check("--offline", file)).isEqualTo(1);
         assertThat(out.toString())
                 .contains("line 3: unknown key tickTme; did you mean tickTime?")

@@ -91,7 +91,8 @@ public final class EventLoops {
 
     /** Turns off Netty's leak detection in the whole JVM. Only the launcher may call this. */
     public static void disableLeakDetection() {
-        if (System.getProperty("io.netty.leakDetection.level") == null) {
+        if (System.getProperty("io.netty.leakDetection.level") == null
+                && System.getProperty("io.netty.leakDetectionLevel") == null) {
             // Leak detection records the stack of one buffer in a hundred. Switch it on to search
             // for a leak.
             ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.DISABLED);

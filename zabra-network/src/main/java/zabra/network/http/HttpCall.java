@@ -8,7 +8,7 @@ import java.util.Optional;
 /**
  * One request for a page. It belongs to the thread that answers.
  *
- * @param method as sent: {@code GET}, {@code HEAD} or {@code POST}
+ * @param method as sent: {@code GET}, {@code HEAD}, {@code OPTIONS} or {@code POST}
  * @param path without the query
  * @param parameters of the query; of several with one name the first
  * @param headers by their names in small letters; of several with one name the first

@@ -70,6 +70,16 @@ public final class HttpClient {
         connection.setConnectTimeout(limits.connectMillis());
         connection.setReadTimeout(limits.readMillis());
         headers.forEach(connection::setRequestProperty);
+        // Each request has its own socket factory, so the JDK could not reuse the connection.
+        connection.setRequestProperty("Connection", "close");
+        try {
+            return read(connection, limits);
+        } finally {
+            connection.disconnect();
+        }
+    }
+
+    private static HttpAnswer read(HttpURLConnection connection, Limits limits) throws IOException {
         int status = connection.getResponseCode();
         boolean good = status < HttpURLConnection.HTTP_BAD_REQUEST;
         try (InputStream body = good ? connection.getInputStream() : connection.getErrorStream()) {

@@ -119,17 +119,26 @@ final class HttpExchange extends ChannelInboundHandlerAdapter {
     }
 
     private void handle(ChannelHandlerContext ctx, HttpRequest request) {
+        boolean options = request.method().equals(HttpMethod.OPTIONS);
         boolean head = request.method().equals(HttpMethod.HEAD);
         if (request.decoderResult().isFailure()) {
             send(ctx, HttpAnswer.of(400, "This is not an HTTP request.\n"), false, "");
             return;
         }
-        QueryStringDecoder uri = new QueryStringDecoder(request.uri());
-        HttpPage page = find(request.uri());
+        String target = request.uri().replaceFirst("(?i)^https?://[^/?]*", "");
+        QueryStringDecoder uri = new QueryStringDecoder(target);
+        if (!isDecodable(uri)) {
+            send(ctx, HttpAnswer.of(400, "The URL has an invalid escape.\n"), head, "");
+            return;
+        }
+        HttpPage page = find(target);
         boolean posts = page != null && page.takesPost();
         boolean post = posts && request.method().equals(HttpMethod.POST);
-        if (!post && !head && !request.method().equals(HttpMethod.GET)) {
-            String allowed = posts ? READING + ", POST" : READING;
+        String allowed = posts ? READING + ", POST" : READING;
+        if (options && posts) {
+            // OPTIONS runs no command. Other pages answer it like GET, for load balancers.
+            send(ctx, HttpAnswer.ok(""), false, allowed);
+        } else if (!post && !head && !options && !request.method().equals(HttpMethod.GET)) {
             String text = "Only " + allowed.replace(", ", " and ") + " are answered.\n";
             send(ctx, HttpAnswer.of(405, text), head, allowed);
         } else if (page == null) {
@@ -161,6 +170,16 @@ final class HttpExchange extends ChannelInboundHandlerAdapter {
                 channel.read();
             }
         };
+    }
+
+    private static boolean isDecodable(QueryStringDecoder uri) {
+        try {
+            uri.path();
+            uri.parameters();
+            return true;
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
     }
 
     private HttpPage find(String uri) {

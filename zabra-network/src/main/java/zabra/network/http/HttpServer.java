@@ -118,8 +118,10 @@ public final class HttpServer implements AutoCloseable {
     }
 
     private HttpServerCodec codec() {
+        // Lines may end with LF alone. No request can be smuggled in: a connection carries one.
         return new HttpServerCodec(
                 new HttpDecoderConfig()
+                        .setStrictLineParsing(false)
                         .setMaxInitialLineLength(limits.lineBytesMax())
                         .setMaxHeaderSize(limits.headerBytesMax()));
     }

@@ -34,7 +34,7 @@ record JaasSection(String name, Configuration file, List<AppConfigurationEntry> 
      * @throws IOException where it cannot be read, or is no JAAS file
      */
     static JaasSection read(Path path, String name) throws IOException {
-        if (!Files.isReadable(path)) {
+        if (!Files.isReadable(path) || Files.isDirectory(path)) {
             throw new IOException("the JAAS file " + path + " cannot be read");
         }
         try {
@@ -42,7 +42,7 @@ record JaasSection(String name, Configuration file, List<AppConfigurationEntry> 
                     Configuration.getInstance("JavaLoginConfig", new URIParameter(path.toUri()));
             AppConfigurationEntry[] entries = file.getAppConfigurationEntry(name);
             return entries == null ? null : new JaasSection(name, file, Arrays.asList(entries));
-        } catch (NoSuchAlgorithmException | IllegalArgumentException | SecurityException e) {
+        } catch (NoSuchAlgorithmException | RuntimeException e) {
             throw invalid(path, e.getCause() == null ? e : e.getCause());
         }
     }
@@ -107,14 +107,14 @@ record JaasSection(String name, Configuration file, List<AppConfigurationEntry> 
         return users;
     }
 
-    /** To be thrown where {@link #users} is empty. */
-    IOException namesNoUser(Path file) {
-        return new IOException(
-                "the JAAS file "
-                        + file
-                        + ": section "
-                        + name
-                        + " names no user; expected options such as user_bob=\"PASSWORD\"");
+    /** The message for a section without {@link #users}. */
+    String namesNoUser(Path file) {
+        return "the JAAS file "
+                + file
+                + ": section "
+                + name
+                + " names no user, so nobody can log in; expected options such as"
+                + " user_bob=\"PASSWORD\"";
     }
 
     /** Without passwords. */

@@ -45,7 +45,7 @@ final class KerberosLogin {
             return new KerberosLogin(section, logIn(section));
         } catch (LoginException e) {
             if (!(e.getCause() instanceof IOException)) {
-                throw new IOException(refusal(section, e), e);
+                throw new KerberosRefusedException(refusal(section, e), e);
             }
             LOG.warn(
                     "No Kerberos KDC answers ({}), so the key of section {} in the JAAS file has"
@@ -67,7 +67,7 @@ final class KerberosLogin {
         try {
             return logIn(section.with("isInitiator", "false"));
         } catch (LoginException e) {
-            throw new IOException(refusal(section, e), e);
+            throw new KerberosRefusedException(refusal(section, e), e);
         }
     }
 

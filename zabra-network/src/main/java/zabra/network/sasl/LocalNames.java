@@ -19,8 +19,8 @@ public final class LocalNames {
 
     private static final Pattern RULE =
             Pattern.compile(
-                    "\\s*(?:(DEFAULT)|RULE:\\[([12]):([^\\]]*)\\](?:\\(([^)]*)\\))?"
-                            + "(?:s/([^/]*)/([^/]*)/(g)?)?(?:/(L))?)(?=\\s|$)");
+                    "\\s*(?:(DEFAULT)|RULE:\\[([1-9]):([^\\]]*)\\](?:\\(([^)]*)\\))?"
+                            + "(?:s/([^/]*)/([^/]*)/(g)?)?(?:/(L))?)(?=\\s|$|RULE:|DEFAULT)");
     private static final Pattern PLACEHOLDER = Pattern.compile("\\$(\\d)");
 
     private final List<Rule> rules;
@@ -45,7 +45,7 @@ public final class LocalNames {
             boolean lowerCase) {}
 
     /**
-     * Reads rules with white space between them.
+     * Reads rules, with or without white space between them.
      *
      * @throws IllegalArgumentException names the rule that cannot be read
      */

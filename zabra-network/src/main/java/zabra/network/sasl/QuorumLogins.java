@@ -68,6 +68,11 @@ public final class QuorumLogins {
         return new QuorumLogins(options, hosts, acceptor, SaslLogin.of(learner, DIGEST));
     }
 
+    /** The same logins for the servers on these hosts. */
+    public QuorumLogins withHosts(Supplier<Set<String>> members) {
+        return new QuorumLogins(options, members, acceptor, learner);
+    }
+
     private static JaasSection section(QuorumSaslOptions options, String name) throws IOException {
         JaasSection section = JaasSection.read(options.jaasFile(), name);
         if (section == null) {
@@ -95,7 +100,11 @@ public final class QuorumLogins {
             throws IOException {
         Map<String, String> users = section.users();
         if (users.isEmpty()) {
-            throw section.namesNoUser(options.jaasFile());
+            String problem = section.namesNoUser(options.jaasFile());
+            if (options.demands()) {
+                throw new IOException(problem);
+            }
+            LOG.warn(problem);
         }
         return users;
     }

@@ -55,7 +55,7 @@ public final class SaslServers {
             users.put(SUPER, options.superPassword());
         }
         if (users.isEmpty()) {
-            throw section.namesNoUser(options.jaasFile());
+            LOG.warn(section.namesNoUser(options.jaasFile()));
         }
         return new SaslServers(options, Acceptor.byPasswords(users, DIGEST));
     }

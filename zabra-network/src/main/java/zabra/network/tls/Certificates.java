@@ -10,12 +10,10 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import zabra.network.timer.PeriodicTask;
 
 /**
  * The certificates of all ports. New files are loaded automatically, for new connections. If they
@@ -33,9 +31,7 @@ public final class Certificates implements AutoCloseable {
     private static final Duration BETWEEN_WARNINGS = Duration.ofDays(1);
 
     private final InstantSource clock;
-    private final ScheduledExecutorService timer =
-            Executors.newSingleThreadScheduledExecutor(
-                    Thread.ofPlatform().daemon().name("zabra-certificates").factory());
+    private final PeriodicTask timer = new PeriodicTask("zabra-certificates");
     private final Map<TlsOptions, Followed> all = new LinkedHashMap<>();
 
     // Guarded by this.
@@ -91,8 +87,7 @@ public final class Certificates implements AutoCloseable {
     public static Certificates follow(Collection<TlsOptions> ports) throws TlsException {
         Certificates certificates = new Certificates(ports, InstantSource.system());
         if (!certificates.all.isEmpty()) {
-            certificates.timer.scheduleWithFixedDelay(
-                    certificates::look, LOOK_SECONDS, LOOK_SECONDS, TimeUnit.SECONDS);
+            certificates.timer.start(Duration.ofSeconds(LOOK_SECONDS), certificates::look);
         }
         return certificates;
     }
@@ -173,6 +168,6 @@ public final class Certificates implements AutoCloseable {
 
     @Override
     public void close() {
-        timer.shutdownNow();
+        timer.close();
     }
 }

@@ -28,7 +28,7 @@ final class PemFile {
     private PemFile() {}
 
     /**
-     * @param password of encrypted keys
+     * @param password of encrypted keys; null to read only the certificates
      * @throws IOException where a block is damaged or a key cannot be decrypted
      */
     static PemFile read(byte[] content, char[] password)
@@ -39,7 +39,7 @@ final class PemFile {
             String kind = block.group(1);
             if (kind.endsWith("CERTIFICATE")) {
                 file.certificates.add(certificate(bytes(kind, block.group(2))));
-            } else if (kind.endsWith("PRIVATE KEY")) {
+            } else if (kind.endsWith("PRIVATE KEY") && password != null) {
                 if (block.group(2).contains("ENCRYPTED")) {
                     throw new IOException(
                             "its key is encrypted in an old format; convert it: openssl pkcs8"

@@ -11,6 +11,7 @@ import java.security.Signature;
 import java.security.SignatureException;
 import java.security.UnrecoverableKeyException;
 import java.security.cert.Certificate;
+import java.security.interfaces.RSAKey;
 import java.security.spec.InvalidKeySpecException;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.List;
@@ -71,10 +72,14 @@ final class PrivateKeys {
     /** Whether the certificate's public key is the other half of this one. */
     static boolean belongs(PrivateKey key, Certificate certificate)
             throws GeneralSecurityException {
+        if (key instanceof RSAKey own) {
+            return certificate.getPublicKey() instanceof RSAKey other
+                    && own.getModulus().equals(other.getModulus());
+        }
         String algorithm =
                 switch (key.getAlgorithm()) {
-                    case "RSA" -> "SHA256withRSA";
                     case "EC" -> "SHA256withECDSA";
+                    case "DSA" -> "SHA256withDSA";
                     default -> key.getAlgorithm();
                 };
         try {

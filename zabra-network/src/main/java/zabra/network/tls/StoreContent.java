@@ -18,12 +18,16 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * What a store's file held at one moment, and the password that belonged to it: both are renewed,
  * and only together they make sense.
  */
 final class StoreContent {
+    private static final String BARE_KEY =
+            "it has a key without a certificate; put the certificate into the same file";
+
     private final StoreOptions options;
     private final byte[] bytes;
     private final char[] password;
@@ -94,14 +98,23 @@ final class StoreContent {
     /** The server's own: at least one key with the certificates that belong to it. */
     KeyStore keys() throws TlsException {
         KeyStore store = store(true);
+        boolean bareKey = false;
         try {
             for (String alias : Collections.list(store.aliases())) {
-                if (store.isKeyEntry(alias)) {
-                    return checked(store, alias);
+                if (store.getCertificateChain(alias) == null) {
+                    // TLS has no use for secret keys, or for keys without a certificate.
+                    bareKey |= store.entryInstanceOf(alias, KeyStore.PrivateKeyEntry.class);
+                    store.deleteEntry(alias);
                 }
             }
-        } catch (GeneralSecurityException e) {
+            if (store.size() > 0) {
+                return checked(store, store.aliases().nextElement());
+            }
+        } catch (GeneralSecurityException | RuntimeException e) {
             throw broken(e);
+        }
+        if (bareKey) {
+            throw wrong(BARE_KEY);
         }
         throw wrong(
                 "it has no private key; add the server's key to it, or put the key beside it, into"
@@ -144,7 +157,9 @@ final class StoreContent {
         StoreType type = options.type().orElseGet(() -> StoreType.of(options.file(), bytes));
         try {
             return type == StoreType.PEM ? ofPem(withKeys) : ofBinary(type);
-        } catch (IOException | GeneralSecurityException e) {
+        } catch (IOException | GeneralSecurityException | RuntimeException e) {
+            // The JDK's parsers also throw unchecked exceptions for damaged files.
+
             throw e instanceof TlsException said ? said : broken(e);
         }
     }
@@ -164,13 +179,32 @@ final class StoreContent {
                             + "; convert the store to PKCS12",
                     e);
         }
-        // Without a password the certificates are read, and not checked against damage.
-        store.load(new ByteArrayInputStream(bytes), password.length == 0 ? null : password);
+        try {
+            store.load(new ByteArrayInputStream(bytes), password);
+        } catch (IOException e) {
+            if (password.length > 0) {
+                throw e;
+            }
+            // Certificates that are not encrypted can be read without the store's password.
+            store.load(new ByteArrayInputStream(bytes), null);
+            if (!hasCertificate(store)) {
+                throw e;
+            }
+        }
         return store;
     }
 
+    private static boolean hasCertificate(KeyStore store) throws KeyStoreException {
+        for (String alias : Collections.list(store.aliases())) {
+            if (store.getCertificate(alias) != null) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     private KeyStore ofPem(boolean withKeys) throws IOException, GeneralSecurityException {
-        PemFile pem = PemFile.read(bytes, password);
+        PemFile pem = PemFile.read(bytes, withKeys ? password : null);
         KeyStore store = KeyStore.getInstance("PKCS12");
         store.load(null, null);
         if (withKeys && !pem.keys().isEmpty()) {
@@ -189,8 +223,7 @@ final class StoreContent {
     private List<X509Certificate> chain(PrivateKey key, List<X509Certificate> certificates)
             throws GeneralSecurityException, TlsException {
         if (certificates.isEmpty()) {
-            throw wrong(
-                    "it has a key without a certificate; put the certificate into the same file");
+            throw wrong(BARE_KEY);
         }
         X509Certificate own = certificates.getFirst();
         for (X509Certificate one : certificates) {
@@ -222,7 +255,9 @@ final class StoreContent {
                         + ": "
                         + (password
                                 ? "the password is wrong; " + options.passwordAdvice()
-                                : "it cannot be read: " + e.getMessage()),
+                                : "it cannot be read: "
+                                        + Objects.requireNonNullElse(
+                                                e.getMessage(), "it is cut short or damaged")),
                 e);
     }
 }

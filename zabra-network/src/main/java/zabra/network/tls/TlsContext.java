@@ -20,6 +20,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import javax.net.ssl.CertPathTrustManagerParameters;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
@@ -47,21 +48,23 @@ public final class TlsContext {
 
     private final TlsOptions options;
     private final List<String> cipherSuites;
-    private final SSLContext context;
-    private final PeerTrust trust;
-    private final List<X509Certificate> certificates;
+    private final Direction incoming;
+    private final Direction outgoing;
 
-    private TlsContext(
-            TlsOptions options,
-            List<String> cipherSuites,
-            SSLContext context,
-            PeerTrust trust,
-            List<X509Certificate> certificates) {
+    /** The keys and the trust for incoming or for outgoing connections. */
+    private record Direction(
+            SSLContext context, PeerTrust trust, List<X509Certificate> certificates) {
+        X509Certificate[] chain() {
+            return certificates.toArray(X509Certificate[]::new);
+        }
+    }
+
+    private TlsContext(TlsOptions options, Direction incoming, Direction outgoing)
+            throws TlsException {
         this.options = options;
-        this.cipherSuites = cipherSuites;
-        this.context = context;
-        this.trust = trust;
-        this.certificates = List.copyOf(certificates);
+        this.cipherSuites = cipherSuites(options, incoming.context);
+        this.incoming = incoming;
+        this.outgoing = outgoing;
     }
 
     /**
@@ -74,6 +77,14 @@ public final class TlsContext {
     }
 
     static TlsContext of(TlsOptions options, TlsFiles files) throws TlsException {
+        Direction incoming = direction(options, files.incoming());
+        boolean same = files.outgoing().isSameAs(files.incoming());
+        return new TlsContext(
+                options, incoming, same ? incoming : direction(options, files.outgoing()));
+    }
+
+    private static Direction direction(TlsOptions options, TlsFiles.Stores files)
+            throws TlsException {
         KeyStore keys = files.keys().keys();
         try {
             SSLContext context = SSLContext.getInstance("TLS");
@@ -82,8 +93,7 @@ public final class TlsContext {
                     keyManagers(keys, files.keys().password()), new TrustManager[] {trust}, null);
             context.getServerSessionContext().setSessionTimeout(RESUMPTION_SECONDS);
             context.getClientSessionContext().setSessionTimeout(RESUMPTION_SECONDS);
-            return new TlsContext(
-                    options, cipherSuites(options, context), context, trust, certificates(keys));
+            return new Direction(context, trust, certificates(keys));
         } catch (GeneralSecurityException e) {
             throw new TlsException(options.keys() + ": TLS cannot be set up with it: " + e, e);
         }
@@ -115,18 +125,16 @@ public final class TlsContext {
         return factory.getKeyManagers();
     }
 
-    private static X509ExtendedTrustManager trust(TlsOptions options, TlsFiles files)
+    private static X509ExtendedTrustManager trust(TlsOptions options, TlsFiles.Stores files)
             throws TlsException, GeneralSecurityException {
         TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
-        Optional<StoreContent> trusted = files.trusted();
-        if (trusted.isEmpty()) {
-            factory.init((KeyStore) null);
-        } else if (options.revocation() == TlsOptions.Revocation.UNCHECKED) {
-            factory.init(store(trusted.get().trusted()));
-        } else {
+        factory.init(files.trusted().isEmpty() ? null : store(files.trusted().get().trusted()));
+        if (options.revocation() != TlsOptions.Revocation.UNCHECKED) {
+            X509ExtendedTrustManager plain =
+                    (X509ExtendedTrustManager) factory.getTrustManagers()[0];
             factory.init(
                     new CertPathTrustManagerParameters(
-                            revocable(trusted.get().trusted(), options.revocation())));
+                            revocable(List.of(plain.getAcceptedIssuers()), options.revocation())));
         }
         return (X509ExtendedTrustManager) factory.getTrustManagers()[0];
     }
@@ -197,7 +205,9 @@ public final class TlsContext {
 
     /** The server's certificates, each before those that vouch for it. */
     public List<X509Certificate> certificates() {
-        return certificates;
+        return Stream.concat(incoming.certificates.stream(), outgoing.certificates.stream())
+                .distinct()
+                .toList();
     }
 
     /**
@@ -205,13 +215,13 @@ public final class TlsContext {
      * since the start.
      */
     public TlsContext acceptMembers(Collection<String> hosts) {
-        trust.setMembers(hosts);
+        incoming.trust.setMembers(hosts);
         return this;
     }
 
     /** Keys and authorities alone, for a client that decides the rest. */
     public SSLContext context() {
-        return context;
+        return outgoing.context;
     }
 
     /**
@@ -220,7 +230,7 @@ public final class TlsContext {
      * @param host the other server's name or address
      */
     SSLEngine clientEngine(String host, int port) {
-        SSLEngine engine = context.createSSLEngine(host, port);
+        SSLEngine engine = outgoing.context.createSSLEngine(host, port);
         engine.setUseClientMode(true);
         engine.setSSLParameters(parameters(engine.getSSLParameters()));
         return engine;
@@ -233,7 +243,7 @@ public final class TlsContext {
      */
     public List<String> faults(Collection<String> hosts) {
         List<String> faults = new ArrayList<>();
-        X509Certificate own = certificates.getFirst();
+        X509Certificate own = incoming.certificates.getFirst();
         String which =
                 options.keys() + ": the certificate " + own.getSubjectX500Principal().getName();
         for (String host : hosts) {
@@ -248,7 +258,8 @@ public final class TlsContext {
             }
         }
         try {
-            trust.checkServerTrusted(certificates.toArray(X509Certificate[]::new), "UNKNOWN");
+            outgoing.trust.checkServerTrusted(incoming.chain(), "UNKNOWN");
+            clientFault().ifPresent(faults::add);
         } catch (CertificateException e) {
             faults.add(
                     which
@@ -257,6 +268,21 @@ public final class TlsContext {
                             + e.getMessage());
         }
         return faults;
+    }
+
+    private Optional<String> clientFault() {
+        try {
+            if (options.clientAuth() == ClientAuth.NEED) {
+                incoming.trust.checkClientTrusted(outgoing.chain(), "UNKNOWN");
+            }
+            return Optional.empty();
+        } catch (CertificateException e) {
+            return Optional.of(
+                    options.clientKeys().orElse(options.keys())
+                            + ": servers with the same trust store will reject this certificate"
+                            + " when this server connects to them: "
+                            + e.getMessage());
+        }
     }
 
     /** What may be spoken; {@code all} with less. */
@@ -274,7 +300,7 @@ public final class TlsContext {
      * @param address of who connects, without its port
      */
     SSLEngine serverEngine(String address, int port) {
-        SSLEngine engine = context.createSSLEngine(address, port);
+        SSLEngine engine = incoming.context.createSSLEngine(address, port);
         engine.setUseClientMode(false);
         SSLParameters parameters = parameters(engine.getSSLParameters());
         parameters.setUseCipherSuitesOrder(true);

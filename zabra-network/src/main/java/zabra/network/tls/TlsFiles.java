@@ -2,25 +2,37 @@ package zabra.network.tls;
 
 import java.util.Optional;
 
-/**
- * The files of a port's TLS as they were at one moment.
- *
- * @param trusted empty where Java's own authorities are believed
- */
-record TlsFiles(StoreContent keys, Optional<StoreContent> trusted) {
+/** The files of a port's TLS as they were at one moment. */
+record TlsFiles(Stores incoming, Stores outgoing) {
+    /**
+     * The stores for one direction.
+     *
+     * @param trusted empty for the JVM's trust store
+     */
+    record Stores(StoreContent keys, Optional<StoreContent> trusted) {
+        static Stores read(StoreOptions keys, Optional<StoreOptions> trusted) throws TlsException {
+            return new Stores(
+                    StoreContent.readWithKey(keys),
+                    trusted.isPresent()
+                            ? Optional.of(StoreContent.read(trusted.get()))
+                            : Optional.empty());
+        }
+
+        boolean isSameAs(Stores other) {
+            return keys.isSameAs(other.keys)
+                    && trusted.isPresent() == other.trusted.isPresent()
+                    && (trusted.isEmpty() || trusted.get().isSameAs(other.trusted.get()));
+        }
+    }
 
     static TlsFiles read(TlsOptions options) throws TlsException {
-        StoreContent keys = StoreContent.readWithKey(options.keys());
         return new TlsFiles(
-                keys,
-                options.trusted().isPresent()
-                        ? Optional.of(StoreContent.read(options.trusted().get()))
-                        : Optional.empty());
+                Stores.read(options.keys(), options.serverTrusted().or(options::trusted)),
+                Stores.read(options.clientKeys().orElse(options.keys()), options.trusted()));
     }
 
     /** Whether the files of the same options have not changed. */
     boolean isSameAs(TlsFiles other) {
-        return keys.isSameAs(other.keys)
-                && (trusted.isEmpty() || trusted.get().isSameAs(other.trusted.orElseThrow()));
+        return incoming.isSameAs(other.incoming) && outgoing.isSameAs(other.outgoing);
     }
 }

@@ -14,6 +14,8 @@ import java.util.Optional;
  * @param clientAuth whether who connects must show a certificate
  * @param names which names a certificate must have
  * @param revocation how it is found out that a shown certificate was withdrawn
+ * @param clientKeys replaces {@code keys} for outgoing connections
+ * @param serverTrusted replaces {@code trusted} for incoming connections
  */
 public record TlsOptions(
         StoreOptions keys,
@@ -22,11 +24,34 @@ public record TlsOptions(
         List<String> cipherSuites,
         ClientAuth clientAuth,
         NameRules names,
-        Revocation revocation) {
+        Revocation revocation,
+        Optional<StoreOptions> clientKeys,
+        Optional<StoreOptions> serverTrusted) {
 
     public TlsOptions {
         protocols = List.copyOf(protocols);
         cipherSuites = List.copyOf(cipherSuites);
+    }
+
+    /** With the same stores for both directions. */
+    public TlsOptions(
+            StoreOptions keys,
+            Optional<StoreOptions> trusted,
+            List<String> protocols,
+            List<String> cipherSuites,
+            ClientAuth clientAuth,
+            NameRules names,
+            Revocation revocation) {
+        this(
+                keys,
+                trusted,
+                protocols,
+                cipherSuites,
+                clientAuth,
+                names,
+                revocation,
+                Optional.empty(),
+                Optional.empty());
     }
 
     /** Where it is looked up whether a certificate was withdrawn. */

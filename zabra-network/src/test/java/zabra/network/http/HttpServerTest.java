@@ -173,4 +173,16 @@ final class HttpServerTest {
                                 Map.of()))
                 .withMessageContaining("other.port 127.0.0.1:" + port);
     }
+
+    @Test
+    void answersWhatProbesAndProxiesSend() throws Exception {
+        int port = start(HttpLimits.DEFAULT);
+        assertThat(HttpAsk.send(port, "GET /well HTTP/1.0\nHost: here\n\n"))
+                .startsWith("HTTP/1.1 200 ");
+        assertThat(HttpAsk.send(port, "OPTIONS /well HTTP/1.0\r\n\r\n"))
+                .startsWith("HTTP/1.1 200 ");
+        assertThat(HttpAsk.send(port, "OPTIONS /ill HTTP/1.0\r\n\r\n")).startsWith("HTTP/1.1 503 ");
+        assertThat(HttpAsk.status(port, "http://127.0.0.1:" + port + "/well?a=b")).isEqualTo(200);
+        assertThat(HttpAsk.status(port, "/well?a=%zz")).isEqualTo(400);
+    }
 }

@@ -16,6 +16,8 @@ class LocalNamesTest {
     @ParameterizedTest
     @CsvSource({
         "DEFAULT, bob, bob",
+        "RULE:[2:$1@$0](hbase@EX)s/.*/hb/RULE:[1:$1]DEFAULT, hbase/h1@EX, hb",
+        "RULE:[3:$1]DEFAULT, bob@HOME.ORG, bob",
         "DEFAULT, bob@HOME.ORG, bob",
         "DEFAULT, hbase/h1@HOME.ORG, hbase",
         "DEFAULT, bob@AWAY.ORG,",
@@ -38,7 +40,7 @@ class LocalNamesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"RULES", "RULE:[3:$1]", "DEFAULT RULE:[1:$1", "RULE:[1:$1]s/a/b"})
+    @ValueSource(strings = {"RULES", "RULE:[x:$1]", "DEFAULT RULE:[1:$1", "RULE:[1:$1]s/a/b"})
     void whatIsNoRuleIsNamed(String rules) {
         assertThatThrownBy(() -> LocalNames.parse(rules))
                 .isInstanceOf(IllegalArgumentException.class)

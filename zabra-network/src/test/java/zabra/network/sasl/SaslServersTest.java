@@ -148,9 +148,7 @@ class SaslServersTest {
 
     @Test
     void aFileThatIsOfNoUseIsNamed() {
-        assertThatThrownBy(() -> start("Server { " + ZOOKEEPER_MODULE + " required; };", ""))
-                .isInstanceOf(IOException.class)
-                .hasMessageContaining("names no user");
+
         assertThatThrownBy(() -> start("Server { "))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("jaas.conf");

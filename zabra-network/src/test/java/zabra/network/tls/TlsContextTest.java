@@ -3,8 +3,16 @@ package zabra.network.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyStore;
 import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,5 +50,110 @@ class TlsContextTest {
         assertThatThrownBy(() -> with(OLD))
                 .isInstanceOf(TlsException.class)
                 .hasMessageContaining("ciphersuites: this Java has none of [" + OLD + "]");
+    }
+
+    @Test
+    void separateStoresServeOneDirectionEach(@TempDir Path other) throws Exception {
+        TestStores servers = new TestStores(directory);
+        TestStores callers = new TestStores(other);
+        Path keys =
+                servers.write(servers.certificate("CN=server").buildIssuedBy(servers.authority()));
+        Optional<StoreOptions> clientKeys =
+                store(
+                        callers.write(
+                                callers.certificate("CN=caller")
+                                        .buildIssuedBy(callers.authority())));
+        TlsOptions common =
+                TestStores.mutual(
+                        keys,
+                        servers.write("ca.pem", servers.authority().getCertificatePEM()),
+                        NameRules.UNCHECKED);
+        Optional<StoreOptions> serverTrusted =
+                store(callers.write("ca.pem", callers.authority().getCertificatePEM()));
+        TlsContext both = separate(common, clientKeys, serverTrusted);
+        assertThat(both.faults(List.of())).isEmpty();
+        assertThat(callerOf(both)).isEqualTo("CN=caller");
+        for (TlsContext half :
+                List.of(
+                        separate(common, clientKeys, Optional.empty()),
+                        separate(common, Optional.empty(), serverTrusted))) {
+            assertThat(half.faults(List.of())).hasSize(1);
+            assertThatThrownBy(() -> callerOf(half)).isInstanceOf(SSLException.class);
+        }
+    }
+
+    @Test
+    void revocationIsCheckedWithTheTrustStoreOfTheJvm() throws Exception {
+        TestStores stores = new TestStores(directory);
+        Path keys = stores.write(stores.certificate("CN=server").buildIssuedBy(stores.authority()));
+        KeyStore trusted = KeyStore.getInstance("JKS");
+        trusted.load(null, null);
+        trusted.setCertificateEntry("ca", stores.authority().getCertificate());
+        Path file = directory.resolve("cacerts");
+        try (OutputStream out = Files.newOutputStream(file)) {
+            trusted.store(out, new char[0]);
+        }
+        Properties before = (Properties) System.getProperties().clone();
+        System.setProperty("javax.net.ssl.trustStore", file.toString());
+        System.clearProperty("javax.net.ssl.trustStorePassword");
+        try {
+            TlsOptions plain = TestStores.options(keys, "");
+            assertThat(TlsContext.read(plain).faults(List.of())).isEmpty();
+            TlsOptions checked =
+                    new TlsOptions(
+                            plain.keys(),
+                            plain.trusted(),
+                            plain.protocols(),
+                            List.of(),
+                            plain.clientAuth(),
+                            plain.names(),
+                            TlsOptions.Revocation.LIST);
+            assertThat(TlsContext.read(checked).faults(List.of()))
+                    .singleElement()
+                    .asString()
+                    .contains("revocation");
+        } finally {
+            System.setProperties(before);
+        }
+    }
+
+    private static Optional<StoreOptions> store(Path file) {
+        return Optional.of(StoreOptions.of("store", file));
+    }
+
+    private static TlsContext separate(
+            TlsOptions common, Optional<StoreOptions> keys, Optional<StoreOptions> trusted)
+            throws TlsException {
+        return TlsContext.read(
+                new TlsOptions(
+                        common.keys(),
+                        common.trusted(),
+                        common.protocols(),
+                        List.of(),
+                        common.clientAuth(),
+                        common.names(),
+                        common.revocation(),
+                        keys,
+                        trusted));
+    }
+
+    /** Connects a context to itself, and returns whom the accepting side sees. */
+    private static String callerOf(TlsContext context) throws SSLException {
+        SSLEngine client = context.clientEngine("localhost", 1);
+        SSLEngine server = context.serverEngine("127.0.0.1", 2);
+        for (int round = 0; round < 10; round++) {
+            send(client, server);
+            send(server, client);
+        }
+        return server.getSession().getPeerPrincipal().getName();
+    }
+
+    private static void send(SSLEngine from, SSLEngine to) throws SSLException {
+        ByteBuffer wire = ByteBuffer.allocate(1 << 16);
+        from.wrap(ByteBuffer.allocate(0), wire);
+        to.unwrap(wire.flip(), ByteBuffer.allocate(1 << 16));
+        for (Runnable task = to.getDelegatedTask(); task != null; task = to.getDelegatedTask()) {
+            task.run();
+        }
     }
 }

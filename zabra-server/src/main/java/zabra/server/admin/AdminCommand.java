@@ -27,6 +27,7 @@ enum AdminCommand {
     SERVER_STATS("srvr"),
     SET_LOG_LEVEL,
     SET_TRACE_MASK("stmk"),
+    SHED_CONNECTIONS("shed"),
     SNAPSHOT("snap"),
     SPREAD_CLIENTS,
     STAT_RESET("srst"),
@@ -73,7 +74,13 @@ enum AdminCommand {
     boolean needsName() {
         return switch (this) {
             case CONNECTION_STAT_RESET, OBSERVER_CONNECTION_STAT_RESET, STAT_RESET -> true;
-            case RESTORE, SNAPSHOT, SET_LOG_LEVEL, SET_TRACE_MASK, SPREAD_CLIENTS -> true;
+            case RESTORE,
+                    SHED_CONNECTIONS,
+                    SNAPSHOT,
+                    SET_LOG_LEVEL,
+                    SET_TRACE_MASK,
+                    SPREAD_CLIENTS ->
+                    true;
             default -> false;
         };
     }

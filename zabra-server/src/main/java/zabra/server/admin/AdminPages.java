@@ -107,7 +107,9 @@ public final class AdminPages implements HttpPage {
     }
 
     private AdminAnswer run(AdminCommand command, HttpCall call) {
-        if (call.isPost() && command != AdminCommand.RESTORE) {
+        if (call.isPost()
+                && command != AdminCommand.RESTORE
+                && command != AdminCommand.SHED_CONNECTIONS) {
             return AdminAnswer.error(WRONG_METHOD, command.text() + " takes GET");
         }
         if (!command.needsName()) {
@@ -134,6 +136,7 @@ public final class AdminPages implements HttpPage {
         return switch (command) {
             case LEADER -> ensemble.leader();
             case RESTORE -> state.restore(call);
+            case SHED_CONNECTIONS -> ShedCommand.run(call, status);
             case SNAPSHOT -> state.snapshot(call);
             case SET_LOG_LEVEL -> setLogLevel(call);
             case SET_TRACE_MASK -> setTraceMask(call.parameters().get("traceMask"));
@@ -181,7 +184,13 @@ public final class AdminPages implements HttpPage {
             case OBSERVER_CONNECTION_STAT_RESET ->
                     done(() -> status.member().ifPresent(QuorumStatus::resetLearnerStatistics));
             case RUOK -> Map.of();
-            case LEADER, RESTORE, SNAPSHOT, SET_LOG_LEVEL, SET_TRACE_MASK, SPREAD_CLIENTS ->
+            case LEADER,
+                    RESTORE,
+                    SHED_CONNECTIONS,
+                    SNAPSHOT,
+                    SET_LOG_LEVEL,
+                    SET_TRACE_MASK,
+                    SPREAD_CLIENTS ->
                     throw new IllegalArgumentException(command + " is answered elsewhere");
         };
     }

@@ -96,6 +96,11 @@ public final class AuditLog implements AuditTrail, AutoCloseable {
         server("serverStart", done ? SUCCESS : FAILURE);
     }
 
+    /** The server has logged in with its section of the JAAS file. */
+    public void loggedIn() {
+        server("login", SUCCESS);
+    }
+
     /** The server was asked to stop. */
     public void stopping() {
         server("serverStop", "invoked");

@@ -1,6 +1,7 @@
 package zabra.server.config;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -59,11 +60,11 @@ final class AppliedKeys {
                     Names.plain("autopurge.snapRetainCount"),
                     Values.offBelowZero(INT_MAX, "", "it is treated as 0"),
                     3);
-    static final Applied<Integer> PURGE_INTERVAL =
+    static final Applied<Duration> PURGE_INTERVAL =
             key(
                     Names.plain("autopurge.purgeInterval"),
-                    Values.offBelowZero(1_000_000, "(hours)", "nothing is purged"),
-                    0);
+                    Values.interval("nothing is purged"),
+                    Duration.ZERO);
 
     static final Applied<Integer> SNAP_COUNT = whole("snapCount", 0, INT_MAX, "", 100_000);
     static final Applied<Long> SNAP_SIZE = kibibytes("snapSizeLimitInKb", 4L << 20);

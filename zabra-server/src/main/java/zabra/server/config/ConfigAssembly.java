@@ -59,7 +59,7 @@ final class ConfigAssembly {
                 words(),
                 reaper(),
                 purge(),
-                http(AdminKeys.config(settings, certificates)),
+                http(certificates),
                 new MonitorConfig(settings.get(AppliedKeys.AUDIT), pauses()),
                 identity,
                 ensemble.config());
@@ -348,31 +348,43 @@ final class ConfigAssembly {
         return new PurgeConfig(retain, settings.get(AppliedKeys.PURGE_INTERVAL));
     }
 
-    private HttpConfig http(AdminConfig admin) {
-        return new HttpConfig(
+    private HttpConfig http(TlsAssembly tls) {
+        AdminConfig admin = AdminKeys.config(settings, tls);
+        HttpPortOptions health =
                 new HttpPortOptions(
-                        settings.get(OwnKeys.HEALTH_PORT), settings.get(OwnKeys.HEALTH_ADDRESS)),
-                metrics(),
-                admin);
+                        settings.get(OwnKeys.HEALTH_PORT), settings.get(OwnKeys.HEALTH_ADDRESS));
+        HttpPortOptions plain = metricsPort(AppliedKeys.METRICS_PORT);
+        HttpPortOptions secure = metricsPort(SecureMetricsKeys.PORT);
+        if (!settings.get(AppliedKeys.METRICS_PROVIDER).equals(AppliedKeys.PROMETHEUS)) {
+            for (ConfigKey key :
+                    List.of(
+                            AppliedKeys.METRICS_PORT,
+                            AppliedKeys.METRICS_HOST,
+                            SecureMetricsKeys.PORT)) {
+                if (settings.has(key)) {
+                    settings.warn(
+                            settings.say(
+                                    key,
+                                    "no effect, because metricsProvider.className is not that of"
+                                            + " Prometheus"));
+                }
+            }
+            return new HttpConfig(health, HttpPortOptions.OFF, admin);
+        }
+        if (!secure.isListening()) {
+            return new HttpConfig(health, plain, admin);
+        }
+        // The default port would serve the same metrics without TLS.
+        return new HttpConfig(
+                health,
+                settings.has(AppliedKeys.METRICS_PORT) ? plain : HttpPortOptions.OFF,
+                admin,
+                tls.metrics().map(options -> new HttpConfig.SecurePort(secure, options)));
     }
 
-    /** The port for Prometheus. */
-    private HttpPortOptions metrics() {
-        int port = settings.get(AppliedKeys.METRICS_PORT);
+    private HttpPortOptions metricsPort(ConfigKey.Applied<Integer> key) {
         String host = settings.get(AppliedKeys.METRICS_HOST);
-        if (settings.get(AppliedKeys.METRICS_PROVIDER).equals(AppliedKeys.PROMETHEUS)) {
-            return new HttpPortOptions(port, host.equals("0.0.0.0") ? "" : host);
-        }
-        for (ConfigKey key : List.of(AppliedKeys.METRICS_PORT, AppliedKeys.METRICS_HOST)) {
-            if (settings.has(key)) {
-                settings.warn(
-                        settings.say(
-                                key,
-                                "no effect, because metricsProvider.className is not that of"
-                                        + " Prometheus"));
-            }
-        }
-        return HttpPortOptions.OFF;
+        return new HttpPortOptions(settings.get(key), host.equals("0.0.0.0") ? "" : host);
     }
 
     private PauseConfig pauses() {

@@ -106,9 +106,8 @@ sealed interface ConfigKey {
      *
      * @param asks which values ask for it
      * @param harmless describes the other values
-     * @param firm whether it stays refused with {@code config.strict=false}
      * @param why completes "…: "
      */
-    record Refused(Names names, Predicate<String> asks, String harmless, boolean firm, String why)
+    record Refused(Names names, Predicate<String> asks, String harmless, String why)
             implements ConfigKey {}
 }

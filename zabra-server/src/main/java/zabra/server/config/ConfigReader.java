@@ -8,7 +8,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import zabra.server.config.ConfigKey.Applied;
 import zabra.server.config.ConfigKey.Idle;
@@ -24,20 +23,27 @@ import zabra.server.config.ConfigKey.Refused;
 public final class ConfigReader {
     private final Map<String, String> environment;
     private final Properties properties;
+    private final boolean strict;
 
-    private ConfigReader(Map<String, String> environment, Properties properties) {
+    private ConfigReader(Map<String, String> environment, Properties properties, boolean strict) {
+        this.strict = strict;
         this.environment = environment;
         this.properties = properties;
     }
 
     /** Reads with the environment and the system properties of this process. */
     public static ConfigReader ofThisProcess() {
-        return new ConfigReader(System.getenv(), System.getProperties());
+        return new ConfigReader(System.getenv(), System.getProperties(), false);
     }
 
     /** Reads with the given ones instead. */
     public static ConfigReader of(Map<String, String> environment, Properties properties) {
-        return new ConfigReader(Map.copyOf(environment), properties);
+        return new ConfigReader(Map.copyOf(environment), properties, false);
+    }
+
+    /** A reader that refuses every unknown key, unless {@code config.strict} is false. */
+    public ConfigReader strict() {
+        return new ConfigReader(environment, properties, true);
     }
 
     /**
@@ -65,8 +71,7 @@ public final class ConfigReader {
      * Reads only the data directories. Offline tools need neither the server's JAAS file nor its
      * key stores.
      *
-     * @throws ConfigException if a directory is wrong, or a key is unknown and may be a misspelt
-     *     one
+     * @throws ConfigException if a directory is wrong, or an unknown key would stop the server
      */
     public DataDirs readDirs(Path file) throws ConfigException {
         Settings settings = new Settings();
@@ -81,9 +86,18 @@ public final class ConfigReader {
             throws ConfigException {
         fromProperties(settings, families);
         List<RawSetting> unknown = file == null ? List.of() : ZooCfg.take(file, settings, families);
-        fromEnvironment(settings, families);
+        List<String> variables = fromEnvironment(settings, families);
         fromCommandLine(overrides, settings, families);
-        unknown.forEach(given -> settings.refuseIfStrict(ignored(given)));
+        for (RawSetting given : unknown) {
+            reportUnknown(given.name(), unknown(given), given.hint(), settings);
+        }
+        for (String variable : variables) {
+            reportUnknown(
+                    variable.substring(KeyCatalog.ENVIRONMENT_PREFIX.length()),
+                    unknownVariable(variable),
+                    "",
+                    settings);
+        }
     }
 
     private static void refuseProblems(Settings settings) throws ConfigException {
@@ -144,22 +158,19 @@ public final class ConfigReader {
         return IndexedKeys.isOfMembership(name) || KeyCatalog.inFile(name) != null;
     }
 
-    private void fromEnvironment(Settings settings, IndexedKeys families) {
-        new TreeMap<>(environment)
-                .forEach((variable, value) -> {
-                    if (!variable.startsWith(KeyCatalog.ENVIRONMENT_PREFIX)) {
-                        return;
-                    }
-                    String name = KeyCatalog.fromEnvironment(variable);
-                    if (name == null) {
-                        settings.problem(unknownVariable(variable));
-                    } else {
-                        put(
-                                new RawSetting(name, value.trim(), "environment " + variable),
-                                settings,
-                                families);
-                    }
-                });
+    /** Returns the variables that match no key. */
+    private List<String> fromEnvironment(Settings settings, IndexedKeys families) {
+        List<String> unknown = new ArrayList<>();
+        for (String variable : new TreeSet<>(environment.keySet())) {
+            String name = KeyCatalog.fromEnvironment(variable);
+            if (name != null) {
+                String value = environment.get(variable).trim();
+                put(new RawSetting(name, value, "environment " + variable), settings, families);
+            } else if (variable.startsWith(KeyCatalog.ENVIRONMENT_PREFIX)) {
+                unknown.add(variable);
+            }
+        }
+        return unknown;
     }
 
     private static void fromCommandLine(
@@ -194,12 +205,14 @@ public final class ConfigReader {
         return given.origin() + ": unknown key " + given.name() + suggestion(given.name());
     }
 
-    private static String ignored(RawSetting given) {
-        String unknown = unknown(given);
-        return unknown
-                + (unknown.endsWith("?") ? " " : "; ")
-                + "ZooKeeper ignores it: remove the line to keep the present behaviour"
-                + given.hint();
+    private void reportUnknown(String name, String text, String hint, Settings settings) {
+        boolean protects = ProtectionKeys.resembles(name);
+        String advice =
+                protects
+                        ? "It looks like a misspelt security setting: correct or remove it"
+                        : "It has no effect: correct or remove it";
+        settings.refuseIfStrict(
+                text + (text.endsWith("?") ? " " : ". ") + advice + hint, strict || protects);
     }
 
     private static String unknownVariable(String variable) {
@@ -232,12 +245,7 @@ public final class ConfigReader {
                 }
                 case Refused refused -> {
                     if (refused.asks().test(given.value())) {
-                        String text = settings.say(refused, refused.why());
-                        if (refused.firm()) {
-                            settings.problem(text);
-                        } else {
-                            settings.refuseIfStrict(text);
-                        }
+                        settings.problem(settings.say(refused, refused.why()));
                     }
                 }
             }

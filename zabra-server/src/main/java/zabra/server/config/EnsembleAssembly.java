@@ -73,7 +73,15 @@ final class EnsembleAssembly {
                             + path
                             + ", or remove dynamicConfigFile");
         }
-        return DynamicFile.read(path, settings);
+        DynamicFile file = DynamicFile.read(path, settings);
+        if (file.lines().isEmpty()) {
+            settings.warn(
+                    settings.say(
+                            EnsembleKeys.DYNAMIC_FILE,
+                            "this file has no server lines, so the server runs alone; if it belongs"
+                                    + " to an ensemble, copy the lines from another server"));
+        }
+        return file;
     }
 
     private Assembled withoutServers(ServerLines servers) {

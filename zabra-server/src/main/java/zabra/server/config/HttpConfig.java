@@ -1,6 +1,8 @@
 package zabra.server.config;
 
+import java.util.Optional;
 import zabra.network.http.HttpPortOptions;
+import zabra.network.tls.TlsOptions;
 
 /**
  * The settings of the HTTP ports.
@@ -8,8 +10,13 @@ import zabra.network.http.HttpPortOptions;
  * @param health the port for health probes ({@code health.port}, {@code health.address})
  * @param metrics the port for Prometheus ({@code metricsProvider.httpPort})
  * @param admin ZooKeeper's commands ({@code admin.serverPort})
+ * @param secureMetrics the TLS port for Prometheus ({@code metricsProvider.httpsPort})
  */
-public record HttpConfig(HttpPortOptions health, HttpPortOptions metrics, AdminConfig admin) {
+public record HttpConfig(
+        HttpPortOptions health,
+        HttpPortOptions metrics,
+        AdminConfig admin,
+        Optional<SecurePort> secureMetrics) {
     public static final HttpConfig DEFAULT =
             new HttpConfig(HttpPortOptions.OFF, HttpPortOptions.OFF);
 
@@ -17,4 +24,12 @@ public record HttpConfig(HttpPortOptions health, HttpPortOptions metrics, AdminC
     public HttpConfig(HttpPortOptions health, HttpPortOptions metrics) {
         this(health, metrics, AdminConfig.OFF);
     }
+
+    /** Without a separate TLS port for metrics. */
+    public HttpConfig(HttpPortOptions health, HttpPortOptions metrics, AdminConfig admin) {
+        this(health, metrics, admin, Optional.empty());
+    }
+
+    /** An HTTP port with its own TLS settings. */
+    public record SecurePort(HttpPortOptions port, TlsOptions tls) {}
 }

@@ -38,6 +38,7 @@ final class IgnoredKeys {
                 serializeLastProcessedZxid.enabled jmx.log4j.disable jmx.log4j.mbean
                 metricsProvider.exportJvmInfo metricsProvider.numWorkerThreads
                 metricsProvider.maxQueueSize metricsProvider.workerShutdownTimeoutMs
+                metricsProvider.prometheusMetricsSummaryRotateIntervalSeconds
                 """);
         add(
                 "Zabra chooses this limit or delay itself",
@@ -70,8 +71,8 @@ final class IgnoredKeys {
                 pathStats.topPathMax
                 """);
         add(
-                "a connection to the admin server carries one request",
-                "admin.idleTimeout=30000 admin.httpVersion=11");
+                "an HTTP connection carries one request",
+                "admin.idleTimeout=30000 admin.httpVersion=11 metricsProvider.httpVersion=11");
         add(
                 "the audit log goes to SLF4J",
                 "audit.impl.class=org.apache.zookeeper.audit.slf4jauditlogger");
@@ -86,7 +87,7 @@ final class IgnoredKeys {
                 "a server needs no ticket to accept logins",
                 """
                 kerberos.canonicalizeHostNames kerberos.minReLoginTimeMs requireKerberosConfig kinit
-                server.realm
+                server.realm kerberos.shutdownTimeoutMs
                 """);
         add(
                 Names::raw,
@@ -99,6 +100,10 @@ final class IgnoredKeys {
                 ssl.client.enable
                 sasl.client sasl.clientconfig sasl.client.username
                 sasl.client.canonicalize.hostname server.principal
+                sasl.client.allowReverseDnsLookup shuffleDnsResponse
+                hostProvider.dnsSrvRefreshIntervalSeconds
+                ssl.client.keyStore.location ssl.client.keyStore.password
+                ssl.client.keyStore.passwordPath ssl.client.keyStore.type
                 """);
         add(
                 "logging is configured by logback.xml",

@@ -27,6 +27,7 @@ final class KeyCatalog {
         all.addAll(SaslKeys.all());
         all.addAll(QuorumSaslKeys.all());
         all.addAll(AdminKeys.all());
+        all.addAll(SecureMetricsKeys.all());
         all.addAll(OwnKeys.all());
         all.addAll(IgnoredKeys.all());
         all.addAll(RefusedKeys.all());

@@ -23,7 +23,7 @@ final class KeySuggestion {
     }
 
     /** The Levenshtein distance. */
-    private static int distance(String from, String to) {
+    static int distance(String from, String to) {
         int[] row = new int[to.length() + 1];
         for (int j = 0; j < row.length; j++) {
             row[j] = j;

@@ -15,10 +15,8 @@ final class MyId {
         String remedy =
                 "; write this server's number, one of "
                         + servers.names()
-                        + ", into it: echo "
-                        + servers.members().firstKey()
-                        + " > "
-                        + file;
+                        + ", into it; the number is the N of the line that has this machine's"
+                        + " address";
         String first;
         try {
             if (!Files.exists(file)) {

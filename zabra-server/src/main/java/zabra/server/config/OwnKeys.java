@@ -18,8 +18,8 @@ final class OwnKeys {
 
     private OwnKeys() {}
 
-    /** Whether to refuse unsupported settings that ZooKeeper accepts. */
-    static final Applied<Boolean> STRICT = key("config.strict", Values.trueOrFalse(), true);
+    /** Whether unknown keys are errors. Without this key, the reader and the name decide. */
+    static final Applied<Boolean> STRICT = key("config.strict", Values.trueOrFalse(), null);
 
     static final Applied<Integer> HEALTH_PORT =
             key("health.port", Values.whole(0, 65535, ""), HttpPortOptions.NONE);

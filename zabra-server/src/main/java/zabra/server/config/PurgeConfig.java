@@ -1,11 +1,22 @@
 package zabra.server.config;
 
+import java.time.Duration;
+
 /**
  * Removal of old snapshots and logs.
  *
  * @param retain snapshots kept, at least 3
- * @param intervalHours between two runs, the first at start; 0 for never
+ * @param interval between two runs, the first at start; 0 for never
  */
-public record PurgeConfig(int retain, int intervalHours) {
+public record PurgeConfig(int retain, Duration interval) {
     public static final PurgeConfig DEFAULT = new PurgeConfig(3, 0);
+
+    public PurgeConfig(int retain, int intervalHours) {
+        this(retain, Duration.ofHours(intervalHours));
+    }
+
+    /** The interval in hours, rounded up. */
+    public int intervalHours() {
+        return (int) interval.plusHours(1).minusNanos(1).toHours();
+    }
 }

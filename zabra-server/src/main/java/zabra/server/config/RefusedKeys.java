@@ -27,7 +27,6 @@ final class RefusedKeys {
                                 !value.matches(
                                         "(org\\.apache\\.zookeeper\\.server\\.)?(NIO|Netty)ServerCnxnFactory"),
                         "NIOServerCnxnFactory, NettyServerCnxnFactory",
-                        true,
                         "unknown class; expected "
                                 + TRANSPORTS
                                 + "NIOServerCnxnFactory or "
@@ -37,6 +36,6 @@ final class RefusedKeys {
     }
 
     private static Refused unless(String harmless, Names names, String why) {
-        return new Refused(names, value -> !value.equalsIgnoreCase(harmless), harmless, true, why);
+        return new Refused(names, value -> !value.equalsIgnoreCase(harmless), harmless, why);
     }
 }

@@ -1,12 +1,12 @@
 package zabra.server.config;
 
-import java.net.URI;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import zabra.network.sasl.JaasPath;
 import zabra.network.sasl.LocalNames;
 import zabra.network.sasl.SaslOptions;
 import zabra.server.config.ConfigKey.Applied;
@@ -21,7 +21,7 @@ final class SaslKeys {
     static final Applied<Path> JAAS_FILE =
             key(
                     Names.raw("java.security.auth.login.config"),
-                    new Values<>(SaslKeys::file, "the path of a JAAS file"),
+                    new Values<>(SaslKeys::file, "the path of a JAAS file").orNothing(),
                     null);
     static final Applied<String> SECTION =
             key(Names.prefixed("sasl.serverconfig"), Values.text(), "Server");
@@ -41,7 +41,8 @@ final class SaslKeys {
     static final Applied<LocalNames> LOCAL_NAMES =
             key(
                     Names.prefixed("security.auth_to_local"),
-                    new Values<>(LocalNames::parse, "rules such as RULE:[2:$1] or DEFAULT"),
+                    new Values<>(LocalNames::parse, "rules such as RULE:[2:$1] or DEFAULT")
+                            .orNothing(),
                     LocalNames.DEFAULT);
 
     static {
@@ -79,12 +80,8 @@ final class SaslKeys {
                         settings.get(LOCAL_NAMES)));
     }
 
-    /** Parses a path or URL like the JDK, which allows a leading {@code =}. */
     private static Path file(String text) {
-        String name = text.startsWith("=") ? text.substring(1) : text;
-        return name.startsWith("file:")
-                ? Path.of(URI.create(name))
-                : Values.file().parse().apply(name);
+        return text.isEmpty() ? null : JaasPath.parse(text);
     }
 
     private static <T> Applied<T> key(Names names, Values<T> values, T fallback) {

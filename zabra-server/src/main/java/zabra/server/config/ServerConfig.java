@@ -84,6 +84,7 @@ public record ServerConfig(
                         ensemble.flatMap(member -> member.ports().tls())
                                 .map(QuorumTlsOptions::options),
                         tls.readers(),
+                        http.secureMetrics().map(HttpConfig.SecurePort::tls),
                         http.admin().tls())
                 .flatMap(Optional::stream)
                 .toList();
@@ -131,7 +132,12 @@ public record ServerConfig(
 
     /** A copy with the file text that operators may see. */
     ServerConfig withFile(String text) {
-        return withHttp(new HttpConfig(http.health(), http.metrics(), http.admin().withFile(text)));
+        return withHttp(
+                new HttpConfig(
+                        http.health(),
+                        http.metrics(),
+                        http.admin().withFile(text),
+                        http.secureMetrics()));
     }
 
     public ServerConfig withEnsemble(Optional<EnsembleConfig> changed) {

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import zabra.server.config.ConfigKey.Applied;
 
@@ -46,8 +47,8 @@ final class Settings {
      * Reports an error, or a warning if {@code config.strict} is false. Call it after all sources
      * are read.
      */
-    void refuseIfStrict(String text) {
-        if (get(OwnKeys.STRICT)) {
+    void refuseIfStrict(String text, boolean byDefault) {
+        if (Objects.requireNonNullElse(get(OwnKeys.STRICT), byDefault)) {
             problem(text);
             refusedByStrictness = true;
         } else {

@@ -156,7 +156,7 @@ final class TlsAssembly {
                 .map(options ->
                         new TlsOptions(
                                 options.keys(),
-                                options.trusted(),
+                                options.serverTrusted().or(options::trusted),
                                 options.protocols(),
                                 options.cipherSuites(),
                                 asked,
@@ -229,53 +229,75 @@ final class TlsAssembly {
                 true);
     }
 
+    /** The TLS options of {@code metricsProvider.httpsPort}. */
+    Optional<TlsOptions> metrics() {
+        ClientAuth clientAuth = SecureMetricsKeys.clientAuth(settings);
+        return certificate(SecureMetricsKeys.KEYS, SecureMetricsKeys.PORT)
+                .map(keys ->
+                        new TlsOptions(
+                                keys,
+                                trusted(
+                                        SecureMetricsKeys.TRUSTED,
+                                        SecureMetricsKeys.PORT,
+                                        clientAuth != ClientAuth.NONE),
+                                protocols(SecureMetricsKeys.PROTOCOLS, PROTOCOLS.getFirst()),
+                                settings.get(SecureMetricsKeys.CIPHERS),
+                                clientAuth,
+                                NameRules.UNCHECKED,
+                                Revocation.UNCHECKED));
+    }
+
     /**
      * @param asking the key that makes TLS necessary
      */
     private Optional<TlsOptions> options(TlsKeySet keys, ConfigKey asking, NameRules names) {
-        Optional<StoreOptions> certificate =
-                store(keys.keys).or(() -> own(TlsKeys.CERTIFICATE, TlsKeys.KEY));
-        Optional<StoreOptions> trusted = store(keys.trusted).or(() -> own(TlsKeys.AUTHORITY, null));
+        boolean connects = asking.equals(TlsKeys.SERVERS);
         ClientAuth clientAuth = settings.get(keys.clientAuth);
-        if (certificate.isEmpty()) {
+        Optional<StoreOptions> serverTrusted = keys.serverTrusted.options(settings);
+        boolean used = clientAuth != ClientAuth.NONE && (connects || serverTrusted.isEmpty());
+        return certificate(keys.keys, asking)
+                .map(certificate ->
+                        new TlsOptions(
+                                certificate,
+                                trusted(keys.trusted, asking, used),
+                                protocols(keys.protocols, settings.get(keys.protocol)),
+                                settings.get(keys.ciphers),
+                                clientAuth,
+                                names,
+                                revocation(keys),
+                                connects
+                                        ? TlsKeys.QUORUM_CLIENT.options(settings)
+                                        : Optional.empty(),
+                                serverTrusted));
+    }
+
+    private Optional<StoreOptions> certificate(StoreKeys keys, ConfigKey asking) {
+        Optional<StoreOptions> store =
+                keys.options(settings).or(() -> own(TlsKeys.CERTIFICATE, TlsKeys.KEY));
+        if (store.isEmpty()) {
             settings.problem(
                     settings.say(
                             asking,
                             "TLS needs a certificate; set "
-                                    + keys.keys.location().names().key()
+                                    + keys.location().names().key()
                                     + " to a file with the server's certificate and key (PEM,"
                                     + " PKCS12 or JKS)"));
-            return Optional.empty();
         }
-        if (trusted.isEmpty() && clientAuth != ClientAuth.NONE && settings.has(asking)) {
+        return store;
+    }
+
+    private Optional<StoreOptions> trusted(StoreKeys keys, ConfigKey asking, boolean used) {
+        Optional<StoreOptions> store =
+                keys.options(settings).or(() -> own(TlsKeys.AUTHORITY, null));
+        if (store.isEmpty() && used && settings.has(asking)) {
             settings.warn(
                     settings.say(
                             asking,
-                            keys.trusted.location().names().key()
+                            keys.location().names().key()
                                     + " is not set: certificates of all authorities that this Java"
                                     + " trusts are accepted"));
         }
-        return Optional.of(
-                new TlsOptions(
-                        certificate.get(),
-                        trusted,
-                        protocols(keys),
-                        settings.get(keys.ciphers),
-                        clientAuth,
-                        names,
-                        revocation(keys)));
-    }
-
-    private Optional<StoreOptions> store(TlsKeySet.Store keys) {
-        return Optional.ofNullable(settings.get(keys.location()))
-                .map(file ->
-                        new StoreOptions(
-                                keys.location().names().key(),
-                                file,
-                                Optional.empty(),
-                                Optional.ofNullable(settings.get(keys.type())),
-                                settings.get(keys.password()),
-                                Optional.ofNullable(settings.get(keys.passwordFile()))));
+        return store;
     }
 
     /**
@@ -293,10 +315,9 @@ final class TlsAssembly {
                                 Optional.empty()));
     }
 
-    private List<String> protocols(TlsKeySet keys) {
-        List<String> asked = settings.get(keys.protocols);
+    private List<String> protocols(ConfigKey.Applied<List<String>> key, String newest) {
+        List<String> asked = settings.get(key);
         if (asked.isEmpty()) {
-            String newest = settings.get(keys.protocol);
             return PROTOCOLS.subList(PROTOCOLS.indexOf(newest), PROTOCOLS.size());
         }
         List<String> allowed = new ArrayList<>(PROTOCOLS);
@@ -304,13 +325,11 @@ final class TlsAssembly {
         List<String> others = new ArrayList<>(asked);
         others.removeAll(PROTOCOLS);
         if (allowed.isEmpty()) {
-            settings.problem(
-                    settings.say(
-                            keys.protocols, "none of these is safe; expected TLSv1.3,TLSv1.2"));
+            settings.problem(settings.say(key, "none of these is safe; expected TLSv1.3,TLSv1.2"));
         } else if (!others.isEmpty()) {
             settings.warn(
                     settings.say(
-                            keys.protocols,
+                            key,
                             String.join(", ", others) + " is ignored, because it is not safe"));
         }
         return allowed;

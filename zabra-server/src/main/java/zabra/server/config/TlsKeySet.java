@@ -1,11 +1,9 @@
 package zabra.server.config;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import zabra.network.tls.ClientAuth;
-import zabra.network.tls.StoreType;
 import zabra.server.config.ConfigKey.Applied;
 import zabra.server.config.ConfigKey.Names;
 
@@ -15,10 +13,13 @@ final class TlsKeySet {
     private final String prefix;
 
     /** The certificate with its key. */
-    final Store keys;
+    final StoreKeys keys;
 
     /** The trust store. */
-    final Store trusted;
+    final StoreKeys trusted;
+
+    /** A separate trust store for incoming connections. */
+    final StoreKeys serverTrusted;
 
     final Applied<String> protocol;
     final Applied<List<String>> protocols;
@@ -38,6 +39,7 @@ final class TlsKeySet {
         this.prefix = prefix;
         keys = store("keyStore.");
         trusted = store("trustStore.");
+        serverTrusted = store("server.trustStore.");
         protocol =
                 key(
                         "protocol",
@@ -70,36 +72,13 @@ final class TlsKeySet {
         revocationService = flag("ocsp", false);
     }
 
-    /** The settings of a key store or trust store. */
-    record Store(
-            Applied<Path> location,
-            Applied<String> password,
-            Applied<Path> passwordFile,
-            Applied<StoreType> type) {}
-
     /** All keys declared here. */
     List<Applied<?>> all() {
         return List.copyOf(all);
     }
 
-    private Store store(String kind) {
-        Applied<String> password =
-                new Applied<>(Names.prefixed(prefix + kind + "password"), Values.text(), "", true);
-        all.add(password);
-        return new Store(
-                key(kind + "location", Values.file(), null),
-                password,
-                key(kind + "passwordPath", Values.file(), null),
-                key(
-                        kind + "type",
-                        Values.choice(
-                                Map.of(
-                                        "jks", StoreType.JKS,
-                                        "pkcs12", StoreType.PKCS12,
-                                        "pem", StoreType.PEM,
-                                        "bcfks", StoreType.BCFKS),
-                                "JKS, PKCS12, PEM or BCFKS"),
-                        null));
+    private StoreKeys store(String kind) {
+        return StoreKeys.declare(prefix + kind, Names::prefixed, all);
     }
 
     private Applied<Boolean> flag(String name, boolean fallback) {

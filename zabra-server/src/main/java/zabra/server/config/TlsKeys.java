@@ -54,6 +54,10 @@ final class TlsKeys {
     /** Of the two ports for servers. */
     static final TlsKeySet OF_SERVERS = new TlsKeySet("ssl.quorum.", true);
 
+    /** A separate certificate for connections to other servers. */
+    static final StoreKeys QUORUM_CLIENT =
+            StoreKeys.declare("ssl.quorum.client.keyStore.", Names::prefixed, ALL);
+
     static {
         ALL.addAll(OF_CLIENTS.all());
         ALL.addAll(OF_SERVERS.all());

@@ -4,6 +4,7 @@ import java.net.InetAddress;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -32,7 +33,7 @@ record Values<T>(Function<String, T> parse, String allowed, Otherwise<T> otherwi
     }
 
     /** A copy that refuses all invalid text, as ZooKeeper does. */
-    private Values<T> orNothing() {
+    Values<T> orNothing() {
         return new Values<>(parse, allowed, new Otherwise<>(text -> false, null, ""));
     }
 
@@ -52,6 +53,29 @@ record Values<T>(Function<String, T> parse, String allowed, Otherwise<T> otherwi
                 values.parse,
                 values.allowed,
                 new Otherwise<>(text -> text.matches("-[0-9]{1,9}"), 0, effect));
+    }
+
+    /** Hours, or a number with a unit. A negative number counts as 0. */
+    static Values<Duration> interval(String effectOfZero) {
+        return new Values<>(
+                Values::duration,
+                "a number of hours, or a number followed by ms, s, m, h or d",
+                new Otherwise<>(text -> text.matches("-[0-9]{1,9}"), Duration.ZERO, effectOfZero));
+    }
+
+    private static Duration duration(String text) {
+        String lower = text.toLowerCase(Locale.ROOT);
+        String digits = lower.startsWith("0x") ? lower : lower.replaceFirst("(ms|[smhd])$", "");
+        Duration unit =
+                switch (lower.substring(digits.length())) {
+                    case "ms" -> Duration.ofMillis(1);
+                    case "s" -> Duration.ofSeconds(1);
+                    case "m" -> Duration.ofMinutes(1);
+                    case "d" -> Duration.ofDays(1);
+                    default -> Duration.ofHours(1);
+                };
+        return unit.multipliedBy(
+                number(digits.strip(), 0, Duration.ofHours(1_000_000).dividedBy(unit)));
     }
 
     static Values<Long> wholeLong(long min, long max, String unit) {

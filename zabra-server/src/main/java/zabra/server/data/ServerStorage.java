@@ -127,7 +127,7 @@ public final class ServerStorage {
                 new SnapshotThread(
                         files,
                         config.purge().retain(),
-                        config.purge().intervalHours() * 3_600_000L,
+                        config.purge().interval().toMillis(),
                         stats,
                         fatal);
     }

@@ -1,13 +1,12 @@
 package zabra.server.ensemble;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import zabra.network.client.ClientListener;
+import zabra.network.timer.PeriodicTask;
 import zabra.peer.Peer;
 import zabra.peer.connection.ClientConnection;
 import zabra.peer.ensemble.LiveMembership;
@@ -28,9 +27,7 @@ public final class ClientRebalancer implements AutoCloseable {
     private final boolean always;
     private volatile boolean asked;
     private int movedSoFar;
-    private final ScheduledExecutorService timer =
-            Executors.newSingleThreadScheduledExecutor(
-                    Thread.ofPlatform().name("client spread").daemon().factory());
+    private final PeriodicTask timer = new PeriodicTask("client spread");
 
     /**
      * @param always whether it runs without a request
@@ -49,7 +46,7 @@ public final class ClientRebalancer implements AutoCloseable {
     }
 
     public void start() {
-        timer.scheduleWithFixedDelay(this::work, 1, 1, TimeUnit.SECONDS);
+        timer.start(Duration.ofSeconds(1), this::work);
     }
 
     /** Requests rebalancing. Returns this server's client count and its fair share. */
@@ -110,6 +107,6 @@ public final class ClientRebalancer implements AutoCloseable {
 
     @Override
     public void close() {
-        timer.shutdownNow();
+        timer.close();
     }
 }

@@ -22,7 +22,6 @@ import zabra.network.quorum.QuorumSasl;
 import zabra.network.quorum.QuorumTls;
 import zabra.network.quorum.QuorumTlsOptions;
 import zabra.network.sasl.QuorumLogins;
-import zabra.network.sasl.QuorumSaslOptions;
 import zabra.network.tls.Certificates;
 import zabra.network.tls.TlsContext;
 import zabra.peer.Peer;
@@ -43,8 +42,6 @@ import zabra.server.data.ServerStorage;
 import zabra.server.events.QuorumMonitor;
 import zabra.server.events.ServerEvents;
 import zabra.server.run.Fatal;
-import zabra.server.run.ServerExit;
-import zabra.server.run.StartException;
 
 /** Connects a server to its ensemble: the options of Zab, the quorum port and the election port. */
 public final class EnsembleMember {
@@ -72,6 +69,7 @@ public final class EnsembleMember {
             TreeLock treeLock,
             ServerEvents events,
             Certificates certificates,
+            Optional<QuorumLogins> logins,
             Clock clock,
             Fatal fatal)
             throws IOException {
@@ -94,7 +92,9 @@ public final class EnsembleMember {
                         live::everybody,
                         networkOptions(config, member, memory),
                         tls(member, certificates, live),
-                        sasl(config, member, live),
+                        logins.map(own -> own.withHosts(() -> hosts(live.everybody())))
+                                .map(own -> QuorumSasl.of(own, silenceMillis(config, member)))
+                                .orElse(QuorumSasl.OFF),
                         disks.syncStorage(member.historyShare(), treeLock),
                         fatal::end);
         events.watch(
@@ -147,26 +147,6 @@ public final class EnsembleMember {
                         memory.windowBytesMax(),
                         member.alwaysSnapshot()),
                 ZabOptions.COUNTER_MAX);
-    }
-
-    /**
-     * Sets up SASL between servers.
-     *
-     * @throws StartException if this server cannot log in
-     */
-    private static QuorumSasl sasl(ServerConfig config, EnsembleConfig member, LiveMembership live)
-            throws StartException {
-        Optional<QuorumSaslOptions> sasl = member.ports().sasl();
-        if (sasl.isEmpty()) {
-            return QuorumSasl.OFF;
-        }
-        try {
-            return QuorumSasl.of(
-                    QuorumLogins.start(sasl.get(), () -> hosts(live.everybody())),
-                    silenceMillis(config, member));
-        } catch (IOException e) {
-            throw new StartException(ServerExit.FAILED, e.getMessage(), e);
-        }
     }
 
     private static Set<String> hosts(Membership membership) {

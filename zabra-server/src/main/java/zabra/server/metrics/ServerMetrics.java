@@ -33,6 +33,7 @@ import zabra.server.status.LearnerStatus;
 import zabra.server.status.Metric;
 import zabra.server.status.QuorumStatus;
 import zabra.server.status.ServerStatus.Latency;
+import zabra.tree.DataTree;
 import zabra.tree.acl.EnsembleAuthProvider.Meant;
 import zabra.tree.watch.EventType;
 
@@ -105,6 +106,8 @@ final class ServerMetrics {
         count("sessionless_connections_expired", listener::sessionlessExpiredCount);
         count("stale_sessions_expired", events::sessionsExpiredCount);
         count("large_requests_rejected", events::largeRequestsRefusedCount);
+        count("ttl_node_created_count", () -> peer.readTree(DataTree::ttlCreatedCount));
+        count("ttl_node_deleted_count", () -> peer.readTree(DataTree::ttlDeletedCount));
         count("throttled_ops", replica::throttledCount);
         count("bytes_received_count", () -> sum(LaneStats::bytesReceived));
         count("response_bytes", () -> sum(LaneStats::bytesSent));
@@ -162,6 +165,7 @@ final class ServerMetrics {
         all.add(new Metric.Decimal("connection_drop_probability", throttle().dropProbability()));
         all.add(Metric.Summary.of("connection_token_deficit", throttle().deficits()));
         requestsTo(all);
+        all.addAll(OperationCounts.of(op -> operations.get(op).get()));
         all.addAll(namespaces.all());
         disksTo(all);
         ensembleTo(all);

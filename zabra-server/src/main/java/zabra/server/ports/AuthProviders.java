@@ -1,15 +1,11 @@
 package zabra.server.ports;
 
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
-import zabra.network.sasl.SaslServers;
 import zabra.peer.exchange.TreeLock;
 import zabra.server.config.AuthConfig;
-import zabra.server.run.ServerExit;
-import zabra.server.run.StartException;
 import zabra.tree.DataTree;
 import zabra.tree.ZnodeView;
 import zabra.tree.acl.Acls;
@@ -21,7 +17,7 @@ import zabra.tree.acl.KeyAuthProvider;
 import zabra.tree.acl.SaslAuthProvider;
 import zabra.tree.acl.X509AuthProvider;
 
-/** Creates the authentication providers and the SASL server that the configuration asks for. */
+/** Creates the authentication providers that the configuration asks for. */
 public final class AuthProviders {
     private AuthProviders() {}
 
@@ -56,22 +52,6 @@ public final class AuthProviders {
             providers.add(new SaslAuthProvider(config.anySaslUser()));
         }
         return new Acls(providers, config.skipAcl());
-    }
-
-    /**
-     * The SASL server for clients; null without a JAAS file.
-     *
-     * @throws StartException if the file cannot be used, or Kerberos refuses this server
-     */
-    public static SaslServers sasl(AuthConfig config) throws StartException {
-        if (config.sasl().isEmpty()) {
-            return null;
-        }
-        try {
-            return SaslServers.start(config.sasl().get());
-        } catch (IOException e) {
-            throw new StartException(ServerExit.FAILED, e.getMessage(), e);
-        }
     }
 
     private static byte[] data(DataTree tree, String path) {

@@ -16,6 +16,7 @@ import zabra.network.http.HttpBindException;
 import zabra.network.http.HttpCall;
 import zabra.network.http.HttpClient;
 import zabra.network.http.HttpLimits;
+import zabra.network.http.HttpPortOptions;
 import zabra.network.http.HttpServer;
 import zabra.network.tls.Caller;
 import zabra.network.tls.Certificates;
@@ -92,15 +93,23 @@ public final class HttpPorts implements AutoCloseable {
             healthPort = server().start("health.port", config.health(), tls, health.pages());
             LOG.info("Serving /livez, /readyz and /startupz on port {}", healthPort);
         }
-        if (config.metrics().isListening()) {
-            metricsPort =
-                    server().start(
-                                    "metricsProvider.httpPort",
-                                    config.metrics(),
-                                    tls,
-                                    Map.of("/metrics", this::metrics));
-            LOG.info("Serving /metrics on port {}", metricsPort);
+        boolean shared = false;
+        if (config.secureMetrics().isPresent()) {
+            HttpConfig.SecurePort secure = config.secureMetrics().get();
+            shared = secure.port().equals(config.metrics());
+            TlsPort port =
+                    tlsPort(certificates.of(secure.tls()), shared ? PortMode.BOTH : PortMode.TLS);
+            openMetrics("metricsProvider.httpsPort", secure.port(), Optional.of(port));
         }
+        if (config.metrics().isListening() && !shared) {
+            openMetrics("metricsProvider.httpPort", config.metrics(), tls);
+        }
+    }
+
+    private void openMetrics(String key, HttpPortOptions port, Optional<TlsPort> secure)
+            throws HttpBindException {
+        metricsPort = server().start(key, port, secure, Map.of("/metrics", this::metrics));
+        LOG.info("Serving /metrics on port {}", metricsPort);
     }
 
     private static TlsPort tlsPort(Supplier<TlsContext> context, PortMode mode) {

@@ -200,11 +200,11 @@ public final class SnapshotThread implements SnapshotPort {
             if (deleted > 0) {
                 LOG.info("Purged {} old files, keeping {} snapshots", deleted, retain);
             }
-        } catch (IOException e) {
+        } catch (IOException | RuntimeException e) {
             LOG.warn(
-                    "Old snapshots and logs cannot be purged ({}). The next try is in {} minutes",
+                    "Old snapshots and logs cannot be purged ({}). The next try is in {} s",
                     e.toString(),
-                    purgeIntervalMillis / 60_000);
+                    purgeIntervalMillis / 1000);
         }
     }
 

@@ -1,17 +1,16 @@
 package zabra.server.scaling;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.network.http.KubernetesApi;
+import zabra.network.timer.PeriodicTask;
 import zabra.peer.ensemble.EnsemblePort;
 import zabra.server.config.StatefulSetConfig;
 
@@ -50,9 +49,7 @@ public final class VoterScaling implements AutoCloseable {
     private final long self;
     private final KubernetesApi api;
     private final Ensemble ensemble;
-    private final ScheduledExecutorService timer =
-            Executors.newSingleThreadScheduledExecutor(
-                    Thread.ofPlatform().name("zabra-scaling").daemon().factory());
+    private final PeriodicTask timer = new PeriodicTask("zabra-scaling");
     private String problem = "";
     private String unreachable = "";
 
@@ -68,8 +65,7 @@ public final class VoterScaling implements AutoCloseable {
 
     /** Starts polling the replica count. */
     public void start() {
-        timer.scheduleWithFixedDelay(
-                this::work, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+        timer.start(Duration.ofMillis(PERIOD_MILLIS), this::work);
     }
 
     void work() {
@@ -92,9 +88,6 @@ public final class VoterScaling implements AutoCloseable {
                     });
         } catch (IOException e) {
             warnOnce(e);
-        } catch (RuntimeException e) {
-            // The timer would never run this again.
-            LOG.warn("The number of voters was not checked; trying again", e);
         }
     }
 
@@ -159,6 +152,6 @@ public final class VoterScaling implements AutoCloseable {
 
     @Override
     public void close() {
-        timer.shutdownNow();
+        timer.close();
     }
 }

@@ -35,9 +35,12 @@ public final class JvmEnvironment {
             all.put(property, System.getProperty(property, "<NA>"));
         }
         Runtime runtime = Runtime.getRuntime();
-        all.put("os.memory.free", megabytes(runtime.freeMemory()));
-        all.put("os.memory.max", megabytes(runtime.maxMemory()));
-        all.put("os.memory.total", megabytes(runtime.totalMemory()));
+        // ZooKeeper 3.10 has the first names, and older versions have the second.
+        for (String prefix : List.of("jvm.memory.", "os.memory.")) {
+            all.put(prefix + "free", megabytes(runtime.freeMemory()));
+            all.put(prefix + "max", megabytes(runtime.maxMemory()));
+            all.put(prefix + "total", megabytes(runtime.totalMemory()));
+        }
         return all;
     }
 

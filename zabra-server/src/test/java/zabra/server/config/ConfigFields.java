@@ -13,6 +13,8 @@ final class ConfigFields {
     static Map<String, String> of(ServerConfig config) throws ReflectiveOperationException {
         Map<String, String> fields = new TreeMap<>();
         add("", config, fields);
+        // A released accessor that is no longer a component.
+        add("purge.intervalHours", config.purge().intervalHours(), fields);
         return fields;
     }
 

@@ -75,10 +75,11 @@ class ConfigReaderTest {
         assertThat(
                         new ReadConfig(directory)
                                 .text("dataDir=\\\n/data\n# x \\\nclientPort=1\nfoo=1\n")
+                                .strict()
                                 .problems())
                 .first()
                 .asString()
-                .startsWith("zoo.cfg:5: unknown key foo; ");
+                .startsWith("zoo.cfg:5: unknown key foo. ");
     }
 
     @Test
@@ -92,10 +93,10 @@ class ConfigReaderTest {
 
     @Test
     void everyComplaintIsMadeAtOnce() {
-        assertThat(reading("tickTme=1", "tickTime=x", "clientPort=-4").problems())
+        assertThat(reading("tickTme=1", "tickTime=x", "clientPort=-4").strict().problems())
                 .containsExactly(
-                        "zoo.cfg:3: unknown key tickTme; did you mean tickTime? ZooKeeper ignores"
-                                + " it: remove the line to keep the present behaviour",
+                        "zoo.cfg:3: unknown key tickTme; did you mean tickTime? It has no effect:"
+                                + " correct or remove it",
                         "zoo.cfg:5: clientPort=-4: out of range; expected a whole number from 0 to"
                                 + " 65535; the default is 0",
                         "zoo.cfg:4: tickTime=x: For input string: \"x\"; expected a whole number"
@@ -190,11 +191,11 @@ class ConfigReaderTest {
     }
 
     @Test
-    void unknownVariablesAreRefusedUnlessTheyAreSomebodyElses() {
-        assertThat(reading().env("ZABRA_SET_TICKTME", "5").problems())
+    void unknownVariablesAreNamedUnlessTheyAreSomebodyElses() {
+        assertThat(reading().env("ZABRA_SET_TICKTME", "5").warnings())
                 .containsExactly(
                         "environment: ZABRA_SET_TICKTME does not match any known key; did you mean"
-                                + " ZABRA_SET_TICKTIME?");
+                                + " ZABRA_SET_TICKTIME? It has no effect: correct or remove it");
         // What a container platform sets for a service that is called zabra.
         assertThat(reading().env("ZABRA_PORT", "tcp://10.0.0.1:2181").warnings()).isEmpty();
     }

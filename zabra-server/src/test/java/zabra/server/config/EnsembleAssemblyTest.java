@@ -106,7 +106,8 @@ class EnsembleAssemblyTest {
         assertThat(reading(null, THREE).problems())
                 .containsExactly(
                         "myid: myid file is missing; write this server's number, one of server.1,"
-                                + " server.2, server.3, server.4, into it: echo 1 > myid");
+                            + " server.2, server.3, server.4, into it; the number is the N of the"
+                            + " line that has this machine's address");
     }
 
     @Test
@@ -114,7 +115,8 @@ class EnsembleAssemblyTest {
         assertThat(reading("abc", THREE).problems())
                 .containsExactly(
                         "myid: serverid abc is not a number; write this server's number, one of"
-                            + " server.1, server.2, server.3, server.4, into it: echo 1 > myid");
+                            + " server.1, server.2, server.3, server.4, into it; the number is the"
+                            + " N of the line that has this machine's address");
         assertThat(reading("9", THREE).problems())
                 .containsExactly(
                         "myid: My id 9 not in the peer list: server.1, server.2, server.3, server.4"

@@ -157,10 +157,10 @@ class KnownKeysTest {
 
     @Test
     void namesThatAreFarFromEveryKeyGetNoGuess() {
-        assertThat(reading("entirelyDifferent=5").problems())
+        assertThat(reading("entirelyDifferent=5").warnings())
                 .first()
                 .isEqualTo(
-                        "zoo.cfg:3: unknown key entirelyDifferent; ZooKeeper ignores it: remove the"
-                                + " line to keep the present behaviour");
+                        "zoo.cfg:3: unknown key entirelyDifferent. It has no effect: correct or"
+                                + " remove it");
     }
 }

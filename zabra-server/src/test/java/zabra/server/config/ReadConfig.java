@@ -20,6 +20,7 @@ final class ReadConfig {
     private final Properties properties = new Properties();
     private final List<String> overrides = new ArrayList<>();
     private String text = "";
+    private boolean strict;
 
     ReadConfig(Path directory) {
         this.directory = directory;
@@ -45,6 +46,11 @@ final class ReadConfig {
         return this;
     }
 
+    ReadConfig strict() {
+        strict = true;
+        return this;
+    }
+
     ReadConfig set(String override) {
         overrides.add(override);
         return this;
@@ -57,7 +63,8 @@ final class ReadConfig {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return ConfigReader.of(environment, properties).read(file, overrides);
+        ConfigReader reader = ConfigReader.of(environment, properties);
+        return (strict ? reader.strict() : reader).read(file, overrides);
     }
 
     LoadedConfig loaded() {

@@ -28,7 +28,9 @@ final class ReadDirsTest {
     }
 
     @Test
-    void refusesAMisspeltKey() {
-        assertThatThrownBy(() -> read("datalogDir=/log")).hasMessageContaining("dataLogDir");
+    void treatsAMisspeltKeyAsTheServerDoes() throws Exception {
+        assertThat(read("datalogDir=/log").log()).isEqualTo(Path.of("/data"));
+        assertThatThrownBy(() -> read("datalogDir=/log\nconfig.strict=true"))
+                .hasMessageContaining("dataLogDir");
     }
 }

@@ -2,7 +2,10 @@ package zabra.server.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -147,11 +150,13 @@ class ZooCfgTest {
     @Test
     void whatNobodyKnowsIsRefusedOrWarnedOf() {
         ReadConfig reading = reading("ticktime=4000", "vendor.mode=x", "// members", "[zookeeper]");
-        assertThat(reading.problems())
+        assertThat(reading.warnings()).hasSize(4);
+        assertThat(reading("config.strict=true", "vendor.mode=x").problems()).hasSize(2);
+        assertThat(reading.strict().problems())
                 .hasSize(5)
                 .contains(
-                        "zoo.cfg:3: unknown key ticktime; did you mean tickTime? ZooKeeper ignores"
-                                + " it: remove the line to keep the present behaviour",
+                        "zoo.cfg:3: unknown key ticktime; did you mean tickTime? It has no effect:"
+                                + " correct or remove it",
                         "To start anyway, with a warning for each such line, set"
                                 + " ZABRA_SET_CONFIG_STRICT=false");
         reading.env("ZABRA_SET_CONFIG_STRICT", "false");
@@ -163,7 +168,7 @@ class ZooCfgTest {
     @Test
     void aLineThatLooksLikeARemarkIsToldOf() {
         for (String line : new String[] {"The length of a tick", "i# ticks", "-----", "; x"}) {
-            assertThat(reading(line).problems())
+            assertThat(reading(line).warnings())
                     .first()
                     .asString()
                     .startsWith("zoo.cfg:3: unknown key ")
@@ -240,5 +245,68 @@ class ZooCfgTest {
                 .contains(
                         "-Dzookeeper.dataDir has no effect: ZooKeeper reads it only from the"
                                 + " file");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "sslquorum",
+                "ssl.quorum",
+                "ssl.truststore.location",
+                "secureClientPrt",
+                "enforce.auth.enable",
+                "quorum.auth.enableSASL",
+                "authprovider.1",
+                "sessionRequireClientSaslAuth",
+                "tls.certficate"
+            })
+    void aMisspeltProtectionStopsTheStart(String key) {
+        assertThat(reading(key + "=true").problems().getFirst())
+                .contains("misspelt security setting");
+        assertThat(reading(key + "=true", "config.strict=false").warnings()).hasSize(1);
+    }
+
+    @Test
+    void aKeyOfANewerVersionIsAWarning() {
+        assertThat(
+                        reading("ssl.quorum.backup.keyStore.type=PEM", "member.future=1")
+                                .env("ZABRA_SET_FUTURE", "1")
+                                .warnings())
+                .hasSize(3);
+        assertThat(reading().env("ZABRA_SET_SSL_QUORUM", "true").problems()).isNotEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2, PT2H",
+        "500ms, PT0.5S",
+        "10s, PT10S",
+        "30m, PT30M",
+        "3H, PT3H",
+        "1D, PT24H",
+        "0x1d, PT29H"
+    })
+    void thePurgeIntervalHasUnits(String text, Duration interval) {
+        assertThat(reading("autopurge.purgeInterval=" + text).config().purge().interval())
+                .isEqualTo(interval);
+    }
+
+    @Test
+    void anEmptyDynamicFileIsNamed() throws IOException {
+        Path file = Files.createFile(directory.resolve("members"));
+        assertThat(reading("dynamicConfigFile=" + file).warnings())
+                .singleElement()
+                .asString()
+                .contains("members: this file has no server lines");
+    }
+
+    @Test
+    void unreadableRulesForNamesStopTheStart() {
+        assertThat(
+                        reading("security.auth_to_local=RULE:[1")
+                                .property("java.security.auth.login.config", "jaas.conf")
+                                .problems()
+                                .getFirst())
+                .contains("is not a rule");
     }
 }

@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import zabra.client.Login;
 import zabra.client.Sockets;
+import zabra.network.sasl.JaasPath;
 import zabra.network.sasl.SaslLogin;
 import zabra.network.tls.ClientAuth;
 import zabra.network.tls.NameRules;
@@ -97,7 +98,7 @@ public final class ClientSettings {
             return Optional.of(context(secret("tls.crt"), secret("ca.crt")));
         }
         return isSet("zookeeper.client.secure", false)
-                ? Optional.of(context(store("keyStore"), store("trustStore")))
+                ? Optional.of(context(keyStore(), store("trustStore")))
                 : Optional.empty();
     }
 
@@ -116,6 +117,11 @@ public final class ClientSettings {
                                 NameRules.UNCHECKED,
                                 TlsOptions.Revocation.UNCHECKED))
                 .context();
+    }
+
+    private Optional<StoreOptions> keyStore() throws IOException {
+        Optional<StoreOptions> separate = store("client.keyStore");
+        return separate.isPresent() ? separate : store("keyStore");
     }
 
     private Optional<StoreOptions> secret(String name) {
@@ -162,8 +168,8 @@ public final class ClientSettings {
         String service = values.getProperty("zookeeper.sasl.client.username", "zookeeper");
         Optional<String> principal =
                 Optional.ofNullable(values.getProperty("zookeeper.server.principal"));
-        // The JDK also accepts a "=" before the file name.
-        return SaslLogin.ofClient(Path.of(file.replaceFirst("^=", "")), section)
+
+        return SaslLogin.ofClient(JaasPath.parse(file), section)
                 .map(login ->
                         server ->
                                 login.begin(

@@ -260,7 +260,7 @@ final class ZnodeWrites {
         if (isOtherVersion(op.version(), znode.row.version)) {
             return Failures.of(ErrorCode.BADVERSION);
         }
-        int version = znode.row.version + 1;
+        int version = nextVersion(znode.row.version);
         Txn txn = new Txn.SetData(OpCode.SET_DATA, op.path(), op.data(), version);
         if (!inMulti && !sizes.fits(txn)) {
             return Failures.of(ErrorCode.MARSHALLINGERROR);
@@ -295,7 +295,7 @@ final class ZnodeWrites {
         if (room != ErrorCode.OK) {
             return Failures.of(room);
         }
-        int aversion = znode.row.aversion + 1;
+        int aversion = nextVersion(znode.row.aversion);
         Txn txn = new Txn.SetAcl(op.path(), acl, aversion);
         if (!sizes.fits(txn)) {
             return Failures.of(ErrorCode.MARSHALLINGERROR);
@@ -324,7 +324,12 @@ final class ZnodeWrites {
         }
         // As every other change, the log tells the version after it, though this one changes
         // nothing.
-        return new Txn.Check(op.path(), znode.row.version + 1);
+        return new Txn.Check(op.path(), nextVersion(znode.row.version));
+    }
+
+    /** A version that has wrapped around skips -1, which means any version in a request. */
+    private static int nextVersion(int version) {
+        return version == -2 ? 0 : version + 1;
     }
 
     private static boolean isOtherVersion(int expected, int actual) {

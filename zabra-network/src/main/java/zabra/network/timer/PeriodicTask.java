@@ -1,0 +1,52 @@
+package zabra.network.timer;
+
+import java.time.Duration;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Repeats a task on its own thread. It logs a failure, and runs the task again. Thread-safe. */
+public final class PeriodicTask implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(PeriodicTask.class);
+    private final String name;
+    private final ScheduledExecutorService timer;
+
+    /** The failure of the last run; empty if it succeeded. Only the task's thread uses it. */
+    private String failure = "";
+
+    /**
+     * @param name of the thread
+     */
+    public PeriodicTask(String name) {
+        this.name = name;
+        timer =
+                Executors.newSingleThreadScheduledExecutor(
+                        Thread.ofPlatform().daemon().name(name).factory());
+    }
+
+    /** Runs the task after each pause, until {@link #close}. */
+    public void start(Duration pause, Runnable task) {
+        timer.scheduleWithFixedDelay(
+                () -> run(task), pause.toNanos(), pause.toNanos(), TimeUnit.NANOSECONDS);
+    }
+
+    private void run(Runnable task) {
+        try {
+            task.run();
+            failure = "";
+        } catch (RuntimeException | Error e) {
+            // The executor would silently cancel the task.
+            if (!e.toString().equals(failure) && !timer.isShutdown()) {
+                LOG.error("The periodic task {} failed, and will run again", name, e);
+            }
+            failure = e.toString();
+        }
+    }
+
+    @Override
+    public void close() {
+        timer.shutdownNow();
+    }
+}

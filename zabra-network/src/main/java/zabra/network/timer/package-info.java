@@ -1,0 +1,2 @@
+/** Runs periodic tasks. */
+package zabra.network.timer;

@@ -1,0 +1,35 @@
+package zabra.server.config;
+
+import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Recognizes misspelt keys that protect a server. Ignoring one could leave the server open. */
+final class ProtectionKeys {
+    private static final Pattern PROTECTING =
+            Pattern.compile(
+                    "ssl.*|tls\\..*|secureClientPort.*|clientPortAddress|fips-mode|quorum\\.auth\\..*"
+                        + "|enforce\\.auth\\..*|sessionRequireClientSASLAuth|java\\.security\\..*"
+                        + "|admin\\.(enableServer|forceHttps|needClientAuth|.*\\.enabled)|audit\\.enable"
+                        + "|DigestAuthenticationProvider\\.enabled|metricsProvider\\.(httpsPort|ssl\\..*)");
+
+    private ProtectionKeys() {}
+
+    /** Whether the name differs from such a key only in case, punctuation and a few letters. */
+    static boolean resembles(String name) {
+        String typed = letters(name);
+        // A whole word more is a key of a newer version, not a typing error.
+        int typosMax = Math.clamp(typed.length() / 4, 1, 3);
+        Stream<String> keys =
+                KeyCatalog.keys().stream()
+                        .filter(key -> key instanceof ConfigKey.Applied<?>)
+                        .map(key -> key.names().key())
+                        .filter(PROTECTING.asMatchPredicate());
+        return Stream.concat(keys, Stream.of("authProvider"))
+                .anyMatch(key -> KeySuggestion.distance(typed, letters(key)) <= typosMax);
+    }
+
+    private static String letters(String name) {
+        return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z]", "");
+    }
+}

@@ -1,0 +1,42 @@
+package zabra.server.metrics;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.ToLongFunction;
+import zabra.protocol.OpCode;
+import zabra.server.status.Metric;
+
+/** ZooKeeper's {@code op_count_} metrics. The variants of a request share one counter. */
+final class OperationCounts {
+    private OperationCounts() {}
+
+    static List<Metric> of(ToLongFunction<OpCode> requests) {
+        Map<String, Long> counts = new TreeMap<>();
+        for (OpCode op : OpCode.values()) {
+            OpCode counted = countedAs(op);
+            if (counted != null) {
+                long count = requests.applyAsLong(op);
+                counts.merge(counted.name().toLowerCase(Locale.ROOT), count, Long::sum);
+                counts.merge("total", count, Long::sum);
+            }
+        }
+        List<Metric> all = new ArrayList<>();
+        counts.forEach((name, count) -> all.add(new Metric.Count("op_count_" + name, count)));
+        return all;
+    }
+
+    /** Null if the operation is not counted. */
+    private static OpCode countedAs(OpCode op) {
+        return switch (op) {
+            case CREATE2, CREATE_CONTAINER, CREATE_TTL -> OpCode.CREATE;
+            case DELETE_CONTAINER -> OpCode.DELETE;
+            case GET_CHILDREN2 -> OpCode.GET_CHILDREN;
+            case SET_WATCHES2 -> OpCode.SET_WATCHES;
+            case NOTIFICATION, AUTH, SASL, ERROR -> null;
+            default -> op;
+        };
+    }
+}
