@@ -44,7 +44,7 @@ final class LeaderWithoutClientsTest {
         assertThatExceptionOfType(IOException.class).isThrownBy(() -> WireClient.open(leader));
     }
 
-    private static List<Integer> freePorts(int count) throws IOException {
+    static List<Integer> freePorts(int count) throws IOException {
         List<ServerSocket> sockets = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             sockets.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
