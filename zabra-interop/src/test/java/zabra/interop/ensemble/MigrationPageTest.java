@@ -189,7 +189,8 @@ final class MigrationPageTest {
         assertThat(shell.type(place, commands.get("single"))).contains("Zabra, standalone.");
         assertThat(shell.type(place, "zabra get /hello --server localhost:" + port))
                 .isEqualTo("world\n");
-        assertThat(shell.type(place, commands.get("back"))).contains("ZooKeeper 3.9.5, standalone");
+        assertThat(shell.type(place, commands.get("back")))
+                .contains("ZooKeeper 3.10.0, standalone");
         assertThat(shell.type(place, "zabra get /hello --server localhost:" + port))
                 .isEqualTo("world\n");
         shell.type(place, "zkServer.sh stop zoo.cfg");

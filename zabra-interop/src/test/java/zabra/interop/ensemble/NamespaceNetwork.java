@@ -17,7 +17,7 @@ import java.util.concurrent.locks.LockSupport;
  * <p>The bridge is in a namespace, too. Clients come through a cable of their own, by a relay from
  * the port of the loopback interface where they look for the server.
  */
-final class NamespaceNetwork implements Network {
+public final class NamespaceNetwork implements Network {
     private static final int QUORUM_PORT = 2888;
     private static final int ELECTION_PORT = 3888;
     private static final String NOBODY = "02:00:00:00:00:99";
@@ -29,7 +29,7 @@ final class NamespaceNetwork implements Network {
     private final Namespaces namespaces;
     private final List<Relay> clients = new ArrayList<>();
 
-    NamespaceNetwork(int size) throws IOException {
+    public NamespaceNetwork(int size) throws IOException {
         this.size = size;
         namespaces = new Namespaces();
         try {
@@ -41,7 +41,7 @@ final class NamespaceNetwork implements Network {
     }
 
     /** Whether this process may make namespaces, and the machine has what it takes. */
-    static boolean isPossible() {
+    public static boolean isPossible() {
         try (Namespaces probe = new Namespaces()) {
             String one = probe.add("probe");
             probe.ip("-n", one, "link", "add", "bridge", "type", "bridge");
@@ -111,6 +111,22 @@ final class NamespaceNetwork implements Network {
         InetAddress near = InetAddress.getLoopbackAddress();
         clients.add(new Relay(near, port, new InetSocketAddress(address, port)));
         return address;
+    }
+
+    /** The address at which this process reaches that server. */
+    public String inside(int server) {
+        return namespaces.inside(server);
+    }
+
+    /** Lets that server reach a loopback port of this process. Returns the host to connect to. */
+    public String expose(int server, int port) throws IOException {
+        String outside = namespaces.outside(server);
+        clients.add(
+                new Relay(
+                        InetAddress.ofLiteral(outside),
+                        port,
+                        new InetSocketAddress(InetAddress.getLoopbackAddress(), port)));
+        return outside;
     }
 
     @Override

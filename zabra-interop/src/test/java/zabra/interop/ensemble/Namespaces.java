@@ -104,6 +104,11 @@ final class Namespaces implements AutoCloseable {
         return address(server, 2);
     }
 
+    /** The address of our end of the cable. */
+    String outside(int server) {
+        return address(server, 1);
+    }
+
     private String address(int server, int host) {
         return "169.254." + subnet + "." + (4 * server + host);
     }

@@ -34,6 +34,11 @@ final class OldEnsembleTest {
         replaceAndPutBack("3.7.2");
     }
 
+    @Test
+    void thePreviousReleaseIsReplacedAndPutBack() throws Exception {
+        replaceAndPutBack("3.9.5");
+    }
+
     private void replaceAndPutBack(String version) throws Exception {
         ServerOptions options =
                 Ensemble.quick()

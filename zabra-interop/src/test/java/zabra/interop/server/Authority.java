@@ -36,9 +36,17 @@ public final class Authority {
 
     /** For this machine, and for so many days. */
     public X509Bundle issue(String subject, int days) throws Exception {
+        return issue(subject, days, "localhost");
+    }
+
+    /** The same, also for this host name. */
+    public X509Bundle issue(String subject, int days, String host) throws Exception {
         Instant now = Instant.now();
-        return new CertificateBuilder()
-                .ecp256()
+        CertificateBuilder builder = new CertificateBuilder();
+        if (!host.equals("localhost")) {
+            builder.addSanDnsName(host);
+        }
+        return builder.ecp256()
                 .subject(subject)
                 .notBefore(now.minus(1000, ChronoUnit.DAYS))
                 .notAfter(now.plus(days, ChronoUnit.DAYS))

@@ -6,18 +6,23 @@ import java.util.concurrent.locks.LockSupport;
 
 /** Waits for a state by asking for it again and again until a deadline. */
 public final class Await {
-    private static final long PAUSE_NANOS = 10_000_000;
 
     private Await() {}
 
     /**
      * Returns once {@code condition} is true; an exception it throws counts as "not yet".
      *
-     * @throws AssertionError when it was not true within {@code patience}; caused by the last
+     * @throws AssertionError when it was not true within {@code timeout}; caused by the last
      *     exception, if any
      */
-    public static void until(String what, Duration patience, Callable<Boolean> condition) {
-        long deadline = System.nanoTime() + patience.toNanos();
+    public static void until(String what, Duration timeout, Callable<Boolean> condition) {
+        until(what, timeout, Duration.ofMillis(10), condition);
+    }
+
+    /** The same for a condition that is expensive to check. */
+    public static void until(
+            String what, Duration timeout, Duration pause, Callable<Boolean> condition) {
+        long deadline = System.nanoTime() + timeout.toNanos();
         Exception last = null;
         do {
             try {
@@ -31,8 +36,8 @@ public final class Await {
             } catch (Exception e) {
                 last = e;
             }
-            LockSupport.parkNanos(PAUSE_NANOS);
+            LockSupport.parkNanos(pause.toNanos());
         } while (System.nanoTime() < deadline);
-        throw new AssertionError("not within " + patience + ": " + what, last);
+        throw new AssertionError("not within " + timeout + ": " + what, last);
     }
 }

@@ -25,6 +25,18 @@ public final class JavaCommand {
         return of(mainClass, properties, heapMib, light(kind), classPath(), arguments);
     }
 
+    /** The same for a main class among the tests. */
+    public static List<String> ofTest(
+            Class<?> main, Map<String, String> properties, List<String> arguments) {
+        return of(
+                main.getName(),
+                properties,
+                128,
+                LIGHT_FLAGS,
+                System.getProperty("java.class.path"),
+                arguments);
+    }
+
     /** The same of a server. */
     public static List<String> of(ServerKind kind, ServerOptions options, String configFile) {
         return of(kind, options, options.properties(), configFile);

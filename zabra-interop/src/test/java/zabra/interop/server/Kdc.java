@@ -59,6 +59,10 @@ public final class Kdc implements AutoCloseable {
         return config;
     }
 
+    public int port() {
+        return server.getKdcTcpPort();
+    }
+
     /** A file with the keys of a new principal, whose name here is without the realm. */
     public Path keytab(String principal) throws KrbException {
         Path keytab = directory.resolve(principal.replace('/', '-') + ".keytab");

@@ -1,0 +1,2 @@
+/** The whole life of an ensemble, from the built archive, with all features together. */
+package zabra.interop.life;
