@@ -66,28 +66,29 @@ pid_file() {
 # address: where clients find the server, into host and port; port is empty where the configuration does not tell. ssl is
 # true where they need TLS.
 address() {
-    local own line
+    local own line plain secure=""
     port=$(setting clientPort)
     host=$(setting clientPortAddress)
     ssl=false
     if [ -z "$port" ]; then
-        # At the end of the server's own line: server.1=HOST:2888:3888;HOST:2181
+        # At the end of the server's own line: server.1=HOST:2888:3888;HOST:2181;HOST:2281
         own=server\\.$(cat "$(setting dataDir)/myid" 2>/dev/null)
         line=$(setting "$own")
         [ -n "$line" ] || line=$(config=$(setting dynamicConfigFile) && setting "$own")
-        case $line in
-            *\;*)
-                port=${line##*[;:]}
-                line=${line##*;}
-                [ "$line" = "$port" ] || host=${line%:*}
-                ;;
-        esac
+        IFS=';' read -r _ plain secure <<<"$line"
+        if [ -z "$plain" ] && [ -n "$secure" ]; then
+            host=$(setting secureClientPortAddress)
+            ssl=true
+        fi
+        line=${plain:-$secure}
+        port=${line##*:}
+        case ${line%:*} in "$port" | 0.0.0.0) ;; *) host=${line%:*} ;; esac
     fi
     if [ -z "$port" ]; then
         port=$(setting secureClientPort)
         host=$(setting secureClientPortAddress)
         ssl=true
-    elif [ -n "$(setting tls.certificate)" ] && [ -z "$(setting secureClientPort)" ]; then
+    elif [ -n "$(setting tls.certificate)" ] && [ -z "$secure$(setting secureClientPort)" ]; then
         ssl=true
     fi
     case $host in '' | 0.0.0.0) host=localhost ;; esac
