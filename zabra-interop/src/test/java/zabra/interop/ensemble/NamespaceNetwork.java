@@ -45,7 +45,7 @@ public final class NamespaceNetwork implements Network {
         try (Namespaces probe = new Namespaces()) {
             String one = probe.add("probe");
             probe.ip("-n", one, "link", "add", "bridge", "type", "bridge");
-            probe.ip("-n", one, "link", "add", "a", "type", "veth", "peer", "name", "b");
+            probe.ip("-n", one, "link", "add", "name", "a", "type", "veth", "peer", "name", "b");
             return true;
         } catch (IOException e) {
             return false;
@@ -73,7 +73,8 @@ public final class NamespaceNetwork implements Network {
         return "port" + server;
     }
 
-    private static String address(int server) {
+    /** The address at which servers reach each other. */
+    public static String address(int server) {
         return "10.0.0." + server;
     }
 

@@ -11,11 +11,11 @@ import java.util.List;
 interface Network extends AutoCloseable {
     /**
      * A network of servers {@code 1..size}, by {@code -Dinterop.network}: {@code namespaces} of the
-     * operating system, which takes its privileges, a {@code relay} for each link, or {@code auto},
-     * namespaces where that is possible.
+     * operating system, which takes its privileges, a {@code relay} for each link (the default), or
+     * {@code auto}, namespaces where that is possible.
      */
     static Network of(int size) throws IOException {
-        return switch (System.getProperty("interop.network", "auto")) {
+        return switch (System.getProperty("interop.network", "relay")) {
             case "namespaces" -> new NamespaceNetwork(size);
             case "relay" -> new RelayedNetwork(size);
             case "auto" ->

@@ -189,7 +189,7 @@ final class LifeTest {
     }
 
     private void retire(int id) throws Exception {
-        type(id, "zabra stop zoo.cfg");
+        type(id, "zabra stop data");
         assertThat(running.remove(id).waitFor()).isZero();
         members.remove(Integer.valueOf(id));
         awaitService();

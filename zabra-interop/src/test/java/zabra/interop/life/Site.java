@@ -1,5 +1,6 @@
 package zabra.interop.life;
 
+import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
 import java.io.IOException;
 import java.net.Socket;
@@ -109,7 +110,12 @@ final class Site implements AutoCloseable {
     }
 
     X509Certificate renewCertificate(int id) throws Exception {
-        X509Bundle bundle = authority.issue("CN=" + host(id), 90, host(id));
+        // ZooKeeper checks a caller's certificate by its address.
+        CertificateBuilder names =
+                new CertificateBuilder()
+                        .addSanDnsName(host(id))
+                        .addSanIpAddress(NamespaceNetwork.address(id));
+        X509Bundle bundle = authority.issue("CN=" + host(id), 90, names);
         authority.write(host(id) + "/keys.pem", bundle);
         return bundle.getCertificate();
     }
@@ -147,7 +153,7 @@ final class Site implements AutoCloseable {
                                 "syncLimit=10",
                                 "maxSessionTimeout=90000",
                                 "preAllocSize=256",
-                                "autopurge.purgeInterval=1",
+                                "autopurge.purgeInterval=30m",
                                 "admin.enableServer=false",
                                 "reconfigEnabled=true",
                                 "DigestAuthenticationProvider.superDigest=super:"

@@ -36,16 +36,13 @@ public final class Authority {
 
     /** For this machine, and for so many days. */
     public X509Bundle issue(String subject, int days) throws Exception {
-        return issue(subject, days, "localhost");
+        return issue(subject, days, new CertificateBuilder());
     }
 
-    /** The same, also for this host name. */
-    public X509Bundle issue(String subject, int days, String host) throws Exception {
+    /** The same, also for the names that the builder has. */
+    public X509Bundle issue(String subject, int days, CertificateBuilder builder) throws Exception {
         Instant now = Instant.now();
-        CertificateBuilder builder = new CertificateBuilder();
-        if (!host.equals("localhost")) {
-            builder.addSanDnsName(host);
-        }
+
         return builder.ecp256()
                 .subject(subject)
                 .notBefore(now.minus(1000, ChronoUnit.DAYS))
