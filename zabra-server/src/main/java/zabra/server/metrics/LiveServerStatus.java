@@ -38,7 +38,6 @@ import zabra.server.status.ServerStatus;
 import zabra.server.status.ServerStatus.Latency;
 import zabra.server.status.ServerStatus.Sizes;
 import zabra.server.status.ServerStatus.Uncertified;
-import zabra.tools.files.SnapshotFile;
 import zabra.tree.DataTree;
 import zabra.tree.ZnodeView;
 import zabra.tree.watch.WatchSummary;
