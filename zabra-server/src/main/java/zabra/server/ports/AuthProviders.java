@@ -23,7 +23,7 @@ public final class AuthProviders {
 
     /**
      * @param x509 included if the configuration enables it
-     * @param ensembles receives each result of {@code ensemble} authentication
+     * @param ensembles receives each result of the scheme "ensemble"
      */
     public static Acls acls(
             AuthConfig config,
