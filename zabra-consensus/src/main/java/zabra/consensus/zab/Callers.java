@@ -44,13 +44,15 @@ final class Callers {
 
     private final PhaseContext member;
     private final long epoch;
+    private final long timeoutMillis;
     private final Map<Link, Caller> callers = new LinkedHashMap<>();
 
     /**
      * @param epoch the epoch that this server will certainly use if it leads, or 0 if it is not
      *     known. Callers can then get LEADERINFO already
      */
-    Callers(PhaseContext member, long epoch) {
+    Callers(PhaseContext member, long epoch, long timeoutMillis) {
+        this.timeoutMillis = timeoutMillis;
         this.member = member;
         this.epoch = epoch;
     }
@@ -113,7 +115,7 @@ final class Callers {
     }
 
     private long deadline(Caller who) {
-        return who.since + member.ticks(member.options().timing().initLimit());
+        return who.since + timeoutMillis;
     }
 
     long nextMillis() {

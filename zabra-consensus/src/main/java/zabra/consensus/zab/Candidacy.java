@@ -17,6 +17,7 @@ final class Candidacy {
     private static final long WORST_ZXID = -2;
 
     private int failures;
+    private int timeouts;
 
     /** This server was elected, and no quorum connected. Returns whether it now withdraws. */
     boolean failed() {
@@ -26,6 +27,20 @@ final class Candidacy {
     /** This server is part of an established epoch. */
     void established() {
         failures = 0;
+        timeouts = 0;
+    }
+
+    /**
+     * How long an elected server waits until a quorum has accepted its epoch. That takes no
+     * transfer of data, and after a split election it never happens. So the wait begins at
+     * syncLimit, and doubles up to initLimit.
+     */
+    int discoveryTicks(ZabOptions.Timing timing) {
+        return (int) Math.min(timing.initLimit(), (long) timing.syncLimit() << timeouts);
+    }
+
+    void timedOut() {
+        timeouts = Math.min(timeouts + 1, Integer.SIZE - 1);
     }
 
     /**

@@ -9,6 +9,8 @@ import zabra.protocol.HeapBytes;
 import zabra.protocol.Slice;
 import zabra.protocol.Zxid;
 import zabra.protocol.quorum.LearnerInfo;
+import zabra.protocol.quorum.Notification;
+import zabra.protocol.quorum.PeerState;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.quorum.QuorumMessage.Ack;
 import zabra.protocol.quorum.QuorumMessage.AckEpoch;
@@ -130,6 +132,18 @@ final class JoiningLeader implements Phase {
             return;
         }
         dialAgain(" cannot be reached at its quorum port");
+    }
+
+    /** A leader that has given up needs the vote of this server, and would leave it waiting. */
+    @Override
+    public void voted(long from, Notification vote) {
+        boolean unanswered = stage == LearningStage.DIALING || stage == LearningStage.INTRODUCED;
+        if (from == leader
+                && unanswered
+                && vote.state() == PeerState.LOOKING
+                && vote.electionEpoch() > member.voting().round()) {
+            fail(" has begun another election");
+        }
     }
 
     private void dialAgain(String why) {

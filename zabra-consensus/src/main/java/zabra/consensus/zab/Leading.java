@@ -363,8 +363,11 @@ final class Leading implements Phase {
 
     // ---- time
 
-    private long initLimitMillis() {
-        return member.ticks(member.options().timing().initLimit());
+    private int stageTicks() {
+        ZabOptions.Timing timing = member.options().timing();
+        return stage == LeadingStage.SYNCHRONIZING
+                ? timing.initLimit()
+                : member.voting().candidacy().discoveryTicks(timing);
     }
 
     @Override
@@ -399,13 +402,17 @@ final class Leading implements Phase {
     }
 
     private long stageEnd() {
-        return stage == LeadingStage.ESTABLISHED ? NEVER : stageSince + initLimitMillis();
+        return stage == LeadingStage.ESTABLISHED ? NEVER : stageSince + member.ticks(stageTicks());
     }
 
     @Override
     public void time() {
         if (member.isOver(stageEnd())) {
-            giveUp("no quorum of followers within initLimit, in state " + stage);
+            int ticks = stageTicks();
+            String limit =
+                    ticks == member.options().timing().initLimit() ? "initLimit" : ticks + " ticks";
+            member.voting().candidacy().timedOut();
+            giveUp("no quorum of followers within " + limit + ", in state " + stage);
         } else if (member.isOver(desertedAt())) {
             giveUp("voters look for another leader");
         } else if (!ending.time()) {

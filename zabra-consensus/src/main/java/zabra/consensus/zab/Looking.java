@@ -18,7 +18,9 @@ final class Looking implements Phase {
 
     Looking(PhaseContext member) {
         this.member = member;
-        callers = new Callers(member, 0);
+        // A caller that waits longer follows an earlier election, and its vote may be needed.
+        long electionMillis = member.options().timing().electionWaitMillis();
+        callers = new Callers(member, 0, member.ticks(1) + electionMillis);
     }
 
     void start() {

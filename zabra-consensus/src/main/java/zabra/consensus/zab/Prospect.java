@@ -26,7 +26,7 @@ final class Prospect {
         this.member = member;
         this.leader = leader;
         this.epoch = epoch;
-        callers = new Callers(member, epoch);
+        callers = new Callers(member, epoch, member.ticks(member.options().timing().initLimit()));
         joining =
                 leader == member.options().sid() ? null : new JoiningLeader(member, leader, epoch);
     }

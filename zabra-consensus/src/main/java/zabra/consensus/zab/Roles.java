@@ -17,8 +17,8 @@ final class Roles implements PhaseContext {
     private final Departure departure = new Departure(this);
     private final Prospects prospects = new Prospects(this);
     private final Refusals refusals = new Refusals(this);
-    private final Looking first = new Looking(this);
-    private Phase phase = first;
+    private final Looking first;
+    private Phase phase;
     private Role role = Role.LOOKING;
     private long greatestEpoch;
     private String reason = "started";
@@ -34,6 +34,8 @@ final class Roles implements PhaseContext {
                         effects::membershipChanged);
         history = new History(options, recovered, roster, effects);
         voting = new Voting(this);
+        first = new Looking(this);
+        phase = first;
     }
 
     /** Begins to look for a leader. */

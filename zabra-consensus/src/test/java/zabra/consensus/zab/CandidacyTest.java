@@ -55,4 +55,24 @@ final class CandidacyTest {
         assertThat(ensemble.serving()).hasSize(2);
         assertThat(behind.zxids()).containsExactly(FIRST, SECOND);
     }
+
+    /**
+     * A successor that has just started can take longer than a tick for its first TLS handshakes.
+     */
+    @Test
+    void followersDoNotWaitForASuccessorThatHasGivenUp() {
+        Ensemble ensemble = new Ensemble(3, 0);
+        for (long sid = 3; sid >= 1; sid--) {
+            ensemble.start(sid, 0, 0);
+        }
+        ensemble.run(1_000);
+        ensemble.unreachable.add(2L);
+        ensemble.leader().zab.resign();
+        ensemble.run(Ensemble.TICK / 2);
+        ensemble.stop(3);
+        ensemble.run(Ensemble.TICK);
+        ensemble.unreachable.clear();
+        ensemble.run(3 * Ensemble.TICK);
+        assertThat(ensemble.serving()).containsExactly(1L, 2L);
+    }
 }

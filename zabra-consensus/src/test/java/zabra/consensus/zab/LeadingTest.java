@@ -7,6 +7,7 @@ import static zabra.consensus.zab.Recorder.z;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import zabra.consensus.zab.Recorder.RecordedLink;
+import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.PeerState;
 import zabra.protocol.quorum.QuorumMessage.Ack;
 import zabra.protocol.quorum.QuorumMessage.AckEpoch;
@@ -372,12 +373,19 @@ final class LeadingTest {
     }
 
     @Test
-    void givesUpWithoutAQuorum() {
+    void waitsForAQuorumForSyncLimitAndThenLongerUpToInitLimit() {
         lead();
-        leader.passStepwise((long) Recorder.TICK * Recorder.INIT_LIMIT - 1);
-        assertThat(leader.asked()).isEmpty();
-        leader.passStepwise(1);
-        assertThat(leader.asked()).containsExactly("role LOOKING");
+        int round = 1;
+        for (int ticks : List.of(Recorder.SYNC_LIMIT, Recorder.INIT_LIMIT, Recorder.INIT_LIMIT)) {
+            leader.passStepwise((long) Recorder.TICK * ticks - 1);
+            assertThat(leader.asked()).isEmpty();
+            leader.passStepwise(1);
+            assertThat(leader.asked()).containsExactly("role LOOKING");
+            Notification vote = Notification.of(PeerState.LOOKING, 3, z(1, 2), ++round, 1, "");
+            leader.zab.onVote(1, vote);
+            leader.zab.onVote(2, vote);
+            assertThat(leader.asked()).containsExactly("role LEADING");
+        }
     }
 
     @Test
