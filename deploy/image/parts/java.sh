@@ -12,7 +12,9 @@ small_runtime() {
     rm -rf "${runtime:?}/bin"
     mv "$runtime/programs" "$runtime/bin"
     # Archives of classes would make it faster by a quarter of a second, and larger by a quarter.
-    rm -f "$runtime"/lib/server/*.jsa
+    rm -f "$runtime"/lib/server/*.jsa "$runtime/lib/classlist"
+    # Only compilers on another JDK read it.
+    rm -f "$runtime/lib/jrt-fs.jar"
     if command -v strip >/dev/null; then
         find "$runtime/lib" -name '*.so' -exec strip --strip-unneeded {} +
     else

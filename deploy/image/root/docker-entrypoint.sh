@@ -62,5 +62,6 @@ if [ -n "${ZOO_LOG4J_PROP:-}" ]; then
     log_level "${ZOO_LOG4J_PROP%%,*}"
     case $ZOO_LOG4J_PROP in *ROLLINGFILE*) export ZOO_LOG_DIR=$server_log ;; esac
 fi
+open_admin_port
 as_before "$conf"
 exec "$@"

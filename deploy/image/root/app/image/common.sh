@@ -74,9 +74,12 @@ as_before() {
     export ZOOCFGDIR=$1
     # A key that ZooKeeper ignores is a warning.
     export ZABRA_SET_CONFIG_STRICT=${ZABRA_SET_CONFIG_STRICT:-false}
-    # So are flags for an older Java, without a word: they tune a collector that is gone.
+    # Flags for an older Java do not end the start, even if they come from a file of flags.
     export JVMFLAGS="-XX:+IgnoreUnrecognizedVMOptions ${JVMFLAGS:-}"
 }
+
+# Probes and published ports reach the admin server from outside. A line in zoo.cfg or the user's own flag wins.
+open_admin_port() { export ZABRA_DEFAULT_ADMIN_ADDRESS=0.0.0.0; }
 
 # give USER DIRECTORY...: what is in them belongs to that user from now on.
 give() {
@@ -89,8 +92,8 @@ give() {
     done
 }
 
-# ask PORT WORD SECONDS: what the server beside us answers to a four-letter word.
+# ask PORT WORD SECONDS [HOST]: what a server answers to a four-letter word.
 ask() {
     # shellcheck disable=SC2016
-    timeout "$3" bash -c 'exec 3<>"/dev/tcp/localhost/$0" && printf %s "$1" >&3 && cat <&3' "$1" "$2" 2>/dev/null
+    timeout "$3" bash -c 'exec 3<>"/dev/tcp/$2/$0" && printf %s "$1" >&3 && cat <&3' "$1" "$2" "${4:-localhost}" 2>/dev/null
 }

@@ -172,4 +172,25 @@ Wrong { DigestLoginModule required username="alice" password="wrong"; };
         assertThat(without.login()).isEmpty();
         assertThat(without.withClientFlags(Map.of("CLIENT_JVMFLAGS", login)).login()).isPresent();
     }
+
+    @Test
+    void theServerScriptAsksForTheStatusWithTheClientFlags(@TempDir Path home) throws Exception {
+        Files.createDirectories(home.resolve("bin"));
+        Files.createDirectories(home.resolve("lib"));
+        for (String script : List.of("bin/zabra", "bin/zkEnv.sh", "bin/zkServer.sh")) {
+            Files.copy(Path.of("..", script), home.resolve(script));
+        }
+        Files.writeString(home.resolve("zoo.cfg"), "secureClientPort=" + server.clientPort());
+        ProcessBuilder builder =
+                new ProcessBuilder(
+                        home + "/bin/zkServer.sh", "--config", home.toString(), "status");
+        Map<String, String> environment = builder.environment();
+        environment.put("JAVA_HOME", System.getProperty("java.home"));
+        environment.put("CLASSPATH", System.getProperty("java.class.path"));
+        flags.forEach((key, value) ->
+                environment.merge("CLIENT_JVMFLAGS", " -D" + key + "=" + value, String::concat));
+        Process process = builder.redirectErrorStream(true).start();
+        assertThat(process.getInputStream().readAllBytes()).asString().contains("Mode: leader");
+        assertThat(process.waitFor()).isZero();
+    }
 }

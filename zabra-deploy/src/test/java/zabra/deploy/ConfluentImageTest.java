@@ -121,4 +121,26 @@ final class ConfluentImageTest {
         // What ZooKeeper's image passes on although no server uses it is told as a warning.
         assertThat(image.keys(CONFIG)).containsKeys("traceFile", "ssl.context.supplier.class");
     }
+
+    @Test
+    void theShellTakesKafkasLoginAndTlsFile() throws Exception {
+        image.program("zkCli.sh", "#!/bin/sh\necho $CLIENT_JVMFLAGS $3 $5; cat $4\n");
+        Files.writeString(
+                image.path("tls"),
+                "zookeeper.ssl.client.enable=true\nzookeeper.ssl.keystore.location=/keystore\n");
+        image.with("KAFKA_OPTS", "-javaagent:a.jar -Djava.security.auth.login.config=j");
+        assertThat(
+                        image.run(
+                                        "usr/local/bin/zookeeper-shell",
+                                        "zk:1",
+                                        "-zk-tls-config-file",
+                                        "tls",
+                                        "ls")
+                                .said()
+                                .lines())
+                .containsExactly(
+                        "-Djava.security.auth.login.config=j -client-configuration ls",
+                        "zookeeper.client.secure=true",
+                        "zookeeper.ssl.keyStore.location=/keystore");
+    }
 }

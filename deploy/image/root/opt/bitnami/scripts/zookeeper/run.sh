@@ -10,5 +10,6 @@ export JVMFLAGS
 [ -z "$ZOO_HEAP_SIZE" ] || export ZK_SERVER_HEAP=$ZOO_HEAP_SIZE
 log_level "$ZOO_LOG_LEVEL"
 unset ZOO_LOG_DIR
+open_admin_port
 as_before "$conf"
 exec zkServer.sh start-foreground "$@"

@@ -10,6 +10,7 @@ import org.jline.reader.LineReaderBuilder;
 import org.jline.reader.UserInterruptException;
 import org.jline.reader.impl.DefaultParser;
 import org.jline.reader.impl.LineReaderImpl;
+import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
 
@@ -46,6 +47,10 @@ final class Prompt {
     /** Until somebody leaves. */
     void run(Terminal terminal) {
         JLINE.setLevel(Level.OFF);
+        // Some container engines give a terminal no size, and JLine would then show no line.
+        if (terminal.getSize().getColumns() == 0 || terminal.getSize().getRows() == 0) {
+            terminal.setSize(Size.of(80, 24));
+        }
         LineReaderImpl reader = reader(terminal);
         Thread running = Thread.currentThread();
         terminal.handle(Terminal.Signal.INT, _ -> running.interrupt());
@@ -97,6 +102,8 @@ final class Prompt {
                         // A second Tab would put the first of several paths into the line, where
                         // Enter may delete it.
                         .option(LineReader.Option.AUTO_MENU, false)
+                        // Each pasted line is a command of its own.
+                        .option(LineReader.Option.BRACKETED_PASTE, false)
                         .build();
         // Only the class can change the prompt of a line that is being typed.
         return (LineReaderImpl) reader;

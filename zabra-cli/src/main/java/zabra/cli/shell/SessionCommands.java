@@ -19,6 +19,7 @@ final class SessionCommands {
                         "host:port",
                         SessionCommands::connect,
                         "Opens a new session, also with other servers."),
+                Command.local("exit", "", this::quit, "The same as quit."),
                 Command.local("help", "[command]", this::help, "Explains a command, or lists all."),
                 Command.local("history", "", _ -> shell.printHistory(), "Lists the last commands."),
                 Command.local("quit", "", this::quit, "Closes the session and exits."),

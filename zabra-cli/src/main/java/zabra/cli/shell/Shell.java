@@ -52,7 +52,8 @@ final class Shell {
 
     /** Runs each line of the input until its end or {@code quit}; the last command's exit code. */
     int run(BufferedReader input) throws IOException, InterruptedException {
-        for (String line = input.readLine(); line != null && !over; line = input.readLine()) {
+        String line;
+        while (!over && (line = input.readLine()) != null) {
             run(line);
         }
         return exitCode;

@@ -168,6 +168,12 @@ final class WriteCommands {
         }
         int version = request.arguments().number("v", ZabraClient.ANY_VERSION);
         Stat stat = request.client().set(path, data, version).await();
+        if (request.output().isAttended() && !request.has("f") && request.arguments().count() > 2) {
+            request.output()
+                    .note(
+                            "Warning: only the first word was stored. Put data with spaces in"
+                                    + " quotes.");
+        }
         request.output().fact("path", path);
         if (request.has("s") || request.output().isJson()) {
             StatText.print(stat, request.output());

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.impl.ExternalTerminal;
 import org.junit.jupiter.api.AfterEach;
@@ -42,14 +43,16 @@ final class PromptTest {
             notifyAll();
         }
 
-        /** Waits until it has the text, and forgets all up to there. */
-        synchronized void await(String wanted) throws InterruptedException {
+        /** Waits until it has the text, and removes and returns all up to there. */
+        synchronized String await(String wanted) throws InterruptedException {
             long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
             while (text.indexOf(wanted) < 0) {
                 assertThat(System.nanoTime()).as("no '%s' in '%s'", wanted, text).isLessThan(end);
                 wait(TimeUnit.SECONDS.toMillis(1));
             }
-            text.delete(0, text.indexOf(wanted) + wanted.length());
+            String seen = text.substring(0, text.indexOf(wanted) + wanted.length());
+            text.delete(0, seen.length());
+            return seen;
         }
     }
 
@@ -89,6 +92,8 @@ final class PromptTest {
                         new PipedInputStream(keys),
                         screen,
                         StandardCharsets.UTF_8);
+        // The worst case: a container engine has not set the size.
+        terminal.setSize(Size.of(0, 0));
         Thread.ofVirtual()
                 .start(() -> {
                     try (terminal) {
@@ -159,5 +164,20 @@ final class PromptTest {
         server.close();
         screen.await("state:Disconnected");
         screen.await("(CONNECTING) 0] get /half");
+    }
+
+    @Test
+    void theTerminalIsNotAskedToJoinPastedLines() throws Exception {
+        type("create /a\rcreate /b\r");
+        assertThat(screen.await("Created /b")).doesNotContain("[?2004h");
+    }
+
+    @Test
+    void setWarnsOfWordsThatItDropsAndExitEnds() throws Exception {
+        type("create /a\rset /a 'one word'\r");
+        assertThat(screen.await("2] ")).doesNotContain("Warning");
+        type("set /a {\"a\": 1}\rexit\r");
+        screen.await("only the first word was stored");
+        ended.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 }

@@ -176,7 +176,7 @@ final class MigrationPageTest {
                 """);
         shell.type(
                 place,
-                "zkServer.sh start zoo.cfg; zabra check --wait=60 zoo.cfg\n"
+                "zkServer.sh start ./zoo.cfg; zabra check --wait=60 zoo.cfg\n"
                         + "zabra create /hello world --server localhost:"
                         + port);
         assertThat(shell.type(place, commands.get("check"))).contains("The way is free.");
@@ -193,6 +193,6 @@ final class MigrationPageTest {
                 .contains("ZooKeeper 3.10.0, standalone");
         assertThat(shell.type(place, "zabra get /hello --server localhost:" + port))
                 .isEqualTo("world\n");
-        shell.type(place, "zkServer.sh stop zoo.cfg");
+        shell.type(place, "zkServer.sh stop ./zoo.cfg");
     }
 }

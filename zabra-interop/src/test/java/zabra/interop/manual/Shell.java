@@ -39,6 +39,8 @@ public final class Shell {
         install(
                 "zkServer.sh",
                 """
+                # The real script looks for a bare name in its own directory conf.
+                [[ $2 == */* ]] || exit 1
                 case $1 in
                 start)
                     nohup JAVA org.apache.zookeeper.server.quorum.QuorumPeerMain "$2" \\

@@ -76,8 +76,20 @@ public record DataDirs(Path data, Path log, boolean autocreate) {
                             + what
                             + " directory "
                             + dir
-                            + "; give it to user "
-                            + System.getProperty("user.name"));
+                            + "; "
+                            + adviceForUnwritable(dir));
         }
+    }
+
+    private static String adviceForUnwritable(Path dir) {
+        try {
+            if (Files.getFileStore(dir).isReadOnly()) {
+                return "its file system is read-only. Under systemd, add it to ReadWritePaths of"
+                        + " the service";
+            }
+        } catch (IOException e) {
+            // Without a table of mounts, the owner is the likely cause.
+        }
+        return "give it to user " + System.getProperty("user.name");
     }
 }
