@@ -20,7 +20,7 @@ readonly STOPPING=/data/conf/stopping
 # server_line ROLE
 server_line() { echo "server.$myid=$pod.$DOMAIN:$QUORUM_PORT:$LEADER_PORT:$1;$CLIENT_PORT"; }
 
-# The file with the newest members that this server knows.
+# The file of members that zoo.cfg names.
 members_file() { [ ! -f $CONFIG ] || sed -n 's/^dynamicConfigFile=//p' $CONFIG | tail -n 1; }
 
 # client HOST COMMAND [WORD...]: runs a command of zabra, without the server's heap and agents.

@@ -62,6 +62,7 @@ public final class ClientPorts {
                         case TLS -> " by TLS";
                         case BOTH -> " by TLS or plain text";
                     });
+            logAsZooKeeper(plain.host(), listener.port());
         }
         if (tls.securePort().isListening()) {
             try {
@@ -77,6 +78,7 @@ public final class ClientPorts {
                         e);
             }
             LOG.info(line, listener.securePort(), " by TLS");
+            logAsZooKeeper(tls.securePort().host(), listener.securePort());
         }
     }
 
@@ -124,5 +126,10 @@ public final class ClientPorts {
             all.add(new Metric.Gauge("tls_certificate_days_left", certificates.daysLeft()));
         }
         return all;
+    }
+
+    /** Test containers and scripts wait for this line. */
+    private static void logAsZooKeeper(String host, int port) {
+        LOG.info("binding to port {}:{}", host.isEmpty() ? "0.0.0.0/0.0.0.0" : "/" + host, port);
     }
 }
