@@ -1,6 +1,8 @@
 package zabra.server.config;
 
 import java.io.IOException;
+import java.nio.file.AccessMode;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -70,26 +72,16 @@ public record DataDirs(Path data, Path log, boolean autocreate) {
                         "Unable to create " + what + " directory " + dir + ": " + e, e);
             }
         }
-        if (!Files.isWritable(dir)) {
-            throw new DataDirException(
-                    "Cannot write to "
-                            + what
-                            + " directory "
-                            + dir
-                            + "; "
-                            + adviceForUnwritable(dir));
-        }
-    }
-
-    private static String adviceForUnwritable(Path dir) {
         try {
-            if (Files.getFileStore(dir).isReadOnly()) {
-                return "its file system is read-only. Under systemd, add it to ReadWritePaths of"
-                        + " the service";
-            }
+            dir.getFileSystem().provider().checkAccess(dir, AccessMode.WRITE);
         } catch (IOException e) {
-            // Without a table of mounts, the owner is the likely cause.
+            String advice =
+                    e instanceof FileSystemException failure && failure.getReason() != null
+                            ? failure.getReason()
+                                    + ". Under systemd, add it to ReadWritePaths of the service"
+                            : "give it to user " + System.getProperty("user.name");
+            throw new DataDirException(
+                    "Cannot write to " + what + " directory " + dir + "; " + advice, e);
         }
-        return "give it to user " + System.getProperty("user.name");
     }
 }
