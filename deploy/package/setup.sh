@@ -39,7 +39,7 @@ tell_of_takeover() {
     # As the service would start: the check runs the environment files.
     if ! said=$(chroot --userspec=zookeeper / env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin USER=zookeeper \
         ZOOCFGDIR="$conf" ZOO_LOG_DIR=/var/log/zookeeper /usr/lib/zabra/bin/zabra server --check "$conf/zoo.cfg" 2>&1); then
-        echo "zabra: the server will not start with this configuration:"
+        echo "zabra: the server may not start. The check of its configuration says:"
         echo "$said"
     fi
 }

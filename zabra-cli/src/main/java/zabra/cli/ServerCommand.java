@@ -9,9 +9,9 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -19,15 +19,17 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import zabra.cli.launcher.ForegroundServer;
+import zabra.cli.launcher.LogSettings;
+import zabra.cli.terminal.Failure;
 import zabra.network.tls.Certificates;
 import zabra.network.tls.TlsException;
 import zabra.server.PeerLimits;
+import zabra.server.StartInputs;
 import zabra.server.config.ConfigReader;
 import zabra.server.config.LoadedConfig;
 import zabra.server.config.ServerConfig;
-import zabra.server.ensemble.StoredMembership;
 import zabra.server.run.ServerExit;
-import zabra.server.run.StartException;
+import zabra.storage.StorageException;
 import zabra.tools.check.ConfigSummary;
 
 /** A server in the foreground, as a supervisor wants it. */
@@ -62,7 +64,9 @@ final class ServerCommand implements Callable<Integer> {
 
     @Option(
             names = "--check",
-            description = "Check the configuration, print the settings in effect, and exit.")
+            description =
+                    "Check the configuration and the files that it names, print the settings in"
+                            + " effect, and exit.")
     private boolean check;
 
     @Option(
@@ -112,30 +116,31 @@ final class ServerCommand implements Callable<Integer> {
                                 .stream())
                 .forEach(warning -> out.println("warning: " + warning));
         loaded.settings().forEach(out::println);
-        ServerConfig config;
         try {
-            config = withStoredMembers(loaded.withFile(), out);
-            tellOfCertificates(config, out);
-        } catch (TlsException | StartException e) {
-            spec.commandLine().getErr().println("zabra: " + e.getMessage());
-            return ExitCode.INVALID;
+            StartInputs inputs =
+                    StartInputs.check(
+                            loaded.withFile(), warning -> out.println("warning: " + warning));
+            tellOfCertificates(inputs.config(), out);
+            if (!inputs.logins().isVerified()) {
+                return refuse(
+                        "no Kerberos KDC answers, so it is unknown whether this server can log in");
+            }
+            Optional<String> log = LogSettings.check(file);
+            if (log.isPresent()) {
+                return refuse(log.get());
+            }
+            out.println(ConfigSummary.sentence(inputs.config()));
+            return ExitCode.OK;
+        } catch (IOException e) {
+            return refuse(Failure.text(e));
+        } catch (StorageException e) {
+            return refuse(e.getMessage());
         }
-        out.println(ConfigSummary.sentence(config));
-        return ExitCode.OK;
     }
 
-    private static ServerConfig withStoredMembers(ServerConfig config, PrintWriter out)
-            throws StartException {
-        Consumer<String> warn = warning -> out.println("warning: " + warning);
-        try {
-            return StoredMembership.choose(config, warn, warn);
-        } catch (StartException e) {
-            throw e;
-        } catch (IOException e) {
-            // The user who checks need not be the one who runs the server.
-            warn.accept("the stored members cannot be read: " + e.getMessage());
-            return config;
-        }
+    private int refuse(String problem) {
+        spec.commandLine().getErr().println("zabra: " + problem);
+        return ExitCode.INVALID;
     }
 
     /**

@@ -42,7 +42,7 @@ import zabra.cli.terminal.Failure;
             "Examples:",
             "  zabra dev                   three local servers for development",
             "  zabra server zoo.cfg        a server in the foreground",
-            "  zabra check zoo.cfg         what is in the way of a move from ZooKeeper",
+            "  zabra check zoo.cfg         what blocks a move from ZooKeeper",
             "  zabra create /hello world",
             "  zabra backup /data > backup.zip",
             "  zabra bench write           measure writes per second",

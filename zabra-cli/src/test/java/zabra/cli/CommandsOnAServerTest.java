@@ -73,7 +73,9 @@ class CommandsOnAServerTest {
         assertThat(run("ask", "mntr").out())
                 .isEqualTo("mntr is not executed because it is not in the whitelist.\n");
         assertThat(run("ask", "mode").err())
-                .isEqualTo("zabra: the server knows no word mode, and said nothing\n");
+                .isEqualTo(
+                        "zabra: the server did not answer mode: it does not know this word, or its"
+                                + " port needs TLS (try --tls)\n");
         Run run = run("ask", "status");
         assertThat(run.code()).isEqualTo(ExitCode.INVALID);
         assertThat(run.err()).startsWith("'status' is no word of four letters");

@@ -1,7 +1,6 @@
 package zabra.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
 import java.io.IOException;
@@ -192,5 +191,17 @@ Wrong { DigestLoginModule required username="alice" password="wrong"; };
         Process process = builder.redirectErrorStream(true).start();
         assertThat(process.getInputStream().readAllBytes()).asString().contains("Mode: leader");
         assertThat(process.waitFor()).isZero();
+    }
+
+    @Test
+    void credentialsWithoutASchemeAreExplained() {
+        assertThat(run("ensemble -s SERVER --auth super:pw").err())
+                .contains("must begin with a scheme");
+    }
+
+    @Test
+    void askSuggestsTls() {
+        System.clearProperty("zookeeper.client.secure");
+        assertThat(run("ask srvr -s SERVER").err()).contains("try --tls");
     }
 }

@@ -215,4 +215,17 @@ class ServerCommandTest {
         assertThat(run.code()).isEqualTo(ExitCode.INVALID);
         assertThat(run.err()).contains("unknown key vendor");
     }
+
+    @Test
+    void checkReadsTheJaasFile() throws IOException {
+        Path jaas = Files.writeString(directory.resolve("jaas.conf"), "Server {");
+        Run run =
+                Run.of(
+                        "server",
+                        "--check",
+                        config("dataDir=" + directory + "\njava.security.auth.login.config=" + jaas)
+                                .toString());
+        assertThat(run.code()).isEqualTo(ExitCode.INVALID);
+        assertThat(run.err()).contains(jaas + " is invalid");
+    }
 }

@@ -12,7 +12,6 @@ import zabra.network.client.ClientListener;
 import zabra.network.client.EventLoops;
 import zabra.network.sasl.SaslServers;
 import zabra.network.tls.Certificates;
-import zabra.network.tls.TlsException;
 import zabra.peer.Peer;
 import zabra.peer.exchange.TreeLock;
 import zabra.peer.limits.MemoryLimits;
@@ -30,19 +29,15 @@ import zabra.server.ensemble.ClientRebalancer;
 import zabra.server.ensemble.ConfigFileUpdater;
 import zabra.server.ensemble.EnsembleMember;
 import zabra.server.ensemble.PortRebinder;
-import zabra.server.ensemble.StoredMembership;
 import zabra.server.events.ServerEvents;
 import zabra.server.jmx.ServerBeans;
 import zabra.server.metrics.LiveServerStatus;
 import zabra.server.ports.AuthProviders;
 import zabra.server.ports.ClientPorts;
 import zabra.server.ports.HttpPorts;
-import zabra.server.ports.ServerLogins;
 import zabra.server.run.Fatal;
 import zabra.server.run.HeapMonitor;
 import zabra.server.run.ReplicaThread;
-import zabra.server.run.ServerExit;
-import zabra.server.run.StartException;
 import zabra.server.scaling.ScalingAdapter;
 import zabra.server.scaling.VoterScaling;
 import zabra.server.words.FourLetterWords;
@@ -93,15 +88,15 @@ public final class ZabraServer implements AutoCloseable {
         this.events = events;
         this.parts = parts;
         Clock clock = environment.clock();
-        Certificates certificates = certificates(configured);
+        Certificates certificates = StartInputs.certificates(configured);
         parts.push(certificates);
         // Loading much data takes a while, and supervisors ask for health meanwhile.
         pages = new HttpPorts(configured, certificates, fatal);
         parts.push(pages);
         pages.open();
-        ServerLogins logins = ServerLogins.read(configured);
-        logins.clients().ifPresent(_ -> events.audit().loggedIn());
-        config = claimDirectories(configured);
+        StartInputs inputs = claimDirectories(configured);
+
+        config = inputs.config();
         disks = new ServerStorage(config, environment.disks(), events, fatal);
         parts.push(disks::stopSnapshots);
 
@@ -118,7 +113,7 @@ public final class ZabraServer implements AutoCloseable {
                             lock,
                             events,
                             certificates,
-                            logins.servers(),
+                            inputs.logins().servers(),
                             clock,
                             fatal);
         } else {
@@ -141,7 +136,7 @@ public final class ZabraServer implements AutoCloseable {
                         peer.budget()::storedBytes);
         status = new LiveServerStatus(config, peer, clock, events, disks.stats(), heap);
         FourLetterWords words = new FourLetterWords(status, config);
-        SaslServers sasl = logins.clients().orElse(null);
+        SaslServers sasl = inputs.logins().clients().orElse(null);
         listener = new ClientListener(loops, config.connections(), words, x509, sasl);
         parts.push(listener::stop);
         ports = new ClientPorts(config.clientPort(), config.tls(), certificates);
@@ -208,27 +203,18 @@ public final class ZabraServer implements AutoCloseable {
         }
     }
 
-    private static Certificates certificates(ServerConfig config) throws StartException {
-        try {
-            return Certificates.follow(config.tlsPorts());
-        } catch (TlsException e) {
-            throw new StartException(ServerExit.INVALID, e.getMessage(), e);
-        }
-    }
-
-    /**
-     * Locks the directories, checks their owner, and returns the configuration with stored members.
-     */
-    private ServerConfig claimDirectories(ServerConfig configured) throws IOException {
+    /** Locks the directories, reads the inputs, and marks new directories as this server's. */
+    private StartInputs claimDirectories(ServerConfig configured) throws IOException {
         DirectoryLocks locks = DirectoryLocks.take(configured.dirs());
         parts.push(() -> unlock(locks));
+        StartInputs inputs =
+                StartInputs.read(configured, environment.disks(), LOG::info, LOG::warn);
         DirectoryIdentity.check(configured.dirs(), configured.identity());
-        ServerConfig chosen =
-                StoredMembership.choose(configured, environment.disks(), LOG::info, LOG::warn);
-        if (chosen.ensemble().isPresent()) {
-            pages.checkVoters(chosen.ensemble().get());
+        if (inputs.config().ensemble().isPresent()) {
+            pages.checkVoters(inputs.config().ensemble().get());
         }
-        return chosen;
+        inputs.logins().clients().ifPresent(_ -> events.audit().loggedIn());
+        return inputs;
     }
 
     private void unlock(DirectoryLocks locks) {

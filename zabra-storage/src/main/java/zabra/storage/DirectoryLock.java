@@ -20,7 +20,8 @@ import java.util.concurrent.ConcurrentHashMap;
  * zabra.lock} stays, and means nothing by itself. ZooKeeper ignores it. Thread-safe.
  */
 public final class DirectoryLock implements Closeable {
-    private static final String NAME = "zabra.lock";
+    /** The name of the lock file. */
+    public static final String NAME = "zabra.lock";
 
     /** The file's first line names the process, its second one where the logs are. */
     private static final int FIRST_LINE_LENGTH = 32;

@@ -7,6 +7,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -29,6 +30,7 @@ public final class FileSystemDisk implements Disk {
     public FileSystemDisk(Path directory, boolean create) throws IOException {
         this.directory = directory.toAbsolutePath();
         if (!Files.exists(this.directory)) {
+            checkReachable(this.directory);
             if (!create) {
                 throw new NoSuchFileException(
                         this.directory.toString(),
@@ -47,6 +49,28 @@ public final class FileSystemDisk implements Disk {
                 || !Files.isExecutable(this.directory)) {
             throw denied(this.directory.toString());
         }
+    }
+
+    /** Fails if this user may not even find out whether the path exists. */
+    public static void checkReachable(Path path) throws AccessDeniedException {
+        try {
+            path.getFileSystem().provider().checkAccess(path);
+        } catch (AccessDeniedException e) {
+            throw e;
+        } catch (IOException e) {
+            // It is missing, which the caller handles.
+        }
+    }
+
+    /** Whether this user can write into the directory, after creating it if necessary. */
+    public static boolean isWritableOrCreatable(Path directory) {
+        Path existing = directory.toAbsolutePath();
+        while (existing.getParent() != null && !Files.exists(existing, LinkOption.NOFOLLOW_LINKS)) {
+            existing = existing.getParent();
+        }
+        return Files.isDirectory(existing)
+                && Files.isWritable(existing)
+                && Files.isExecutable(existing);
     }
 
     /** Where the files are. */

@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
@@ -18,25 +20,31 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import zabra.cli.client.TlsOption;
+import zabra.cli.launcher.LogSettings;
 import zabra.protocol.MarshallingException;
 import zabra.protocol.quorum.PeerAddress;
 import zabra.tools.check.CheckReport;
 import zabra.tools.check.Preflight;
 import zabra.tools.connect.ServerAddress;
+import zabra.tools.data.BackupTool;
 
-/** Says what stands in the way of a move from ZooKeeper to Zabra, or back. */
+/** Finds problems that block a move from ZooKeeper to Zabra, or back. */
 @Command(
         name = "check",
         description = {
-            "Says what will happen when a server of ZooKeeper is replaced by one of Zabra, or the"
-                    + " other way round, and what is in the way. Changes nothing.",
+            "Finds problems that block replacing a ZooKeeper server by Zabra, or going back."
+                    + " Changes nothing.",
             "",
-            "It looks at a zoo.cfg, its data directory and the servers it names, or at a data"
-                + " directory, or at running servers. Servers may run meanwhile, of either product."
+            "It checks a zoo.cfg with the files and servers that it names, or a data directory, a"
+                    + " backup, or running servers. The servers may be running."
         },
         mixinStandardHelpOptions = true,
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {"0:the way is free", "1:something is in the way", "2:wrong arguments"},
+        exitCodeList = {
+            "0:no blocking problems",
+            "1:a blocking problem, or an unknown result",
+            "2:wrong arguments"
+        },
         footer = {
             "",
             "Examples:",
@@ -51,19 +59,20 @@ public final class CheckCommand implements Callable<Integer> {
     enum Kind {
         CONFIG,
         DATA,
+        BACKUP,
         SERVERS
     }
 
     @Parameters(
-            paramLabel = "zoo.cfg|DATADIR|HOST:PORT,…",
+            paramLabel = "zoo.cfg|DATADIR|BACKUP|HOST:PORT,…",
             description =
-                    "A server's configuration, its dataDir, or the client ports of all servers of"
-                            + " an ensemble.")
+                    "A server's configuration, its dataDir, a backup, or the client ports of all"
+                            + " servers of an ensemble.")
     private String subject;
 
     @Option(
             names = "--as",
-            paramLabel = "config|data|servers",
+            paramLabel = "config|data|backup|servers",
             description = "What the argument is, where its name does not tell.")
     private Kind kind;
 
@@ -87,9 +96,16 @@ public final class CheckCommand implements Callable<Integer> {
     @Option(
             names = "--wait",
             paramLabel = "SECONDS",
-            description =
-                    "Wait until all servers serve and nothing is in the way, for at most so long.")
+            description = "Wait until all servers serve and nothing blocks, for at most so long.")
     private int waitSeconds;
+
+    @Option(
+            names = "--accept",
+            paramLabel = "ID",
+            split = ",",
+            description =
+                    "Treat these unknown findings as warnings, because you have checked them.")
+    private final Set<String> accepted = new TreeSet<>();
 
     @Mixin private TlsOption tls;
 
@@ -101,12 +117,16 @@ public final class CheckCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         Preflight preflight =
-                new Preflight(tls.settings(null).withClientFlags(System.getenv()), waitSeconds);
+                new Preflight(
+                        tls.settings(null).withClientFlags(System.getenv()), waitSeconds, accepted);
         CheckReport report =
                 switch (kind == null ? guess() : kind) {
                     case CONFIG -> {
                         refuse(log != null, "--log", "the configuration says where the log is");
-                        yield preflight.checkConfig(Path.of(subject), overrides, offline);
+                        Path file = Path.of(subject);
+                        LogSettings.check(file)
+                                .ifPresent(problem -> preflight.addLogProblem(file, problem));
+                        yield preflight.checkConfig(file, overrides, offline);
                     }
                     case DATA -> {
                         refuse(!overrides.isEmpty(), "--set", "it belongs to a configuration");
@@ -114,6 +134,7 @@ public final class CheckCommand implements Callable<Integer> {
                         yield preflight.checkData(
                                 Path.of(subject), log == null ? Path.of(subject) : log);
                     }
+                    case BACKUP -> preflight.checkBackup(Path.of(subject));
                     case SERVERS -> preflight.checkServers(servers());
                 };
         PrintWriter out = spec.commandLine().getOut();
@@ -131,7 +152,9 @@ public final class CheckCommand implements Callable<Integer> {
             return Kind.DATA;
         }
         if (Files.exists(path)) {
-            return Kind.CONFIG;
+            return Files.isRegularFile(path) && BackupTool.isBackup(path)
+                    ? Kind.BACKUP
+                    : Kind.CONFIG;
         }
         if (ADDRESSES.matcher(subject).matches()) {
             return Kind.SERVERS;

@@ -17,6 +17,7 @@ import picocli.CommandLine.Spec;
         footer = {"", "Example:", "  zabra ask srvr"})
 public final class AskCommand implements Callable<Integer> {
     private static final int WORD_LENGTH = 4;
+    private static final char TLS_ALERT = 0x15;
 
     @Mixin private ServerOption server;
 
@@ -36,8 +37,11 @@ public final class AskCommand implements Callable<Integer> {
                     spec.commandLine(), "'" + word + "' is no word of four letters");
         }
         String answer = server.word(word).stripTrailing();
-        if (answer.isEmpty()) {
-            throw new IOException("the server knows no word " + word + ", and said nothing");
+        if (answer.isEmpty() || answer.charAt(0) == TLS_ALERT) {
+            throw new IOException(
+                    "the server did not answer "
+                            + word
+                            + ": it does not know this word, or its port needs TLS (try --tls)");
         }
         spec.commandLine().getOut().println(answer);
         return 0;

@@ -16,6 +16,8 @@ import ch.qos.logback.core.rolling.RollingFileAppender;
 import ch.qos.logback.core.rolling.SizeBasedTriggeringPolicy;
 import ch.qos.logback.core.status.NopStatusListener;
 import ch.qos.logback.core.util.FileSize;
+import java.net.URL;
+import java.util.Optional;
 
 /**
  * Sets up logging unless there is a {@code logback.xml}; docs/operations.md lists the settings.
@@ -38,7 +40,9 @@ public final class LogConfigurator extends DefaultJoranConfigurator {
     public ExecutionStatus configure(LoggerContext context) {
         // A check has the server's settings, but must not create or roll the server's files.
         boolean consoleOnly = Boolean.parseBoolean(setting("zabra.log.consoleOnly", ""));
-        boolean custom = !consoleOnly && performMultiStepConfigurationFileSearch(false) != null;
+        URL own = consoleOnly ? null : performMultiStepConfigurationFileSearch(false);
+        Optional<String> broken = Optional.ofNullable(own).flatMap(LogbackFile::syntaxError);
+        boolean custom = own != null && broken.isEmpty();
         String myid = setting("zabra.myid", "");
         if (custom && !myid.isEmpty()) {
             new MyidFilter(myid).install(context);
@@ -54,7 +58,7 @@ public final class LogConfigurator extends DefaultJoranConfigurator {
         context.getLogger("io.netty").setLevel(Level.WARN);
         Logger start = context.getLogger(START_LOGGER);
         start.setAdditive(false);
-        root.addAppender(console());
+        root.addAppender(console(consoleOnly));
         String directory = setting(DIRECTORY, "");
         if (!consoleOnly && !directory.isEmpty()) {
             OutputStreamAppender<ILoggingEvent> file =
@@ -62,11 +66,16 @@ public final class LogConfigurator extends DefaultJoranConfigurator {
             root.addAppender(file);
             start.addAppender(file);
         }
+        broken.ifPresent(why -> root.warn("Using the default log settings, because {}", why));
         return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
     }
 
-    private ConsoleAppender<ILoggingEvent> console() {
+    private ConsoleAppender<ILoggingEvent> console(boolean ofCheck) {
         ConsoleAppender<ILoggingEvent> console = new ConsoleAppender<>();
+        if (ofCheck) {
+            // Standard output has the report, which may be JSON.
+            console.setTarget("System.err");
+        }
         // Where there are files of the log, the system's journal need not have all of it, too.
         String least = setting("ZABRA_CONSOLE_LEVEL", "");
         if (!least.isEmpty()) {

@@ -3,16 +3,18 @@ package zabra.cli.launcher;
 import java.io.IOException;
 import java.net.MalformedURLException;
 import java.net.URI;
+import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import zabra.storage.FileSystemDisk;
 
 /**
  * Chooses the destination of the server's log, before anything is logged. Logback silently ignores
  * a configuration that does not exist, and a file that it cannot write. But a server must not run
  * without a log that somebody can find.
  */
-final class LogSettings {
+public final class LogSettings {
     /** The system property that names logback's configuration: a file, resource or URL. */
     static final String CONFIGURATION = "logback.configurationFile";
 
@@ -28,37 +30,47 @@ final class LogSettings {
      * @return what is wrong
      */
     static Optional<String> settle(Path config, String directory) {
-        String named = System.getProperty(CONFIGURATION);
+        String named = chosen(config);
+        if (named == null) {
+            return isSet(directory) ? unwritable(Path.of(directory)) : Optional.empty();
+        }
+        System.setProperty(CONFIGURATION, named);
+        return find(named).isPresent() ? Optional.empty() : missing(named);
+    }
+
+    /** What would keep a server with this configuration file from logging. It changes nothing. */
+    public static Optional<String> check(Path config) {
+        String named = chosen(config);
         if (named != null) {
-            return exists(named)
-                    ? Optional.empty()
-                    : Optional.of("-D" + CONFIGURATION + "=" + named + ": there is no such file");
+            return find(named).map(LogbackFile::problem).orElseGet(() -> missing(named));
         }
-        if (config != null) {
-            Path beside = config.toAbsolutePath().resolveSibling("logback.xml");
-            if (Files.exists(beside)) {
-                System.setProperty(CONFIGURATION, beside.toString());
-                return Optional.empty();
-            }
-        }
-        return directory == null || directory.isEmpty()
-                ? Optional.empty()
-                : unwritable(Path.of(directory));
+        String directory = System.getenv(LogConfigurator.DIRECTORY);
+        return isSet(directory) ? denied(Path.of(directory)) : Optional.empty();
+    }
+
+    private static boolean isSet(String directory) {
+        return directory != null && !directory.isEmpty();
+    }
+
+    /** The user's configuration of logback; null for none. */
+    private static String chosen(Path config) {
+        Path beside = config == null ? null : config.toAbsolutePath().resolveSibling("logback.xml");
+        return System.getProperty(
+                CONFIGURATION, beside != null && Files.exists(beside) ? beside.toString() : null);
+    }
+
+    private static Optional<String> missing(String named) {
+        return Optional.of("-D" + CONFIGURATION + "=" + named + ": there is no such file");
     }
 
     /** Searches as logback does. */
-    private static boolean exists(String named) {
-        return Files.exists(Path.of(named))
-                || LogSettings.class.getClassLoader().getResource(named) != null
-                || isUrl(named);
-    }
-
-    private static boolean isUrl(String named) {
+    private static Optional<URL> find(String named) {
         try {
-            URI.create(named).toURL();
-            return true;
+            return Optional.of(
+                    (Files.exists(Path.of(named)) ? Path.of(named).toUri() : URI.create(named))
+                            .toURL());
         } catch (MalformedURLException | IllegalArgumentException e) {
-            return false;
+            return Optional.ofNullable(LogSettings.class.getClassLoader().getResource(named));
         }
     }
 
@@ -69,7 +81,11 @@ final class LogSettings {
             return Optional.of(
                     LogConfigurator.DIRECTORY + "=" + directory + " cannot be made: " + e);
         }
-        return Files.isWritable(directory)
+        return denied(directory);
+    }
+
+    private static Optional<String> denied(Path directory) {
+        return FileSystemDisk.isWritableOrCreatable(directory)
                 ? Optional.empty()
                 : Optional.of(LogConfigurator.DIRECTORY + "=" + directory + " cannot be written");
     }

@@ -2,6 +2,7 @@ package zabra.cli.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -9,6 +10,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -16,11 +18,17 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 import zabra.cli.TestServer;
 import zabra.client.ConnectString;
 import zabra.client.ZabraClient;
 import zabra.server.ZabraServer;
+import zabra.server.config.ConfigReader;
+import zabra.tools.data.BackupTool;
+import zabra.tools.data.DataLocation;
+import zabra.tools.dev.FreePorts;
 
 /** Files and directories as servers left them, or as people spoiled them. */
 class CheckCommandTest {
@@ -81,16 +89,20 @@ class CheckCommandTest {
     void aGoodFileAndGoodDataAreFree() throws Exception {
         Path data = data();
         Map<String, List<Byte>> before = files(data);
-        assertThat(check("--offline", config("dataDir=" + data, "clientPort=2181"))).isZero();
+        assertThat(
+                        check(
+                                "--offline",
+                                config("dataDir=" + data, "clientPort=" + TestClients.freePort())))
+                .isZero();
         assertThat(out.toString())
-                .contains("fine        The configuration is good: a standalone server")
-                .contains("fine        Zabra opens it: 24 znodes and 0 sessions, up to")
-                .endsWith("The way is free.\n");
+                .contains("ok        The configuration is good: a standalone server")
+                .contains("ok        Zabra opens it: 24 znodes and 0 sessions, up to")
+                .endsWith("No blocking problems.\n");
         assertThat(files(data)).isEqualTo(before);
     }
 
     @Test
-    void dataThatFillsTheMemoryBudgetIsInTheWay() throws Exception {
+    void dataThatFillsTheMemoryBudgetBlocks() throws Exception {
         Path data = directory.resolve("data");
         server(data, "/" + "n".repeat(600_000)).close();
         assertThat(
@@ -98,7 +110,7 @@ class CheckCommandTest {
                                 "--offline",
                                 config(
                                         "dataDir=" + data,
-                                        "clientPort=2181",
+                                        "clientPort=" + TestClients.freePort(),
                                         "memory.budgetBytes=16777216")))
                 .isEqualTo(1);
         assertThat(out.toString()).contains("has 10 MiB for them").contains("refuse creates");
@@ -120,17 +132,17 @@ class CheckCommandTest {
         Path file =
                 config(
                         "dataDir=" + directory.resolve("new"),
-                        "clientPort=2181",
+                        "clientPort=" + TestClients.freePort(),
                         "autopurge.snapRetainCont=3",
                         "electionAlg=1",
                         "flushDelay=5",
                         "config.strict=true");
         assertThat(check("--offline", file)).isEqualTo(1);
         assertThat(out.toString())
-                .contains("IN THE WAY  line 3: unknown key autopurge.snapRetainCont; did you mean")
-                .contains("IN THE WAY  line 4: electionAlg=1: Invalid electionAlg value")
-                .contains("know this   Its directories and servers were not looked at")
-                .endsWith("2 things are in the way.\n");
+                .contains("BLOCKING  line 3: unknown key autopurge.snapRetainCont; did you mean")
+                .contains("BLOCKING  line 4: electionAlg=1: Invalid electionAlg value")
+                .contains("UNKNOWN   Its directories and servers were not looked at")
+                .endsWith("2 blocking problems.\n");
     }
 
     /** What is only refused by strictness does not hide what is behind it. */
@@ -139,20 +151,20 @@ class CheckCommandTest {
         Path file =
                 config(
                         "dataDir=" + directory.resolve("new"),
-                        "clientPort=2181",
+                        "clientPort=" + TestClients.freePort(),
                         "tickTme=5",
                         "config.strict=true");
         assertThat(check("--offline", file)).isEqualTo(1);
         assertThat(out.toString())
                 .contains("line 3: unknown key tickTme; did you mean tickTime?")
                 .contains("ZABRA_SET_CONFIG_STRICT=false")
-                .contains("fine        There is no data yet")
-                .endsWith("One thing is in the way.\n");
+                .contains("ok        There is no data yet")
+                .endsWith("1 blocking problem.\n");
         assertThat(directory.resolve("new")).doesNotExist();
     }
 
     @Test
-    void damagedDataIsInTheWayAndStaysAsItIs() throws Exception {
+    void damagedDataBlocksAndStaysAsItIs() throws Exception {
         Path data = data();
         Path log = data.resolve("version-2/log.1");
         byte[] bytes = Files.readAllBytes(log);
@@ -183,7 +195,7 @@ class CheckCommandTest {
         bytes[bytes.length / 2] ^= 1;
         Files.write(newest, bytes);
         assertThat(check(data)).isZero();
-        assertThat(out.toString()).contains("know this   " + newest + ": ");
+        assertThat(out.toString()).contains("warning   " + newest + ": ");
     }
 
     @Test
@@ -213,5 +225,89 @@ class CheckCommandTest {
                         "line 2: zookeeper.extendedTypesEnabled takes effect here; ZooKeeper"
                                 + " ignores",
                         "line 3: readonlymode.enabled takes effect here");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "authProvider.1=example.Token, config-auth-provider",
+        "observerMasterPort=2191, config-observer-masters",
+        "oraclePath=/oracle, config-oracle"
+    })
+    void whatMayLockOthersOutIsUnknownUntilItIsAccepted(String line, String id) throws IOException {
+        Path file = config("dataDir=" + directory, line);
+        assertThat(check("--offline", "--json", file)).isOne();
+        assertThat(out.toString())
+                .contains("\"free\":false", "\"severity\":\"unknown\",\"id\":\"" + id);
+        assertThat(check("--offline", "--accept=" + id, file)).isZero();
+    }
+
+    @Test
+    void namesTheDefaultsThatZooKeeperHasChanged() throws IOException {
+        assertThat(check("--offline", config("dataDir=" + directory, "admin.enableServer=false")))
+                .isZero();
+        assertThat(out.toString())
+                .contains("maxNeverUsedIntervalMs is not set")
+                .doesNotContain("admin.enableServer is not set");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "<root, cannot be read",
+        "<appender name='A' class='example.Own'/><root><appender-ref ref='A'/></root>, example.Own"
+                + " is missing",
+        "<appender name='Unused' class='example.Own'/>, No blocking problems."
+    })
+    void readsTheLogbackFile(String content, String text) throws IOException {
+        Files.writeString(
+                directory.resolve("logback.xml"), "<configuration>" + content + "</configuration>");
+        check("--offline", config("dataDir=" + directory));
+        assertThat(out.toString()).contains(text);
+    }
+
+    @Test
+    void checksABackup() throws Exception {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        BackupTool.write(new DataLocation(data(), null), bytes, _ -> {});
+        Path file = Files.write(directory.resolve("backup.zip"), bytes.toByteArray());
+        assertThat(check(file)).isZero();
+        Files.write(file, Arrays.copyOf(bytes.toByteArray(), bytes.size() / 2));
+        assertThat(check("--accept=backup-damaged", file)).isOne();
+    }
+
+    @Test
+    void asksATlsEnsembleWithTheCertificateOfTheFile() throws Exception {
+        List<Integer> ports = FreePorts.find("127.0.0.1", 9, List.of());
+        StringBuilder lines = new StringBuilder(new StoreFiles().writeBoth(directory, "ssl."));
+        for (int i = 0; i < 3; i++) {
+            lines.append(
+                    "server.%d=127.0.0.1:%d:%d;;%d\n"
+                            .formatted(i + 1, ports.get(i), ports.get(i + 3), ports.get(i + 6)));
+        }
+        List<ZabraServer> servers = new ArrayList<>();
+        Path file = directory.resolve("zoo.cfg");
+        try {
+            for (int i = 0; i < 3; i++) {
+                config(
+                        lines.toString(),
+                        "dataDir=" + directory.resolve("data" + i),
+                        "member.name=zk-" + i,
+                        "initLimit=10",
+                        "syncLimit=5",
+                        "preAllocSize=16",
+                        "admin.enableServer=false");
+                servers.add(
+                        ZabraServer.start(
+                                ConfigReader.ofThisProcess().read(file, List.of()).config()));
+            }
+            assertThat(check("--wait=60", file)).as(out::toString).isZero();
+            assertThat(out.toString()).contains("Zabra, leader");
+            assertThat(check("127.0.0.1:" + ports.get(6))).as("without a certificate").isOne();
+            for (ZabraServer server : servers) {
+                server.close();
+                assertThat(check(file)).as(out::toString).isOne();
+            }
+        } finally {
+            servers.forEach(ZabraServer::close);
+        }
     }
 }

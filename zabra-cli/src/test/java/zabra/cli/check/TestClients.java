@@ -1,10 +1,10 @@
 package zabra.cli.check;
 
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import zabra.client.ClientException;
 import zabra.client.ConnectString;
@@ -13,6 +13,7 @@ import zabra.client.ZabraClient;
 import zabra.network.sasl.SaslLogin;
 import zabra.tools.connect.Connector;
 import zabra.tools.connect.Credential;
+import zabra.tools.dev.FreePorts;
 
 /** Tries whether a client gets into a server on this machine. */
 final class TestClients {
@@ -44,8 +45,6 @@ final class TestClients {
     }
 
     static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return socket.getLocalPort();
-        }
+        return FreePorts.find("127.0.0.1", 1, List.of()).getFirst();
     }
 }

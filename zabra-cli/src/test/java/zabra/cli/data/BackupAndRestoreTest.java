@@ -8,10 +8,13 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
@@ -20,6 +23,8 @@ import zabra.cli.client.CreateCommand;
 import zabra.cli.client.GetCommand;
 import zabra.cli.client.SetCommand;
 import zabra.server.ZabraServer;
+import zabra.tools.data.BackupTool;
+import zabra.tools.data.DataLocation;
 
 /** A server's state leaves it while it runs, and comes back into another's directory. */
 class BackupAndRestoreTest {
@@ -233,6 +238,33 @@ class BackupAndRestoreTest {
     private static List<String> names(Path directory) throws IOException {
         try (var files = Files.list(directory)) {
             return files.map(file -> file.getFileName().toString()).sorted().toList();
+        }
+    }
+
+    /** Only root can give files away, and only other users can be denied. */
+    @Test
+    void respectsTheOwnerOfTheDirectory() throws Exception {
+        Path data = directory.resolve("data");
+        Path files = data.resolve("version-2");
+        try (ZabraServer server = server(data)) {
+            assertThat(client(server, new CreateCommand(), "/a", "1")).isZero();
+        }
+        if (System.getProperty("user.name").equals("root")) {
+            Files.setAttribute(files, "unix:uid", 4321);
+            assertThat(restore(backup(data), "--replace", data)).isZero();
+            try (Stream<Path> all = Files.walk(files)) {
+                for (Path file : all.toList()) {
+                    assertThat(Files.getAttribute(file, "unix:uid")).isEqualTo(4321);
+                }
+            }
+        } else {
+            Files.setPosixFilePermissions(data, Set.of());
+            assertThatThrownBy(() ->
+                            BackupTool.write(
+                                    new DataLocation(data, null),
+                                    new ByteArrayOutputStream(),
+                                    _ -> {}))
+                    .isInstanceOf(AccessDeniedException.class);
         }
     }
 }

@@ -33,7 +33,7 @@ final class CheckedEnsembleTest {
     }
 
     @Test
-    void aFollowerThatLagsIsInTheWay() throws Exception {
+    void aFollowerThatLagsBlocks() throws Exception {
         try (Ensemble ensemble =
                 Ensemble.start(
                         directory,
@@ -55,7 +55,7 @@ final class CheckedEnsembleTest {
                         .contains("127.0.0.1:" + follower.port())
                         // The second one where the machine was too slow for the first.
                         .containsPattern(
-                                "IN THE WAY  (It lags behind|It answers, but serves nobody)");
+                                "BLOCKING  (It lags behind|It answers, but serves nobody)");
             }
         }
     }

@@ -65,6 +65,7 @@ final class MigrationPageTest {
             }
             List<Future<Void>> leaders = latch.tasks().stream().map(threads::submit).toList();
             load.awaitProgress(ensemble.members(), 20, "fair weather");
+            tryACopy(shell, ensemble.leader());
             Set<ServerKind> untyped = EnumSet.allOf(ServerKind.class);
             for (ServerKind next : List.of(ZABRA, REFERENCE, ZABRA)) {
                 while (!ensemble.isAll(next)) {
@@ -91,6 +92,17 @@ final class MigrationPageTest {
             assertThat(latch.lostSessions()).as("lost sessions").isZero();
             say(load.check());
         }
+    }
+
+    /** Clients such as Curator would follow the members that a copy names. */
+    private void tryACopy(Shell shell, Member member) throws Exception {
+        String typed =
+                commands.get("copy")
+                        .replace("zabra ls /", "zabra get /zookeeper/config")
+                        .replace("2191", Integer.toString(OwnPorts.next()));
+        assertThat(shell.type(member.directory(), typed))
+                .contains("Zabra, standalone.", "No blocking problems.")
+                .doesNotContain("server.1=");
     }
 
     /** A follower that is to be replaced, or the leader where it is the last one. */
@@ -179,13 +191,13 @@ final class MigrationPageTest {
                 "zkServer.sh start ./zoo.cfg; zabra check --wait=60 zoo.cfg\n"
                         + "zabra create /hello world --server localhost:"
                         + port);
-        assertThat(shell.type(place, commands.get("check"))).contains("The way is free.");
+        assertThat(shell.type(place, commands.get("check"))).contains("No blocking problems.");
         assertThat(shell.type(place, "zabra server zoo.cfg || true"))
                 .contains("ZooKeeper (process ")
                 .contains("uses this directory. Stop it first");
         assertThat(shell.type(place, commands.get("copy").replace("2191", trial)))
                 .contains("\nhello\n");
-        assertThat(shell.type(place, commands.get("operator"))).contains("The way is free.");
+        assertThat(shell.type(place, commands.get("operator"))).contains("No blocking problems.");
         assertThat(shell.type(place, commands.get("single"))).contains("Zabra, standalone.");
         assertThat(shell.type(place, "zabra get /hello --server localhost:" + port))
                 .isEqualTo("world\n");

@@ -39,6 +39,14 @@ final class Acceptor {
         return new Acceptor(passwords, null, digest);
     }
 
+    boolean isVerified() {
+        return kerberos == null || kerberos.isVerified();
+    }
+
+    boolean hasUsers() {
+        return kerberos != null || !passwords.isEmpty();
+    }
+
     boolean isKerberos() {
         return kerberos != null;
     }

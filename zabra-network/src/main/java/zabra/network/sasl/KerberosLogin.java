@@ -26,9 +26,11 @@ final class KerberosLogin {
 
     private final JaasSection section;
 
+    private final boolean verified;
     private Subject subject;
 
-    private KerberosLogin(JaasSection section, Subject subject) {
+    private KerberosLogin(JaasSection section, Subject subject, boolean verified) {
+        this.verified = verified;
         this.section = section;
         this.subject = subject;
     }
@@ -42,7 +44,7 @@ final class KerberosLogin {
     static KerberosLogin of(JaasSection section) throws IOException {
         checkKeytab(section);
         try {
-            return new KerberosLogin(section, logIn(section));
+            return new KerberosLogin(section, logIn(section), true);
         } catch (LoginException e) {
             if (!(e.getCause() instanceof IOException)) {
                 throw new KerberosRefusedException(refusal(section, e), e);
@@ -53,7 +55,7 @@ final class KerberosLogin {
                         + " in. When this server needs a ticket itself, it will ask the KDC again",
                     e.getMessage(),
                     section.name());
-            return new KerberosLogin(section, withoutTicket(section));
+            return new KerberosLogin(section, withoutTicket(section), false);
         }
     }
 
@@ -108,6 +110,11 @@ final class KerberosLogin {
 
     private static String place(JaasSection section) {
         return "section " + section.name() + " of the JAAS file: ";
+    }
+
+    /** False if no KDC answered at the first login. */
+    boolean isVerified() {
+        return verified;
     }
 
     /** The principal of this server. */

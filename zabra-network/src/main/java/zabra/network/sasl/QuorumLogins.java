@@ -114,6 +114,11 @@ public final class QuorumLogins {
         return options.proves();
     }
 
+    /** False if this server uses Kerberos, and no KDC answered. */
+    public boolean isVerified() {
+        return acceptor.isVerified() && (learner == null || learner.isVerified());
+    }
+
     /** Whether it refuses those who do not. */
     public boolean demands() {
         return options.demands();

@@ -82,6 +82,10 @@ public final class SaslLogin {
                                 null)));
     }
 
+    boolean isVerified() {
+        return kerberos == null || kerberos.isVerified();
+    }
+
     private static void answer(Callback[] callbacks, String user, String password)
             throws UnsupportedCallbackException {
         for (Callback callback : callbacks) {

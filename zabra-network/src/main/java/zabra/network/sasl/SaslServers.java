@@ -78,6 +78,16 @@ public final class SaslServers {
         return new MechanismExchange(this, remoteAddress);
     }
 
+    /** False if this server uses Kerberos, and no KDC answered. */
+    public boolean isVerified() {
+        return acceptor.isVerified();
+    }
+
+    /** Whether anybody can log in. */
+    public boolean hasUsers() {
+        return acceptor.hasUsers();
+    }
+
     boolean toleratesFailures() {
         return options.toleratesFailures();
     }

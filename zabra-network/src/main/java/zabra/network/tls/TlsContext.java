@@ -1,6 +1,7 @@
 package zabra.network.tls;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.KeyStoreException;
@@ -26,6 +27,7 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
@@ -268,6 +270,33 @@ public final class TlsContext {
                             + e.getMessage());
         }
         return faults;
+    }
+
+    /**
+     * Begins a handshake in memory. It fails if versions, cipher suites and key do not fit
+     * together.
+     */
+    public void tryHandshake() throws TlsException {
+        SSLEngine server = serverEngine("localhost", 0);
+        int size = server.getSession().getPacketBufferSize();
+        ByteBuffer hello = ByteBuffer.allocate(size);
+        try {
+            clientEngine("localhost", 0).wrap(ByteBuffer.allocate(0), hello);
+            server.unwrap(hello.flip(), ByteBuffer.allocate(size));
+            for (Runnable task = server.getDelegatedTask();
+                    task != null;
+                    task = server.getDelegatedTask()) {
+                task.run();
+            }
+            server.wrap(ByteBuffer.allocate(0), ByteBuffer.allocate(size));
+        } catch (SSLException e) {
+            throw new TlsException(
+                    options.keys()
+                            + ": nobody can connect with this key and the configured TLS versions"
+                            + " and cipher suites: "
+                            + e.getMessage(),
+                    e);
+        }
     }
 
     private Optional<String> clientFault() {

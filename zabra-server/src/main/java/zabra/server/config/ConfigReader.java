@@ -64,7 +64,8 @@ public final class ConfigReader {
                 isUpdated(file, settings, families) ? updating(config, file) : config,
                 settings.warnings(),
                 settings.describe(),
-                shown(file));
+                shown(file),
+                settings.risks());
     }
 
     /**
@@ -240,7 +241,11 @@ public final class ConfigReader {
                 case Applied<?> _ -> {}
                 case Idle idle -> {
                     if (!idle.quiet().contains(given.value().toLowerCase(Locale.ROOT))) {
-                        settings.warn(given.place() + " has no effect: " + idle.why());
+                        String text = given.place() + " has no effect: " + idle.why();
+                        IgnoredKeys.risk(idle)
+                                .ifPresentOrElse(
+                                        risk -> settings.warnOfRisk(risk, text),
+                                        () -> settings.warn(text));
                     }
                 }
                 case Refused refused -> {

@@ -5,6 +5,7 @@ import java.nio.file.AccessMode;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import zabra.storage.FileSystemDisk;
 
 /**
  * The server's data directories.
@@ -38,11 +39,27 @@ public record DataDirs(Path data, Path log, boolean autocreate) {
      * @throws DataDirException with what to do
      */
     public void create() throws DataDirException {
+        verify();
         create(snapshotFiles(), "data");
         create(logFiles(), "txnlog");
     }
 
     private void create(Path dir, String what) throws DataDirException {
+        try {
+            Files.createDirectories(dir);
+        } catch (IOException e) {
+            throw new DataDirException(
+                    "Unable to create " + what + " directory " + dir + ": " + e, e);
+        }
+    }
+
+    /** Fails as {@link #create} would, but creates nothing. */
+    public void verify() throws DataDirException {
+        verify(snapshotFiles(), "data");
+        verify(logFiles(), "txnlog");
+    }
+
+    private void verify(Path dir, String what) throws DataDirException {
         if (!Files.isDirectory(dir)) {
             if (Files.exists(dir.resolveSibling(dir.getFileName() + REPLACED))) {
                 throw new DataDirException(
@@ -65,12 +82,17 @@ public record DataDirs(Path data, Path log, boolean autocreate) {
                                 + " directory creation is disabled (zookeeper.datadir.autocreate"
                                 + " is false). Please create this directory manually.");
             }
-            try {
-                Files.createDirectories(dir);
-            } catch (IOException e) {
+            if (!FileSystemDisk.isWritableOrCreatable(dir)) {
                 throw new DataDirException(
-                        "Unable to create " + what + " directory " + dir + ": " + e, e);
+                        "Unable to create "
+                                + what
+                                + " directory "
+                                + dir
+                                + ": user "
+                                + System.getProperty("user.name")
+                                + " needs a writable directory above it");
             }
+            return;
         }
         try {
             dir.getFileSystem().provider().checkAccess(dir, AccessMode.WRITE);

@@ -75,7 +75,8 @@ final class EnsembleAssembly {
         }
         DynamicFile file = DynamicFile.read(path, settings);
         if (file.lines().isEmpty()) {
-            settings.warn(
+            settings.warnOfRisk(
+                    ConfigRisk.NO_MEMBERS,
                     settings.say(
                             EnsembleKeys.DYNAMIC_FILE,
                             "this file has no server lines, so the server runs alone; if it belongs"

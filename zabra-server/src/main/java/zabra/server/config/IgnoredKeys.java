@@ -2,6 +2,7 @@ package zabra.server.config;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import zabra.server.config.ConfigKey.Idle;
@@ -134,6 +135,18 @@ final class IgnoredKeys {
     /** All keys declared here. */
     static List<Idle> all() {
         return List.copyOf(ALL);
+    }
+
+    /** What may go wrong because this key is ignored. */
+    static Optional<ConfigRisk> risk(Idle key) {
+        return Optional.ofNullable(
+                switch (key.names().key()) {
+                    case "observerMasterPort" -> ConfigRisk.OBSERVER_MASTERS;
+                    case "oraclePath" -> ConfigRisk.ORACLE;
+                    case "ssl.context.supplier.class", "ssl.quorum.context.supplier.class" ->
+                            ConfigRisk.TLS_SUPPLIER;
+                    default -> null;
+                });
     }
 
     private static void add(String why, String keys) {

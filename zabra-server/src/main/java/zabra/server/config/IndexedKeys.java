@@ -111,7 +111,8 @@ final class IndexedKeys {
         String scheme = PROVIDERS.get(simpleName(given.value()));
         switch (scheme) {
             case null ->
-                    settings.warn(
+                    settings.warnOfRisk(
+                            ConfigRisk.AUTH_PROVIDER,
                             given.place()
                                     + "="
                                     + given.shown()

@@ -1,6 +1,7 @@
 package zabra.server.config;
 
 import java.util.List;
+import java.util.Map;
 
 /**
  * The result of reading the configuration.
@@ -10,9 +11,14 @@ import java.util.List;
  * @param settings every key that was given and applied: name, value and where it was given; secrets
  *     are left out
  * @param file the file's text without secrets; empty if there was none
+ * @param risks by the text of their warnings
  */
 public record LoadedConfig(
-        ServerConfig config, List<String> warnings, List<String> settings, String file) {
+        ServerConfig config,
+        List<String> warnings,
+        List<String> settings,
+        String file,
+        Map<String, ConfigRisk> risks) {
     static final String UNCHECKED_HOST_NAMES =
             "The host names of other servers are not checked, so every trusted certificate can join"
                     + " the ensemble; set ssl.quorum.hostnameVerification=true, or false to accept"
@@ -21,6 +27,12 @@ public record LoadedConfig(
     public LoadedConfig {
         warnings = List.copyOf(warnings);
         settings = List.copyOf(settings);
+        risks = Map.copyOf(risks);
+    }
+
+    public LoadedConfig(
+            ServerConfig config, List<String> warnings, List<String> settings, String file) {
+        this(config, warnings, settings, file, Map.of());
     }
 
     /** The config of a server that can show operators its file. */

@@ -19,7 +19,7 @@ final class MyId {
                         + " address";
         String first;
         try {
-            if (!Files.exists(file)) {
+            if (Files.notExists(file)) {
                 settings.problem(file + ": myid file is missing" + remedy);
                 return OptionalLong.empty();
             }

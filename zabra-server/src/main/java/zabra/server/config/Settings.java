@@ -20,6 +20,7 @@ final class Settings {
     private final Set<String> problems = new LinkedHashSet<>();
 
     private final Set<String> warnings = new LinkedHashSet<>();
+    private final Map<String, ConfigRisk> risks = new LinkedHashMap<>();
     private boolean refusedByStrictness;
 
     void put(ConfigKey known, RawSetting value) {
@@ -54,6 +55,15 @@ final class Settings {
         } else {
             warn(text);
         }
+    }
+
+    void warnOfRisk(ConfigRisk risk, String text) {
+        warn(text);
+        risks.put(text, risk);
+    }
+
+    Map<String, ConfigRisk> risks() {
+        return risks;
     }
 
     List<String> problems() {

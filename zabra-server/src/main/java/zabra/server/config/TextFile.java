@@ -2,6 +2,7 @@ package zabra.server.config;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
@@ -28,7 +29,12 @@ public record TextFile(String text, boolean hasMark) {
      * @throws IOException if it cannot be read, or is no such text; the message says why
      */
     static TextFile read(Path file) throws IOException {
-        String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+        String text;
+        try {
+            text = Files.readString(file, StandardCharsets.ISO_8859_1);
+        } catch (AccessDeniedException e) {
+            throw new IOException("permission denied", e);
+        }
         if (text.indexOf('\0') >= 0) {
             throw new IOException("it is saved as UTF-16; save it as UTF-8");
         }

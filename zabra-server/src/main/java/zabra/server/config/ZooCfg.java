@@ -42,7 +42,7 @@ final class ZooCfg {
     }
 
     private static List<RawSetting> entries(Path file) throws ConfigException {
-        if (!Files.exists(file)) {
+        if (Files.notExists(file)) {
             throw new ConfigException(
                     List.of(file + " file is missing; give the path of a zoo.cfg"));
         }

@@ -37,6 +37,18 @@ public final class DirectoryIdentity {
      * @throws StorageException if the directory is another's; nothing was changed
      */
     public static void check(DataDirs dirs, IdentityConfig identity) throws IOException {
+        verify(dirs, identity);
+        DirectoryIdentity owner = new DirectoryIdentity(dirs);
+        if (!identity.cluster().isEmpty() && owner.read(CLUSTER) == null) {
+            owner.write(CLUSTER, identity.cluster());
+        }
+        if (identity.member().isPresent() && owner.read(MYID) == null) {
+            owner.write(MYID, Long.toString(identity.member().getAsLong()));
+        }
+    }
+
+    /** Like {@link #check}, but it writes nothing and needs no lock. */
+    public static void verify(DataDirs dirs, IdentityConfig identity) throws IOException {
         DirectoryIdentity owner = new DirectoryIdentity(dirs);
         boolean cluster = !identity.cluster().isEmpty();
         String known = owner.read(CLUSTER);
@@ -51,20 +63,13 @@ public final class DirectoryIdentity {
                             + " to the other cluster for good, delete "
                             + dirs.data().resolve(CLUSTER));
         }
-        boolean newMember = owner.isNewMember(identity);
-        if (cluster && known == null) {
-            owner.write(CLUSTER, identity.cluster());
-        }
-        if (newMember) {
-            owner.write(MYID, Long.toString(identity.member().getAsLong()));
-        }
+        owner.verifyMember(identity);
     }
 
-    /** Whether {@code myid} must be written. */
-    private boolean isNewMember(IdentityConfig identity) throws IOException {
+    private void verifyMember(IdentityConfig identity) throws IOException {
         OptionalLong member = identity.member();
         if (member.isEmpty()) {
-            return false;
+            return;
         }
         String known = read(MYID);
         String name = "by its name " + identity.memberName();
@@ -93,7 +98,6 @@ public final class DirectoryIdentity {
                             + ": mount the volume of this member, or an empty one if its data is"
                             + " not needed: the server will then copy the state of the others");
         }
-        return known == null;
     }
 
     private boolean hasHistory() throws IOException {

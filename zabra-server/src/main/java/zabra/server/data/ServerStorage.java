@@ -77,7 +77,7 @@ public final class ServerStorage {
             throws IOException {
         this.config = config;
         this.disks = disks;
-        config.storage().compression().load();
+
         snapshotDisk = disk(config.dirs().snapshotFiles());
         boolean oneDirectory = config.dirs().logFiles().equals(config.dirs().snapshotFiles());
         logDisk = oneDirectory ? snapshotDisk : disk(config.dirs().logFiles());

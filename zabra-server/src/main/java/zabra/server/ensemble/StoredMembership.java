@@ -13,7 +13,6 @@ import zabra.server.config.ServerConfig;
 import zabra.server.data.DiskFactory;
 import zabra.server.run.ServerExit;
 import zabra.server.run.StartException;
-import zabra.storage.FileSystemDisk;
 import zabra.storage.MembershipFiles;
 
 /**
@@ -31,13 +30,6 @@ public final class StoredMembership {
      * @param warnings gets a line if this server is not among them
      * @throws StartException if the stored membership cannot be that of this ensemble
      */
-    public static ServerConfig choose(
-            ServerConfig config, Consumer<String> notes, Consumer<String> warnings)
-            throws IOException {
-        return choose(config, FileSystemDisk::new, notes, warnings);
-    }
-
-    /** The same on the given disks. */
     public static ServerConfig choose(
             ServerConfig config,
             DiskFactory disks,

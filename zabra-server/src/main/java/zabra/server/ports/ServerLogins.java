@@ -43,4 +43,10 @@ public record ServerLogins(Optional<SaslServers> clients, Optional<QuorumLogins>
             throw new StartException(exit, e.getMessage(), e);
         }
     }
+
+    /** False if this server uses Kerberos, and no KDC answered. */
+    public boolean isVerified() {
+        return clients.map(SaslServers::isVerified).orElse(true)
+                && servers.map(QuorumLogins::isVerified).orElse(true);
+    }
 }

@@ -41,6 +41,6 @@ class DataDirsTest {
         assertThatExceptionOfType(DataDirException.class)
                 .isThrownBy(() -> new DataDirs(file, file, true).create())
                 .withMessageStartingWith("Unable to create data directory " + file + "/version-2: ")
-                .withCauseInstanceOf(IOException.class);
+                .withMessageContaining("needs a writable directory above it");
     }
 }

@@ -15,6 +15,7 @@ import zabra.consensus.quorum.Membership;
 import zabra.server.config.ConfigReader;
 import zabra.server.config.ServerConfig;
 import zabra.server.run.StartException;
+import zabra.storage.FileSystemDisk;
 
 /** Whether the configuration or the stored members hold. */
 class StoredMembershipTest {
@@ -34,7 +35,7 @@ class StoredMembershipTest {
                                 + CONFIGURED);
         ServerConfig config =
                 ConfigReader.of(Map.of(), new Properties()).read(file, List.of()).config();
-        return StoredMembership.choose(config, _ -> {}, _ -> {})
+        return StoredMembership.choose(config, FileSystemDisk::new, _ -> {}, _ -> {})
                 .ensemble()
                 .orElseThrow()
                 .membership();

@@ -3,6 +3,8 @@ package zabra.tools.check;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import zabra.json.JsonObject;
 import zabra.tools.check.Finding.Severity;
 
@@ -10,19 +12,28 @@ import zabra.tools.check.Finding.Severity;
 public final class CheckReport {
     private final List<Finding> all;
     private final String subject;
+    private final Set<String> accepted;
 
     CheckReport() {
-        this(new ArrayList<>(), "");
+        this(Set.of());
     }
 
-    private CheckReport(List<Finding> all, String subject) {
+    /**
+     * @param accepted ids of unknown findings that count as warnings
+     */
+    CheckReport(Set<String> accepted) {
+        this(new ArrayList<>(), "", accepted);
+    }
+
+    private CheckReport(List<Finding> all, String subject, Set<String> accepted) {
+        this.accepted = accepted;
         this.all = all;
         this.subject = subject;
     }
 
     /** A view of this report that adds findings about one file, directory or server. */
     CheckReport about(Object what) {
-        return new CheckReport(all, what.toString());
+        return new CheckReport(all, what.toString(), accepted);
     }
 
     void ok(String id, String text) {
@@ -31,6 +42,10 @@ public final class CheckReport {
 
     void warning(String id, String text, String remedy) {
         add(Severity.WARNING, id, text, remedy);
+    }
+
+    void unknown(String id, String text, String remedy) {
+        add(accepted.contains(id) ? Severity.WARNING : Severity.UNKNOWN, id, text, remedy);
     }
 
     void blocker(String id, String text, String remedy) {
@@ -45,13 +60,13 @@ public final class CheckReport {
         all.addAll(others.all);
     }
 
-    /** Whether no finding is a blocker. */
+    /** Whether no finding is blocking or unknown. */
     public boolean passed() {
-        return blockerCount() == 0;
+        return ids(Severity.BLOCKER).isEmpty() && ids(Severity.UNKNOWN).isEmpty();
     }
 
-    private long blockerCount() {
-        return all.stream().filter(each -> each.severity() == Severity.BLOCKER).count();
+    private List<String> ids(Severity severity) {
+        return all.stream().filter(each -> each.severity() == severity).map(Finding::id).toList();
     }
 
     /** Prints the findings under a heading for each file, directory or server. */
@@ -62,18 +77,23 @@ public final class CheckReport {
                 about = finding.about();
                 out.println(about);
             }
-            out.printf("  %-10s  %s%n", finding.severity().label(), finding.text());
+            out.printf("  %-8s  %s%n", finding.severity().label(), finding.text());
             if (!finding.remedy().isEmpty()) {
-                out.printf("  %-10s  -> %s%n", "", finding.remedy());
+                out.printf("  %-8s  -> %s%n", "", finding.remedy());
             }
         }
-        long count = blockerCount();
-        out.println(
-                count == 0
-                        ? "The way is free."
-                        : count == 1
-                                ? "One thing is in the way."
-                                : count + " things are in the way.");
+        List<String> unknown = ids(Severity.UNKNOWN);
+        int blockers = ids(Severity.BLOCKER).size();
+        if (blockers > 0) {
+            out.println(blockers + (blockers == 1 ? " blocking problem." : " blocking problems."));
+        } else if (unknown.isEmpty()) {
+            out.println("No blocking problems.");
+        } else {
+            out.println(
+                    "The result is unknown. If you have checked these points yourself, add"
+                            + " --accept="
+                            + String.join(",", new TreeSet<>(unknown)));
+        }
     }
 
     /** The report as one JSON object. */

@@ -1,5 +1,6 @@
 package zabra.tools.check;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -7,11 +8,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import zabra.network.tls.Certificates;
 import zabra.network.tls.TlsException;
 import zabra.server.config.ConfigException;
 import zabra.server.config.ConfigReader;
+import zabra.server.config.ConfigRisk;
 import zabra.server.config.LoadedConfig;
 import zabra.server.config.ServerConfig;
 import zabra.server.data.OwnerProcess;
@@ -54,13 +55,13 @@ final class ConfigCheck {
             if (!e.advice().isEmpty()) {
                 report.warning(
                         "config-strict",
-                        "ZooKeeper starts with some of these lines, because it ignores them.",
+                        "Some of these lines have unknown keys, which Zabra can ignore.",
                         e.advice() + ".");
             }
             try {
                 loaded = reader.read(file, with(TOLERANT));
             } catch (ConfigException again) {
-                report.warning(
+                report.unknown(
                         "config-unread",
                         "Its directories and servers were not looked at, because of its mistakes.",
                         "Check again when it is corrected.");
@@ -68,12 +69,19 @@ final class ConfigCheck {
             }
         }
         for (String warning : loaded.warnings()) {
-            if (!refused.contains(warning)) {
+            ConfigRisk risk = loaded.risks().get(warning);
+            if (risk != null) {
+                reportRisk(risk, inside(warning), report);
+            } else if (!refused.contains(warning)) {
                 report.warning("config-note", inside(warning), "");
             }
         }
         certificates(loaded.config());
-        flags(loaded);
+        changedDefaults(loaded);
+        environmentFiles();
+        OwnerProcess.of(loaded.config().dirs())
+                .filter(OwnerProcess::isZooKeeper)
+                .ifPresent(new FlagCheck(file, with(TOLERANT), loaded, report)::check);
         return Optional.of(loaded);
     }
 
@@ -97,6 +105,9 @@ final class ConfigCheck {
                 Instant end = certificate.getNotAfter().toInstant();
                 if (end.isBefore(now)) {
                     report.blocker("certificate-expired", which + ", has expired.", "Renew it.");
+                } else if (certificate.getNotBefore().toInstant().isAfter(now)) {
+                    report.blocker(
+                            "certificate-early", which + ", is not valid yet.", "Check the clock.");
                 } else if (end.isBefore(now.plus(SOON))) {
                     report.warning("certificate-expires", which + ", expires soon.", "Renew it.");
                 } else {
@@ -114,32 +125,69 @@ final class ConfigCheck {
         }
     }
 
-    /** Reports settings that a running ZooKeeper has only on its command line. */
-    private void flags(LoadedConfig loaded) {
-        Optional<OwnerProcess> occupant =
-                OwnerProcess.of(loaded.config().dirs()).filter(OwnerProcess::isZooKeeper);
-        if (occupant.isEmpty()) {
-            return;
+    static void reportRisk(ConfigRisk risk, String text, CheckReport report) {
+        switch (risk) {
+            case AUTH_PROVIDER ->
+                    report.unknown(
+                            "config-auth-provider",
+                            text,
+                            "Clients that use this provider cannot log in. Move them to another"
+                                    + " scheme, then remove the line.");
+            case OBSERVER_MASTERS ->
+                    report.unknown(
+                            "config-observer-masters",
+                            text,
+                            "A ZooKeeper observer with this key cannot join Zabra voters. Remove it"
+                                    + " from all servers, the observers first.");
+            case ORACLE ->
+                    report.unknown(
+                            "config-oracle",
+                            text,
+                            "Two voters stop serving when one of them fails. Add a third voter,"
+                                    + " then remove the line.");
+            case TLS_SUPPLIER ->
+                    report.unknown(
+                            "config-tls-supplier",
+                            text,
+                            "Make sure that the stores have the certificates that this class"
+                                    + " supplied, then remove the line.");
+            case NO_MEMBERS -> report.unknown("config-no-members", text, "");
         }
-        List<String> theirs;
-        try {
-            theirs =
-                    ConfigReader.of(System.getenv(), occupant.get().properties())
-                            .read(file, with(TOLERANT))
-                            .settings();
-        } catch (ConfigException e) {
-            theirs = List.of();
+    }
+
+    private void changedDefaults(LoadedConfig loaded) {
+        changedDefault(
+                loaded,
+                "admin.enableServer",
+                "Zabra runs the admin server, on 127.0.0.1 by default. ZooKeeper 3.10 does not.");
+        changedDefault(
+                loaded,
+                "znode.container.maxNeverUsedIntervalMs",
+                "Zabra keeps a container that never had a child. ZooKeeper 3.10 deletes it after"
+                        + " 300000 ms.");
+        if (loaded.config().http().metrics().isListening()) {
+            changedDefault(
+                    loaded,
+                    "metricsProvider.httpPort",
+                    "Zabra uses port 7000. ZooKeeper 3.10 has no default.");
         }
-        Set<String> ours = Set.copyOf(loaded.settings());
-        for (String setting : theirs) {
-            if (setting.contains("(-D") && !ours.contains(setting)) {
-                report.blocker(
-                        "config-flag",
-                        occupant.get()
-                                + " has a setting from its command line that this file lacks: "
-                                + setting.replaceAll("\\s+", " ")
-                                + ".",
-                        "Add the line to the file, or the flag to SERVER_JVMFLAGS.");
+    }
+
+    private void changedDefault(LoadedConfig loaded, String key, String difference) {
+        if (loaded.settings().stream().noneMatch(setting -> setting.startsWith(key + " = "))) {
+            report.warning("config-default", key + " is not set. " + difference, "");
+        }
+    }
+
+    private void environmentFiles() {
+        for (String name : List.of("environment", "zookeeper-env.sh", "java.env")) {
+            if (Files.isRegularFile(file.resolveSibling(name))) {
+                report.warning(
+                        "config-environment",
+                        "zkServer.sh and the service read "
+                                + file.resolveSibling(name)
+                                + ". The command zabra server does not.",
+                        "Start the server with Zabra's zkServer.sh, or as a service.");
             }
         }
     }

@@ -54,7 +54,9 @@ public final class ConfigSummary {
     public static Set<X509Certificate> certificates(ServerConfig config) throws TlsException {
         Set<X509Certificate> certificates = new LinkedHashSet<>();
         for (TlsOptions port : config.tlsPorts()) {
-            certificates.addAll(TlsContext.read(port).certificates());
+            TlsContext context = TlsContext.read(port);
+            context.tryHandshake();
+            certificates.addAll(context.certificates());
         }
         return certificates;
     }

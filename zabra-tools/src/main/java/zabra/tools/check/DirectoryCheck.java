@@ -1,6 +1,8 @@
 package zabra.tools.check;
 
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -17,6 +19,7 @@ import zabra.server.PeerLimits;
 import zabra.server.config.DataDirs;
 import zabra.server.config.ServerConfig;
 import zabra.server.data.OwnerProcess;
+import zabra.storage.DirectoryLock;
 import zabra.storage.EpochFiles;
 import zabra.storage.FileSystemDisk;
 import zabra.storage.Recovery;
@@ -102,13 +105,15 @@ final class DirectoryCheck {
                         "data-in-use",
                         server + " uses this directory now.",
                         "Stop it before another server starts here."));
-        if (!Files.isDirectory(dirs.snapshotFiles())) {
-            missing();
-            return;
-        }
+
         for (int attempt = 1; ; attempt++) {
             try {
-                evaluate(open());
+                FileSystemDisk.checkReachable(dirs.snapshotFiles());
+                if (Files.isDirectory(dirs.snapshotFiles())) {
+                    evaluate(open());
+                } else {
+                    missing();
+                }
                 return;
             } catch (StorageException e) {
                 if (occupant.isEmpty() || attempt == ATTEMPTS) {
@@ -124,7 +129,11 @@ final class DirectoryCheck {
             } catch (IOException e) {
                 report.blocker(
                         "data-unreadable",
-                        e.getMessage() + ".",
+                        e.getMessage()
+                                + (e instanceof AccessDeniedException denied
+                                                && denied.getReason() == null
+                                        ? ": permission denied."
+                                        : "."),
                         "Run this command as the user that is to run the server.");
                 return;
             }
@@ -139,8 +148,53 @@ final class DirectoryCheck {
         };
     }
 
-    private void missing() {
-        if (config.isPresent() && dirs.autocreate()) {
+    /** Whether a standalone server without data would refuse to start. */
+    private boolean needsData() {
+        return config.filter(known ->
+                        known.ensemble().isEmpty() && !known.storage().recovery().autocreate())
+                        .isPresent()
+                && !Files.exists(dirs.log().resolve("initialize"));
+    }
+
+    private void reportNoData() {
+        report.blocker(
+                "data-missing",
+                "There is no data, and db.autocreate is false.",
+                "Restore the data, or create an empty file named initialize in "
+                        + dirs.log()
+                        + ".");
+    }
+
+    /** A server opens these files for writing. */
+    private void permissions() throws IOException {
+        for (Path directory : new LinkedHashSet<>(List.of(dirs.snapshotFiles(), dirs.logFiles()))) {
+            try (DirectoryStream<Path> files =
+                    Files.newDirectoryStream(directory, "{log.*," + DirectoryLock.NAME + "}")) {
+                for (Path file : files) {
+                    if (!Files.isWritable(file) && Files.exists(file)) {
+                        report.blocker(
+                                "data-unwritable",
+                                "This user cannot write " + file + ".",
+                                "Give all files in the directory to the server's user.");
+                        break;
+                    }
+                }
+            }
+        }
+    }
+
+    private void missing() throws IOException {
+        if (DataLocation.holds(dirs.logFiles(), "log.")) {
+            report.blocker(
+                    "data-missing",
+                    dirs.logFiles()
+                            + " has transaction logs, but "
+                            + dirs.snapshotFiles()
+                            + " is missing.",
+                    "Correct dataDir, or mount its disk.");
+        } else if (needsData()) {
+            reportNoData();
+        } else if (config.isPresent() && dirs.autocreate()) {
             report.ok(
                     "data-new",
                     config.get().ensemble().isPresent()
@@ -177,6 +231,11 @@ final class DirectoryCheck {
 
     private void evaluate(Trial trial) throws IOException {
         Recovery.Recovered recovered = trial.recovered;
+        if (recovered.lastZxid() < 0 && needsData()) {
+            reportNoData();
+            return;
+        }
+        permissions();
         report.ok(
                 "data-good",
                 "Zabra opens it: "

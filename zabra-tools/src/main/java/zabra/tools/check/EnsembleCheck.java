@@ -20,9 +20,13 @@ final class EnsembleCheck {
     private static final long PAUSE_NANOS = 100_000_000L;
     private static final long CLOCK_MILLIS = 5_000;
 
+    /** A session id contains the id of its server modulo this number. */
+    private static final int SIDS = 256;
+
     private final List<ServerAddress> targets;
     private final Optional<Membership> configured;
     private final boolean allMustServe;
+    private final boolean running;
     private List<Probed> servers = List.of();
     private CheckReport report = new CheckReport();
 
@@ -34,7 +38,7 @@ final class EnsembleCheck {
 
         /** Its name at the start of a sentence. */
         String name() {
-            return sid().isPresent() ? "Server " + sid().getAsLong() : target.address() + "";
+            return sid().isPresent() ? "Server " + sid().getAsLong() : target.toString();
         }
     }
 
@@ -42,9 +46,14 @@ final class EnsembleCheck {
      * @param configured the members in {@code zoo.cfg}; empty without one, or for a standalone
      *     server
      * @param allMustServe whether a server that is down is a blocker
+     * @param running whether a process uses the data directory of the checked file
      */
     EnsembleCheck(
-            List<ServerAddress> targets, Optional<Membership> configured, boolean allMustServe) {
+            List<ServerAddress> targets,
+            Optional<Membership> configured,
+            boolean allMustServe,
+            boolean running) {
+        this.running = running;
         this.targets = List.copyOf(targets);
         this.configured = configured;
         this.allMustServe = allMustServe;
@@ -69,15 +78,27 @@ final class EnsembleCheck {
         }
         Optional<Membership> known =
                 serving.stream().flatMap(one -> one.probe().membership().stream()).findFirst();
-        if (known.isEmpty() && serving.size() == 1 && servers.size() == 1) {
+        if (configured.isEmpty()
+                && servers.size() == 1
+                && serving.getFirst().probe().mode().equals("standalone")) {
             reportStandalone(serving.getFirst());
             return;
         }
-        configured.or(() -> known).ifPresent(members -> members(members, serving));
+        identities(serving);
+        configured
+                .or(() -> known)
+                .ifPresentOrElse(
+                        members -> members(members, serving),
+                        () ->
+                                report.unknown(
+                                        "ensemble-members-unknown",
+                                        "No server tells its members, so the quorum is unknown.",
+                                        "Check a zoo.cfg, allow the word conf, or give a login in"
+                                                + " CLIENT_JVMFLAGS."));
         Optional<Probed> leader = leader(serving);
         leader.ifPresent(one -> lag(one, serving));
         versions(serving);
-        if (report.passed() && leader.isPresent()) {
+        if (report.passed() && leader.isPresent() && serving.size() > 1) {
             plan(leader.get(), serving);
         }
     }
@@ -150,18 +171,44 @@ final class EnsembleCheck {
     }
 
     private void reportNoneServing() {
-        if (servers.size() == 1 && servers.getFirst().target().isOwn()) {
-            return;
-        }
-        String text = "None of its servers serves clients.";
-        if (configured.isPresent()) {
-            report.warning(
+        boolean standalone =
+                configured.isEmpty() && servers.stream().allMatch(one -> one.target().isOwn());
+        String text = "No server says that it serves clients.";
+        if (configured.isPresent() || running) {
+            report.unknown(
                     "ensemble-down",
                     text,
-                    "Where all were stopped, start them all. Where they should run, find out why"
-                            + " they do not.");
-        } else {
+                    "If you have stopped them all, use --offline. If they need another certificate,"
+                            + " use --tls or CLIENT_JVMFLAGS.");
+        } else if (!standalone) {
             report.blocker("ensemble-down", text, "Find out why before you replace any.");
+        }
+    }
+
+    /** Only distinct members count for a quorum. */
+    private void identities(List<Probed> serving) {
+        Set<Long> seen = new TreeSet<>();
+        for (Probed server : serving) {
+            String mode = server.probe().mode();
+            OptionalLong said = server.probe().sid();
+            if (mode.isEmpty()) {
+                server.report.unknown(
+                        "server-role", "It does not tell its role.", "Allow the word srvr.");
+            } else if (!server.probe().isVoter() && !mode.equals("observer")) {
+                server.report.blocker(
+                        "server-outside",
+                        "It is not in a quorum: its mode is " + mode + ".",
+                        "Look at its server lines and its log.");
+            } else if (said.isPresent()
+                    && ((said.getAsLong() - server.sid().getAsLong()) % SIDS != 0
+                            || !seen.add(server.sid().getAsLong()))) {
+                server.report.unknown(
+                        "server-identity",
+                        "Server "
+                                + said.getAsLong()
+                                + " answers here, so another server was not asked.",
+                        "Name each server once: zabra check HOST:PORT,HOST:PORT,…");
+            }
         }
     }
 
@@ -244,6 +291,13 @@ final class EnsembleCheck {
                     "Check again in a minute.");
             return Optional.empty();
         }
+        if (leaders.isEmpty()) {
+            report.unknown(
+                    "ensemble-no-leader",
+                    "No server says that it leads, so it is unknown whether the others have caught"
+                            + " up.",
+                    "Check again when the leader answers.");
+        }
         return leaders.stream().findFirst();
     }
 
@@ -251,6 +305,8 @@ final class EnsembleCheck {
     private void lag(Probed leader, List<Probed> serving) {
         OptionalLong reached = leader.probe().zxid();
         if (reached.isEmpty()) {
+            leader.report.unknown(
+                    "server-zxid", "It does not tell its last transaction.", "Check again.");
             return;
         }
         long deadline = System.nanoTime() + CATCH_UP_NANOS;

@@ -12,11 +12,13 @@ package zabra.tools.check;
 record Finding(Severity severity, String id, String about, String text, String remedy) {
     /** How a finding affects the migration. */
     enum Severity {
-        OK("fine", "fine"),
+        OK("fine", "ok"),
         /** The migration works, but the operator should know this first. */
-        WARNING("know", "know this"),
+        WARNING("know", "warning"),
+        /** The check could not find out whether the migration works. */
+        UNKNOWN("unknown", "UNKNOWN"),
         /** The migration would fail, or lose something. */
-        BLOCKER("in-the-way", "IN THE WAY");
+        BLOCKER("in-the-way", "BLOCKING");
 
         private final String id;
         private final String label;

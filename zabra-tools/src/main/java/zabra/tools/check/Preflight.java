@@ -4,46 +4,67 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import zabra.consensus.quorum.Membership;
+import zabra.protocol.Zxid;
 import zabra.server.config.DataDirs;
 import zabra.server.config.EnsembleConfig;
 import zabra.server.config.LoadedConfig;
 import zabra.server.config.ServerConfig;
 import zabra.server.data.OwnerProcess;
+import zabra.storage.StorageException;
 import zabra.tools.connect.ClientSettings;
 import zabra.tools.connect.Connector;
 import zabra.tools.connect.ServerAddress;
+import zabra.tools.data.BackupTool;
 
 /** Runs the checks of {@code zabra check} once. It changes no file and no znode. */
 public final class Preflight {
     private static final long PAUSE_NANOS = 500_000_000;
 
-    private final CheckReport report = new CheckReport();
+    private final CheckReport report;
+    private final Set<String> accepted;
     private final ClientSettings settings;
     private final int waitSeconds;
 
-    /** Waits up to {@code waitSeconds} for the servers to become healthy. */
-    public Preflight(ClientSettings settings, int waitSeconds) {
+    /**
+     * @param waitSeconds how long to wait for the servers to become healthy
+     * @param accepted ids of unknown findings that the user has checked
+     */
+    public Preflight(ClientSettings settings, int waitSeconds, Set<String> accepted) {
         this.settings = settings;
         this.waitSeconds = waitSeconds;
+        this.accepted = Set.copyOf(accepted);
+        this.report = new CheckReport(this.accepted);
+    }
+
+    /** Adds a problem of the log's configuration, which only the launcher can read. */
+    public void addLogProblem(Path file, String problem) {
+        report.about(file).blocker("log-unusable", problem, "");
     }
 
     /** Checks a zoo.cfg, its data and, unless {@code offline}, the servers that it names. */
-    public CheckReport checkConfig(Path file, List<String> overrides, boolean offline)
-            throws IOException {
+    public CheckReport checkConfig(Path file, List<String> overrides, boolean offline) {
         Optional<LoadedConfig> loaded = new ConfigCheck(file, overrides, report).check();
         if (loaded.isPresent()) {
-            ServerConfig config = loaded.get().config();
-            DataDirs dirs = config.dirs();
-            new DirectoryCheck(dirs, Optional.of(config), OwnerProcess.of(dirs), report).check();
+            DataDirs dirs = loaded.get().config().dirs();
+            Optional<OwnerProcess> occupant = OwnerProcess.of(dirs);
+            ServerConfig config =
+                    StartCheck.check(
+                            loaded.get().config(),
+                            occupant.isPresent() || waitSeconds > 0,
+                            report.about(file));
+            PortCheck.check(config, occupant, waitSeconds > 0, report.about(file));
+            new DirectoryCheck(dirs, Optional.of(config), occupant, report).check();
             List<String> versions =
-                    offline || ServerAddress.of(config).isEmpty()
+                    offline
                             ? List.of()
                             : ask(
                                     ServerAddress.of(config),
-                                    config.ensemble().map(EnsembleConfig::membership));
+                                    Optional.of(config),
+                                    occupant.isPresent());
             HostNameCheck.check(loaded.get(), versions, report.about(file));
         }
         return report;
@@ -54,13 +75,23 @@ public final class Preflight {
      *
      * @return the versions of the ZooKeeper servers among them
      */
-    private List<String> ask(List<ServerAddress> targets, Optional<Membership> members)
-            throws IOException {
-        EnsembleCheck servers = new EnsembleCheck(targets, members, waitSeconds > 0);
-        Connector connector = settings.connector();
+    private List<String> ask(
+            List<ServerAddress> targets, Optional<ServerConfig> config, boolean running) {
+        Optional<Membership> members =
+                config.flatMap(ServerConfig::ensemble).map(EnsembleConfig::membership);
+        EnsembleCheck servers = new EnsembleCheck(targets, members, waitSeconds > 0, running);
+        Connector connector;
+        try {
+            connector =
+                    config.isPresent() ? settings.connector(config.get()) : settings.connector();
+        } catch (IOException e) {
+            report.about("the ensemble")
+                    .unknown("ensemble-no-client", "No server was asked: " + e.getMessage(), "");
+            return List.of();
+        }
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(waitSeconds);
         while (true) {
-            CheckReport found = new CheckReport();
+            CheckReport found = new CheckReport(accepted);
             servers.check(connector, found);
             if (found.passed() || System.nanoTime() >= deadline) {
                 report.addAll(found);
@@ -78,8 +109,28 @@ public final class Preflight {
     }
 
     /** Checks running servers. */
-    public CheckReport checkServers(List<ServerAddress> targets) throws IOException {
-        ask(targets, Optional.empty());
+    public CheckReport checkServers(List<ServerAddress> targets) {
+        ask(targets, Optional.empty(), false);
+        return report;
+    }
+
+    /** Checks that a backup can be restored. */
+    public CheckReport checkBackup(Path file) {
+        CheckReport backup = report.about(file);
+        try {
+            backup.ok(
+                    "backup-good",
+                    "The backup is complete, up to transaction "
+                            + Zxid.toString(BackupTool.verify(file).lastZxid())
+                            + ".");
+        } catch (StorageException e) {
+            backup.blocker("backup-damaged", e.getMessage() + ".", "");
+        } catch (IOException e) {
+            backup.unknown(
+                    "backup-unread",
+                    "It cannot be unpacked: " + e.getMessage() + ".",
+                    "Check the permissions, and the space in the temporary directory.");
+        }
         return report;
     }
 }

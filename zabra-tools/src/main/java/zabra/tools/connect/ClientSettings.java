@@ -19,10 +19,12 @@ import zabra.network.sasl.JaasPath;
 import zabra.network.sasl.SaslLogin;
 import zabra.network.tls.ClientAuth;
 import zabra.network.tls.NameRules;
+import zabra.network.tls.PortMode;
 import zabra.network.tls.StoreOptions;
 import zabra.network.tls.StoreType;
 import zabra.network.tls.TlsContext;
 import zabra.network.tls.TlsOptions;
+import zabra.server.config.ServerConfig;
 
 /**
  * The TLS and SASL settings of a command. They come from the option {@code --tls}, and from the
@@ -80,6 +82,24 @@ public final class ClientSettings {
     /** Opens sessions with these settings. */
     public Connector connector() throws IOException {
         return new Connector(sockets(), tls().isPresent(), login());
+    }
+
+    /**
+     * For the ports of {@link ServerAddress#of}. Without TLS settings of its own, it uses the
+     * server's certificate and trust store.
+     */
+    public Connector connector(ServerConfig server) throws IOException {
+        PortMode mode =
+                server.clientPort().isListening() ? server.tls().clientPort() : PortMode.TLS;
+        if (mode.takesTls() && tls().isPresent()) {
+            return connector();
+        }
+        if (mode.takesPlain() || server.tls().clients().isEmpty()) {
+            return new Connector(Socket::new, false, login());
+        }
+        // The file does not say by which names clients call the servers.
+        SSLContext context = TlsContext.read(server.tls().clients().get()).context();
+        return new Connector(Sockets.tls(context, false), true, login());
     }
 
     /** Plain or TLS sockets. Four-letter words need no more than this. */

@@ -25,7 +25,11 @@ public record ServerAddress(OptionalLong sid, InetSocketAddress address, boolean
             if (!known) {
                 return List.of();
             }
-            String host = config.clientPort().host();
+            String host =
+                    (config.clientPort().isListening()
+                                    ? config.clientPort()
+                                    : config.tls().securePort())
+                            .host();
             boolean any = host.isEmpty() || new PeerAddress(host, 0).isWildcard();
             return List.of(
                     new ServerAddress(

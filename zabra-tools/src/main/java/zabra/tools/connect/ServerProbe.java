@@ -67,6 +67,9 @@ public final class ServerProbe {
         ServerProbe probe = new ServerProbe(address, sockets);
         try {
             probe.summary = lines(probe.word("srvr"));
+            if (probe.serves && probe.refused.isEmpty() && probe.mode().isEmpty()) {
+                throw new IOException("it sent no status; if the port needs TLS, try --tls");
+            }
             probe.monitor = lines(probe.word("mntr"));
             String conf = probe.word("conf");
             probe.configured = lines(conf);

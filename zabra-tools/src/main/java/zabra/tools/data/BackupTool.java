@@ -1,7 +1,12 @@
 package zabra.tools.data;
 
+import java.io.BufferedInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.function.Consumer;
 import zabra.server.config.DataDirs;
 import zabra.storage.Backup;
@@ -9,7 +14,7 @@ import zabra.storage.DirectoryLock;
 import zabra.storage.Disk;
 import zabra.storage.FileSystemDisk;
 
-/** Writes a backup of a server's data directories. The server may be running. */
+/** Writes and verifies backups of a server's data directories. The server may be running. */
 public final class BackupTool {
     private BackupTool() {}
 
@@ -46,6 +51,26 @@ public final class BackupTool {
         } catch (IOException e) {
             // This user may not open the lock file.
             return true;
+        }
+    }
+
+    /** Whether the file begins like a backup. */
+    public static boolean isBackup(Path file) {
+        try (InputStream in = Files.newInputStream(file)) {
+            return Arrays.equals(in.readNBytes(4), new byte[] {'P', 'K', 3, 4});
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /** Restores a backup into a temporary directory, and deletes that again. */
+    public static Backup.Summary verify(Path file) throws IOException {
+        Path temporary = Files.createTempDirectory("zabra-check");
+        try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
+            Disk disk = new FileSystemDisk(temporary, false);
+            return Backup.restore(in, disk, disk);
+        } finally {
+            DirectorySwap.delete(temporary);
         }
     }
 }

@@ -9,6 +9,7 @@ import zabra.server.config.ConfigException;
 import zabra.server.config.ConfigReader;
 import zabra.server.config.DataDirs;
 import zabra.storage.DirectoryLock;
+import zabra.storage.FileSystemDisk;
 
 /**
  * Finds a server's data directories from the arguments of a command.
@@ -31,6 +32,14 @@ public record DataLocation(Path place, Path log) {
      * @throws IOException where the configuration is wrong
      */
     DataDirs dirs() throws IOException {
+        DataDirs dirs = find();
+        FileSystemDisk.checkReachable(dirs.snapshotFiles());
+        FileSystemDisk.checkReachable(dirs.logFiles());
+        return dirs;
+    }
+
+    private DataDirs find() throws IOException {
+        FileSystemDisk.checkReachable(place);
         if (!isConfigured()) {
             return new DataDirs(place, log == null ? place : log, false);
         }

@@ -66,6 +66,9 @@ final class DirectorySwap {
     /** Replaces the old files. The new files must be complete and durable. */
     void finish() throws IOException {
         for (Path version : versions) {
+            keepOwner(version);
+        }
+        for (Path version : versions) {
             if (Files.exists(version)) {
                 move(version, old(version));
             }
@@ -76,6 +79,15 @@ final class DirectorySwap {
         }
         for (Path version : versions) {
             delete(old(version));
+        }
+    }
+
+    private static void keepOwner(Path version) throws IOException {
+        Path model = Files.exists(version) ? version : version.getParent();
+        try (Stream<Path> files = Files.walk(incoming(version))) {
+            for (Path file : files.toList().reversed()) {
+                FileOwner.copy(model, file);
+            }
         }
     }
 
@@ -93,7 +105,7 @@ final class DirectorySwap {
         new FileSystemDisk(to.getParent(), false).syncDirectory();
     }
 
-    private static void delete(Path directory) throws IOException {
+    static void delete(Path directory) throws IOException {
         if (!Files.exists(directory)) {
             return;
         }

@@ -34,6 +34,7 @@ public record RestoreTool(DataLocation location, boolean replace, boolean create
                 makeOrFind(version.getParent());
                 if (Files.isDirectory(version)) {
                     locks.add(DirectoryLock.take(version));
+                    FileOwner.copy(version, version.resolve(DirectoryLock.NAME));
                 }
             }
 

@@ -76,14 +76,30 @@ public final class RemoteEnsemble implements EnsembleAdmin, AutoCloseable {
         return given.getFirst().getPort();
     }
 
-    private ZabraClient client() throws IOException {
+    private ZabraClient client() throws IOException, InterruptedException {
         if (client == null || client.state() != SessionState.CONNECTED) {
             close();
             ConnectString everybody = new ConnectString(List.copyOf(addresses), "");
             client = connector.client(everybody, TIMEOUT).connect();
-            credentials.forEach(credential -> credential.addTo(client));
+            for (Credential credential : credentials) {
+                authenticate(credential);
+            }
         }
         return client;
+    }
+
+    private void authenticate(Credential credential) throws IOException, InterruptedException {
+        try {
+            credential.addTo(client).await();
+        } catch (ClientException e) {
+            if (e.code() == ErrorCode.AUTHFAILED) {
+                throw new IOException(
+                        "The server refuses the credentials. They must begin with a scheme, as in"
+                                + " digest:super:PASSWORD",
+                        e);
+            }
+            throw e;
+        }
     }
 
     private Membership membership() throws IOException, InterruptedException {
@@ -100,6 +116,7 @@ public final class RemoteEnsemble implements EnsembleAdmin, AutoCloseable {
             }
             return Membership.parse(text);
         } catch (ClientException e) {
+
             throw new IOException("No server serves clients: " + e.getMessage(), e);
         } catch (InvalidMembershipException e) {
             throw new IOException(CONFIG + " cannot be read: " + e.getMessage(), e);

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import zabra.client.ConnectString;
 import zabra.tools.connect.ClientSettings;
 import zabra.tools.connect.ServerAddress;
@@ -64,7 +66,7 @@ class EnsembleCheckTest {
     }
 
     private static Preflight preflight() throws IOException {
-        return new Preflight(ClientSettings.read(null, null), 0);
+        return new Preflight(ClientSettings.read(null, null), 0, Set.of());
     }
 
     private int print(CheckReport report) {
@@ -82,11 +84,11 @@ class EnsembleCheckTest {
     }
 
     @Test
-    void aFollowerThatStaysBehindIsInTheWay() throws IOException {
+    void aFollowerThatStaysBehindBlocks() throws IOException {
         servers.get(3).is(3, NEW, "follower", 0x100000002L);
         assertThat(check()).isEqualTo(1);
         assertThat(out.toString())
-                .contains("IN THE WAY  It lags behind")
+                .contains("BLOCKING  It lags behind")
                 .contains("0x100000005 of the leader, only 0x100000002");
     }
 
@@ -100,7 +102,7 @@ class EnsembleCheckTest {
     }
 
     @Test
-    void oneWithoutALeaderIsInTheWay() throws IOException {
+    void oneWithoutALeaderBlocks() throws IOException {
         servers.get(1)
                 .says("srvr", "This ZooKeeper instance is not currently serving requests\n")
                 .says("conf", "This ZooKeeper instance is not currently serving requests\n");
@@ -153,7 +155,7 @@ class EnsembleCheckTest {
         "3.9.7, ssl.quorum.hostnameVerification=true, false, false",
         "3.9.7, ssl.quorum.hostnameVerification=false, false, false"
     })
-    void losingTheCheckOfHostNamesIsInTheWay(
+    void losingTheCheckOfHostNamesBlocks(
             String version, String line, boolean warns, boolean objects, @TempDir Path directory)
             throws IOException {
         List<String> lines =
@@ -185,10 +187,52 @@ class EnsembleCheckTest {
                 .isEqualTo(warns);
         assertThat(
                         said.contains(
-                                "IN THE WAY  ZooKeeper "
+                                "BLOCKING  ZooKeeper "
                                         + version.replaceFirst("-.*", "")
                                         + " checks"))
                 .as(said)
                 .isEqualTo(objects);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "HTTP/1.1 400 Bad Request\nServer: x\n"})
+    void anAnswerWithoutAStatusIsNoAnswer(String answer) throws IOException {
+        servers.values().forEach(server -> server.says("srvr", answer).says("conf", answer));
+        assertThat(check()).isOne();
+        assertThat(out.toString()).contains("it sent no status").doesNotContain("ZooKeeper .");
+    }
+
+    @Test
+    void unknownMembersAreAnUnknownQuorum() throws IOException {
+        servers.values().forEach(server -> server.says("conf", ""));
+        assertThat(check()).isOne();
+        assertThat(check(servers.get(2).address())).isOne();
+        assertThat(out.toString()).contains("the quorum is unknown");
+    }
+
+    @Test
+    void aServerWithoutAnIdIsNamedByItsAddress() throws IOException {
+        servers.get(1).says("conf", "");
+        assertThat(check()).isZero();
+        assertThat(out.toString()).contains("first " + servers.get(1).address() + ", ");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "3, 1, follower, Server 1 answers here",
+        "3, 3, standalone, not in a quorum",
+        "3, 3, read-only, not in a quorum",
+        "2, 2, follower, No server says that it leads"
+    })
+    void threeAnswersAreNotAlwaysAnEnsemble(int server, int sid, String mode, String text)
+            throws IOException {
+        servers.get(server).is(sid, NEW, mode, 0x100000005L);
+        assertThat(check()).isOne();
+        assertThat(out.toString()).contains(text);
+    }
+
+    @Test
+    void aStandaloneCopyOfAnEnsembleNeedsNoOthers() throws IOException {
+        assertThat(check(servers.get(1).is(1, NEW, "standalone", 5).address())).isZero();
     }
 }

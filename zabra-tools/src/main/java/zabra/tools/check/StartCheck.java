@@ -1,0 +1,61 @@
+package zabra.tools.check;
+
+import java.io.IOException;
+import zabra.network.sasl.SaslServers;
+import zabra.network.tls.TlsException;
+import zabra.server.StartInputs;
+import zabra.server.config.AuthConfig;
+import zabra.server.config.ServerConfig;
+import zabra.server.ports.ServerLogins;
+import zabra.storage.StorageException;
+
+/** Runs the first steps of a server's start, and checks that clients can log in. */
+final class StartCheck {
+    private static final String JAAS_ADVICE =
+            "Set -Djava.security.auth.login.config in SERVER_JVMFLAGS, and check the section Server"
+                    + " of that file.";
+
+    private StartCheck() {}
+
+    /** Returns the configuration with the stored members, or the given one after a failure. */
+    static ServerConfig check(ServerConfig config, boolean running, CheckReport report) {
+        try {
+            StartInputs inputs =
+                    StartInputs.check(config, text -> report.warning("start-note", text, ""));
+            logins(config.auth(), inputs.logins(), running, report);
+            return inputs.config();
+        } catch (IOException | StorageException e) {
+            // ConfigCheck has reported the stores.
+            if (!(e.getCause() instanceof TlsException)) {
+                report.blocker(
+                        "start-refused", "The server would not start: " + e.getMessage(), "");
+            }
+            return config;
+        }
+    }
+
+    private static void logins(
+            AuthConfig auth, ServerLogins logins, boolean running, CheckReport report) {
+        if (!logins.isVerified()) {
+            report.unknown(
+                    "login-kdc",
+                    "No Kerberos KDC answers, so the server's key was not checked.",
+                    "Check krb5.conf and the network.");
+        }
+        if (logins.clients().filter(SaslServers::hasUsers).isPresent()) {
+            return;
+        }
+        String nobody = "SASL is configured, but no client can log in by it.";
+        if (auth.enforceEnabled() && auth.enforceSchemes().stream().allMatch("sasl"::equals)) {
+            report.blocker(
+                    "login-impossible",
+                    nobody + " So the server refuses all clients.",
+                    JAAS_ADVICE);
+        } else if (auth.saslEnabled() && !running) {
+            // No process shows whether the old server had another JAAS file.
+            report.unknown("login-no-users", nobody, JAAS_ADVICE);
+        } else if (auth.saslEnabled() || logins.clients().isPresent()) {
+            report.warning("login-no-users", nobody, JAAS_ADVICE);
+        }
+    }
+}
