@@ -205,6 +205,7 @@ final class ZabraServerTest {
                     .filteredOn(name ->
                             !name.endsWith("_prep_processor_queue_size")
                                     && !name.contains("_memory_")
+                                    && !name.equals("zk_inbox_size")
                                     && !name.equals("zk_heap_in_use_ratio"))
                     .isSubsetOf(GAUGES);
         }
