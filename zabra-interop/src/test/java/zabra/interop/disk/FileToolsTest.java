@@ -45,7 +45,10 @@ final class FileToolsTest {
     }
 
     private static List<String> ours(Object... arguments) throws Exception {
-        return lines("zabra.cli.Main", arguments);
+        // Like ZooKeeper 3.9, Zabra prints a quote before a deleted path. 3.10 does not.
+        return lines("zabra.cli.Main", arguments).stream()
+                .map(line -> line.replace(" delete '/", " delete /"))
+                .toList();
     }
 
     @Test
