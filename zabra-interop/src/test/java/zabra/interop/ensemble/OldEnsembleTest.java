@@ -35,6 +35,7 @@ final class OldEnsembleTest {
     }
 
     @Test
+    @Tag("soak")
     void thePreviousReleaseIsReplacedAndPutBack() throws Exception {
         replaceAndPutBack("3.9.5");
     }
