@@ -1,6 +1,7 @@
 package zabra.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.netty.pkitesting.CertificateBuilder;
 import io.netty.pkitesting.X509Bundle;
 import java.io.IOException;
