@@ -74,7 +74,12 @@ public final class Zab implements Consensus {
         if (roles.refusals().ignores(notification)) {
             return;
         }
-        roles.phase().voted(from, notification);
+        Phase phase = roles.phase();
+        phase.voted(from, notification);
+        if (!phase.equals(roles.phase())) {
+            // The vote has ended that phase. The new election must learn its members, too.
+            roles.phase().voted(from, notification);
+        }
         if (roles.phase().keepsVotes()) {
             roles.voting().keep(from, notification);
             return;

@@ -280,6 +280,13 @@ final class ServerProcess {
     private PeerEvents events() {
         return new PeerEvents() {
             @Override
+            public void memberChanged(MemberView view, String why) {
+                if (!view.serving()) {
+                    machine.trace(view.leader() < 0 ? "looks: " + why : "elects " + view.leader());
+                }
+            }
+
+            @Override
             public void took(RareBranch branch) {
                 checks.took(branch);
             }
