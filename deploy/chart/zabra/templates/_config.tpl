@@ -1,6 +1,6 @@
 {{/*
-zoo.cfg. A leader that is silent for 2.5 s is given up (syncLimit ticks), so that a node cut off costs less than 4 s;
-session timeouts are those that clients are used to all the same.
+zoo.cfg. A server that is cut off disconnects its clients after 2.5 s (syncLimit ticks).
+The limits of session timeouts are set, because the short tick would lower them.
 */}}
 {{- define "zabra.config" -}}
 {{- $full := include "zabra.fullname" . -}}

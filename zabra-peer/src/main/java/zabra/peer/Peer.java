@@ -9,6 +9,7 @@ import zabra.peer.connection.Lane;
 import zabra.peer.ensemble.Ensemble;
 import zabra.peer.ensemble.EnsembleInbox;
 import zabra.peer.ensemble.MemberView;
+import zabra.peer.exchange.ClientLease;
 import zabra.peer.exchange.SharedState;
 import zabra.peer.exchange.TreeLock;
 import zabra.peer.limits.MemoryBudget;
@@ -53,7 +54,10 @@ public final class Peer {
         SharedPieces pieces = new SharedPieces(budget.of(MemoryKind.REPLIES));
         Watches watches = new Watches(acls, stats::fired);
         Clock clock = ports.clock();
-        shared = new SharedState(tree, treeLock, watches, acls, budget, pieces);
+        ClientLease lease =
+                new ClientLease(
+                        ensemble == null ? 0 : ensemble.options().timing().leaseMinMillis());
+        shared = new SharedState(tree, treeLock, watches, acls, budget, pieces, lease);
         replica =
                 new Replica(
                         shared,
@@ -145,7 +149,7 @@ public final class Peer {
         return replica.mode() != ServingMode.IDLE;
     }
 
-    /** Whether its clients wait while one leader hands over to another. Any thread. */
+    /** Whether its clients wait for the next leader. Any thread. */
     public boolean isHolding() {
         return replica.mode() == ServingMode.HOLDING;
     }

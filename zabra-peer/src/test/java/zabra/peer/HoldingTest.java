@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.tuple;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import zabra.peer.ensemble.MemberOptions;
-import zabra.peer.replica.Replica;
 import zabra.protocol.ConnectResponse;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.OpCode;
@@ -119,20 +118,6 @@ final class HoldingTest {
         assertThat(client.headers()).extracting(ReplyHeader::error).containsExactly(0);
     }
 
-    /** Where the change ends in an election, its winner sends what only it may have. */
-    @Test
-    void whoIsHeldIsLetGoBeforeTheStateHoldsWhatMayBeUndone() {
-        PeerHarness.Client client = members.connect(follower);
-        hold();
-        while (!follower.harness.peer.isHolding()) {
-            members.step();
-        }
-        Replica replica = follower.harness.peer.replica();
-        replica.execute(() -> replica.member().deliverEarly(replica.lastZxid()));
-        members.settle();
-        assertThat(client.transport.aborted).isTrue();
-    }
-
     @Test
     void sessionsAreOpenedAndReopenedByTheNext() {
         PeerHarness.Client known = members.connect(old);
@@ -198,7 +183,7 @@ final class HoldingTest {
             assertThat(harness.peer.tree().znodeCount()).isEqualTo(before + 1);
             assertThat(harness.peer.tree().digest()).isEqualTo(old.harness.peer.tree().digest());
         }
-        assertThat(client.transport.aborted).isTrue();
+        assertThat(client.xids()).containsExactly(1, 2);
     }
 
     /** One that comes late to the next leader is sent the state, where others wrote meanwhile. */

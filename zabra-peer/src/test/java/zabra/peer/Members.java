@@ -181,7 +181,7 @@ final class Members {
                             sid,
                             membership,
                             ZabOptions.Reconfig.OFF,
-                            new ZabOptions.Timing(TICK, 10, 5, 200),
+                            new ZabOptions.Timing(TICK, 10, 5, 200, 0),
                             new ZabOptions.Sync(500, 8L << 20, 32L << 20, alwaysSnapshot),
                             ZabOptions.COUNTER_MAX);
             Ensemble ensemble = new Ensemble(options, new ZabState(0, 0, 0, 0), this, clients);

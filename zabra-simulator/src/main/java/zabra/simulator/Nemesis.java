@@ -60,7 +60,7 @@ final class Nemesis {
         }
         later(restMicrosMax, this::strike);
         Machine machine = dice.pick(machines);
-        switch (dice.between(0, 18)) {
+        switch (dice.between(0, 21)) {
             case 0, 1 -> machine.crash();
             case 2, 3, 4 -> machine.crashAtDisk(dice.between(0, 40), dice.nextBoolean());
             case 5 -> machine.kill();
@@ -75,6 +75,9 @@ final class Nemesis {
             case 15 -> network.swallowOne();
             case 16 -> machine.stop();
             case 17 -> roll(0, dice.between(100_000L, 5_000_000L));
+            case 18 -> machine.hangDisk(dice.between(1_000_000L, 8_000_000L));
+            case 19 -> leaderOr(machine).pause(dice.between(300_000L, 5_000_000L));
+            case 20 -> cutOff(leaderOr(machine));
             default -> split();
         }
         for (Machine down : machines) {
@@ -98,6 +101,10 @@ final class Nemesis {
                         later(pauseMicrosMax, () -> roll(index + 1, pauseMicrosMax));
                     }
                 });
+    }
+
+    private Machine leaderOr(Machine other) {
+        return machines.stream().filter(Machine::isLeading).findFirst().orElse(other);
     }
 
     private void failingDisk(Machine machine) {

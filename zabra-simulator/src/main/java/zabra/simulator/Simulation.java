@@ -44,6 +44,9 @@ public final class Simulation {
     private final Nemesis nemesis;
     private final DiskLoss diskLoss;
 
+    /** Null for a single server, and without the fast failover. */
+    private final RecoveryTimes recoveryTimes;
+
     public Simulation(SimulationOptions options) {
         this.options = options;
         Dice dice = new Dice(options.seed());
@@ -67,7 +70,7 @@ public final class Simulation {
             }
         }
         List<String> addresses = names.stream().map(name -> name + ":client").toList();
-        checks = new Checks(membership, names);
+        checks = new Checks(membership, names, machineOptions.failoverMillis() > 0);
         for (int sid = 1; sid <= servers + spare; sid++) {
             Membership known =
                     sid <= servers
@@ -84,7 +87,8 @@ public final class Simulation {
                             world,
                             checks,
                             addresses,
-                            shape.between(2, 20) * machineOptions.tickMillis(),
+                            (shape.oneIn(3) ? 2 : shape.between(2, 20))
+                                    * machineOptions.tickMillis(),
                             shape.between(2_000L, 400_000L),
                             shape.oneIn(2),
                             candidates));
@@ -94,6 +98,9 @@ public final class Simulation {
         Dice loss = dice.named("loss");
         Nemesis afterLoss = new Nemesis(world, loss, machines, clientNames);
         diskLoss = new DiskLoss(loss, checks, machines, clients, afterLoss);
+        boolean timed = membership != null && machineOptions.failoverMillis() > 0;
+        recoveryTimes =
+                timed ? new RecoveryTimes(world, machines, machineOptions, this::runFor) : null;
     }
 
     private Network network(Dice dice, Dice shape) {
@@ -133,8 +140,7 @@ public final class Simulation {
         clients.forEach(SimulatedClient::start);
         nemesis.start();
         if (options.losesDisks() && machines.size() > 1) {
-            diskLoss.run(
-                    nemesis, options.faultyMillis(), millis -> runUntil(time.nowMillis() + millis));
+            diskLoss.run(nemesis, options.faultyMillis(), this::runFor);
             return;
         }
         runUntil(options.faultyMillis());
@@ -144,7 +150,7 @@ public final class Simulation {
         long served = time.nowMillis() + SERVES_WITHIN_MILLIS;
         List<Long> before = clients.stream().map(SimulatedClient::acknowledged).toList();
         while (!haveAllWritten(before)) {
-            runUntil(time.nowMillis() + 100);
+            runFor(100);
             if (time.nowMillis() > served) {
                 throw new Violation(
                         "healed servers serve", "no write for every client: " + clients());
@@ -197,19 +203,27 @@ public final class Simulation {
 
     /** What was settled is what comes back from the disks. */
     private void restartAll() {
+        machines.forEach(Machine::calm);
         machines.forEach(Machine::crash);
         machines.forEach(Machine::start);
+        if (recoveryTimes != null) {
+            recoveryTimes.check();
+        }
         settle("not after a last restart");
     }
 
     private void settle(String failure) {
         long deadline = time.nowMillis() + SETTLES_WITHIN_MILLIS;
         while (!isSettled()) {
-            runUntil(time.nowMillis() + 100);
+            runFor(100);
             if (time.nowMillis() > deadline) {
                 throw new Violation("healed servers agree", failure);
             }
         }
+    }
+
+    private void runFor(long millis) {
+        runUntil(time.nowMillis() + millis);
     }
 
     private void runUntil(long millis) {

@@ -37,7 +37,7 @@ final class HandoverScenariosTest {
         ensemble.release();
 
         ensemble.await("the watch fires", () -> session.watches().isEmpty());
-        assertThat(ensemble.branches()).containsKey(RareBranch.TREE_REPLACED_DURING_HANDOVER);
+        assertThat(ensemble.branches()).containsKey(RareBranch.TREE_REPLACED_WHILE_HOLDING);
     }
 
     @Test
@@ -63,7 +63,7 @@ final class HandoverScenariosTest {
         ensemble.await("the old leader stops", () -> !old.isUp());
         ScriptedClient reader = ensemble.serving().connect(ensemble.leader());
         assertThat(ensemble.complete(reader.get("/a", false)).stat().version()).isOne();
-        assertThat(ensemble.branches()).containsKey(RareBranch.SYNC_ABANDONED);
+        assertThat(ensemble.branches()).containsKey(RareBranch.SYNC_ANSWERED_BY_LATER_WRITE);
     }
 
     @Test

@@ -20,6 +20,7 @@ import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.quorum.QuorumMessage.Proposal;
 import zabra.simulator.client.ScriptedClient;
+import zabra.simulator.machine.MachineOptions;
 import zabra.simulator.machine.Tampering;
 import zabra.storage.DelegatingDisk;
 import zabra.storage.Disk;
@@ -37,6 +38,56 @@ class PlantedEnsembleBugsTest {
     @Test
     void aLeaderThatCommitsWithoutAQuorumIsFound() {
         assertThat(found(TamperedLinks.committingEarly(_ -> true), 10)).contains("history stays");
+    }
+
+    @Test
+    void aLearnerThatAnswersPingsTooLongIsFound() {
+        Tampering longLeases =
+                new TamperedLinks() {
+                    @Override
+                    void receiving(Tampered link, List<QuorumMessage> messages) {
+                        QuorumMessage minute = new QuorumMessage.Lease(-60_000);
+                        link.hear(
+                                messages.stream()
+                                        .map(each ->
+                                                each instanceof QuorumMessage.Lease ? minute : each)
+                                        .toList());
+                    }
+                };
+        assertThat(found(longLeases, 100))
+                .containsExactly("a client is disconnected before its session expires");
+    }
+
+    @Test
+    void aCommittedRequestThatIsSubmittedToTheNextLeaderIsFound() {
+        Tampering repeating =
+                new TamperedLinks() {
+                    private QuorumMessage last;
+
+                    @Override
+                    public MachineOptions options(MachineOptions drawn) {
+                        last = null;
+                        return drawn;
+                    }
+
+                    @Override
+                    void sending(Tampered link, QuorumMessage message) {
+                        link.pass(message);
+                        if (message instanceof QuorumMessage.Request request
+                                && request.opCode() == OpCode.SET_DATA.code()) {
+                            last = request;
+                        }
+                    }
+
+                    @Override
+                    void receiving(Tampered link, List<QuorumMessage> messages) {
+                        if (last != null && messages.contains(new QuorumMessage.UpToDate())) {
+                            link.pass(last);
+                        }
+                        link.hear(messages);
+                    }
+                };
+        assertThat(found(repeating, 10)).containsExactly("a request is one transaction at most");
     }
 
     @Test

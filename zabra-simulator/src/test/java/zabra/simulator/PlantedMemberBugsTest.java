@@ -45,16 +45,23 @@ class PlantedMemberBugsTest {
                 new TamperedLinks() {
                     @Override
                     Notification voting(long sid, Notification vote) {
-                        return Notification.of(
+                        return new Notification(
                                 vote.state(),
                                 vote.leader(),
                                 vote.zxid(),
                                 vote.electionEpoch(),
                                 vote.peerEpoch(),
-                                "server.1=a:1:2:participant;a:3\nversion=0");
+                                vote.version(),
+                                "server.1=a:1:2:participant;a:3\nversion=0",
+                                null,
+                                vote.query());
                     }
                 };
-        assertThat(found(silent)).containsAnyOf("healed servers agree", "healed servers serve");
+        assertThat(found(silent))
+                .containsAnyOf(
+                        "healed servers agree",
+                        "healed servers serve",
+                        "every server serves soon after a start");
     }
 
     @Test

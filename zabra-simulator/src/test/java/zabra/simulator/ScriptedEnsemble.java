@@ -35,13 +35,15 @@ class ScriptedEnsemble extends TamperedLinks {
     /** The number of transactions in an epoch. */
     static final int EPOCH_LENGTH = 100;
 
-    private static final int TICK_MILLIS = 2_000;
+    static final int FAILOVER_MILLIS = 500;
+
+    static final int TICK_MILLIS = 2_000;
     private static final int TIMEOUT_MILLIS = 60_000;
     private static final Membership VOTERS =
             Membership.majority(0, Stream.of(1L, 2L, 3L).map(Ensembles::candidate).toList());
 
     private final VirtualTime time = new VirtualTime();
-    private final Checks checks = new Checks(VOTERS, List.of("s1", "s2", "s3", "s4"));
+    private final Checks checks = new Checks(VOTERS, List.of("s1", "s2", "s3", "s4"), true);
     private final World world;
     private final MachineOptions options;
     private final List<Machine> machines = new ArrayList<>();
@@ -71,7 +73,8 @@ class ScriptedEnsemble extends TamperedLinks {
                         0,
                         sessions,
                         EPOCH_LENGTH,
-                        false);
+                        false,
+                        FAILOVER_MILLIS);
         for (int i = 0; i < 3; i++) {
             add(VOTERS);
         }
@@ -118,13 +121,24 @@ class ScriptedEnsemble extends TamperedLinks {
     }
 
     ScriptedClient connect(Machine server) {
-        var client = new ScriptedClient("c" + ++clients, world, checks, server.name());
+        return connect(server, 20 * TICK_MILLIS);
+    }
+
+    ScriptedClient connect(Machine server, int sessionMillis) {
+        var client =
+                new ScriptedClient("c" + ++clients, world, checks, server.name(), sessionMillis);
         await("the client connects", client::isConnected);
         return client;
     }
 
     Map<RareBranch, Long> branches() {
         return checks.branches();
+    }
+
+    /** Nothing passes between these two. */
+    void cut(Machine one, Machine other) {
+        network().cut(one.name(), other.name());
+        network().cut(other.name(), one.name());
     }
 
     // ---- time
@@ -177,6 +191,20 @@ class ScriptedEnsemble extends TamperedLinks {
         delays = (_, _) -> false;
         delayed.forEach(Tampered::hear);
         delayed.clear();
+    }
+
+    /**
+     * Breaks the learner's link on which messages are delayed. They are lost, and no other link is
+     * delayed.
+     */
+    void breakDelayedLink(Machine learner) {
+        delays = (_, _) -> false;
+        for (Tampered link : List.copyOf(delayed.keySet())) {
+            if (link.remoteAddress().startsWith(learner.name())) {
+                delayed.remove(link);
+                link.breakOff();
+            }
+        }
     }
 
     /** Kills all servers. Delayed messages are lost. */

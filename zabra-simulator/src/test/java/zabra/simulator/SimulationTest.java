@@ -3,7 +3,6 @@ package zabra.simulator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -53,10 +52,7 @@ class SimulationTest {
         hold(1, 1_000, options -> options.withTampering(new ShortEpochs()));
 
         hold(1, 100, options -> options.withLostDisks(true));
-        // A correct leader answers a sync before it commits a later write. So no seed may abandon
-        // a sync. HandoverScenariosTest reaches that branch with a faulty leader.
-        assertThat(reached)
-                .containsOnlyKeys(EnumSet.complementOf(EnumSet.of(RareBranch.SYNC_ABANDONED)));
+        assertThat(reached).containsOnlyKeys(RareBranch.values());
     }
 
     @ParameterizedTest
@@ -113,7 +109,8 @@ class SimulationTest {
                     0,
                     drawn.clients(),
                     EPOCH_LENGTH,
-                    drawn.isShortOfMemory());
+                    drawn.isShortOfMemory(),
+                    drawn.failoverMillis());
         }
     }
 

@@ -75,6 +75,9 @@ public final class Election {
     private final Effects effects;
     private final SortedSet<Long> unreachable = new TreeSet<>();
 
+    /** Voters whose connections are open, but that were found to be silent. */
+    private final SortedSet<Long> silent = new TreeSet<>();
+
     /** The ballots of this round. */
     private final Tally round = new Tally();
 
@@ -162,7 +165,7 @@ public final class Election {
         phase = Phase.SETTLED;
         state = role;
         if (appointed) {
-            tellVoters();
+            sendToVoters(notification());
         }
         appointed = false;
     }
@@ -180,10 +183,29 @@ public final class Election {
         tell(voter);
     }
 
+    /** Asks all voters what they do. ZooKeeper and older releases do not answer. */
+    public void query() {
+        sendToVoters(notification().asQuery());
+    }
+
+    /** Elections do not wait for that voter until it is heard again. */
+    public void markSilent(long voter) {
+        silent.add(voter);
+    }
+
+    /** Whether that voter is unreachable or silent. */
+    public boolean isAbsent(long voter) {
+        return unreachable.contains(voter) || silent.contains(voter);
+    }
+
     /** A notification came from that server. */
     public void receive(long from, Notification notification, long nowMillis) {
         if (phase == Phase.NEW || from == sid) {
             return;
+        }
+        silent.remove(from);
+        if (notification.query()) {
+            tell(from);
         }
         if (!isCandidate(from)) {
             // Nobody connects to observers and new servers: they ask. Two of them that both look
@@ -402,7 +424,7 @@ public final class Election {
         for (long voter : roster.electorate().voters()) {
             if (voter != sid
                     && roster.electorate().weight(voter) > 0
-                    && !unreachable.contains(voter)
+                    && !isAbsent(voter)
                     && !round.contains(voter)) {
                 return false;
             }
@@ -424,27 +446,29 @@ public final class Election {
 
     private void broadcast(long nowMillis) {
         resending.sent(nowMillis);
-        tellVoters();
+        sendToVoters(notification());
     }
 
-    private void tellVoters() {
+    private void sendToVoters(Notification notification) {
         for (long voter : roster.electorate().voters()) {
             if (voter != sid) {
-                tell(voter);
+                effects.send(voter, notification);
             }
         }
     }
 
     private void tell(long to) {
-        effects.send(
-                to,
-                Notification.of(
-                                state,
-                                vote.leader(),
-                                vote.zxid(),
-                                vote.round(),
-                                vote.peerEpoch(),
-                                roster.text())
-                        .withProposed(roster.proposedText()));
+        effects.send(to, notification());
+    }
+
+    private Notification notification() {
+        return Notification.of(
+                        state,
+                        vote.leader(),
+                        vote.zxid(),
+                        vote.round(),
+                        vote.peerEpoch(),
+                        roster.text())
+                .withProposed(roster.proposedText());
     }
 }

@@ -15,6 +15,7 @@ import zabra.protocol.quorum.QuorumMessage.PingReply;
 import zabra.protocol.quorum.QuorumMessage.Proposal;
 import zabra.protocol.quorum.QuorumMessage.Request;
 import zabra.protocol.quorum.QuorumMessage.Revalidate;
+import zabra.protocol.quorum.QuorumMessage.UpToDate;
 
 /**
  * One established epoch from the leader's side. Every learner gets the history, and in the same
@@ -33,6 +34,8 @@ final class Broadcast {
     private int membership;
 
     private final Barriers barriers = new Barriers();
+    private final Leases leases;
+    private boolean established;
     private long proposed;
     private long committed;
     private long round;
@@ -44,6 +47,7 @@ final class Broadcast {
         history = member.history();
         roster = member.roster();
         membership = roster.count();
+        leases = new Leases(member);
         nextPing = member.now();
         proposed = Zxid.of(epoch, 0);
         committed = proposed;
@@ -75,6 +79,24 @@ final class Broadcast {
 
     void remove(LearnerState learner) {
         learners.remove(learner);
+    }
+
+    /** A quorum has the initial history. */
+    void established() {
+        established = true;
+        leases.established(learners);
+    }
+
+    /** Lets a synchronized learner serve its clients. */
+    void serve(LearnerState learner) {
+        leases.review(learners);
+        leases.announce(learner);
+        learner.serving(member.now());
+        learner.link().send(new UpToDate());
+        if (learner.hasHeartbeats()) {
+            // Its clients wait for the first lease.
+            pingRegularly();
+        }
     }
 
     void propose(Proposal proposal) {
@@ -114,9 +136,8 @@ final class Broadcast {
             case Ack(long zxid) -> acked(learner, zxid);
             case PingReply m -> {
                 answered(learner, m);
-                if (!m.touches().isEmpty()) {
-                    member.effects().touched(learner.link(), m.touches());
-                }
+                member.effects().touched(learner.sid(), m.touches());
+                leases.grant(learner);
             }
             case Request _, Revalidate _ ->
                     member.effects().fromLearner(learner.link(), learner.sid(), message);
@@ -250,8 +271,13 @@ final class Broadcast {
 
     /** Pings all synchronized learners. */
     void pingRegularly() {
+        int interval = Math.max(1, member.options().timing().tickMillis() / 2);
+        if (established) {
+            leases.review(learners);
+            interval = member.failover().isOn() ? member.failover().intervalMillis() : interval;
+        }
         ping();
-        nextPing = member.now() + Math.max(1, member.options().timing().tickMillis() / 2);
+        nextPing = member.now() + interval;
     }
 
     private void ping() {
@@ -268,6 +294,10 @@ final class Broadcast {
             }
         }
         answers.reach(member.options().sid(), round);
+        if (established) {
+            leases.pinged(round);
+            leases.answered(answers.quorum());
+        }
     }
 
     /** The time of the next ping. */
@@ -282,6 +312,7 @@ final class Broadcast {
         }
         if (learner.isVoter()) {
             answers.reach(learner.sid(), learner.answeredRound());
+            leases.answered(answers.quorum());
             reachBarriers();
         }
     }

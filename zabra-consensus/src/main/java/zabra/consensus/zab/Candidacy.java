@@ -24,6 +24,11 @@ final class Candidacy {
         return ++failures >= FAILURES_MAX;
     }
 
+    /** Others have elected this server, but it does not hear enough of them. */
+    void withdraw() {
+        failures = FAILURES_MAX;
+    }
+
     /** This server is part of an established epoch. */
     void established() {
         failures = 0;

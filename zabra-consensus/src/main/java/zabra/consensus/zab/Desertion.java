@@ -2,16 +2,28 @@ package zabra.consensus.zab;
 
 import java.util.Set;
 import java.util.TreeSet;
+import zabra.protocol.quorum.Notification;
+import zabra.protocol.quorum.PeerState;
 
 /**
- * Voters that elected this server, and look for another leader before it is established. Perhaps
- * they could not reach it at once. They vote in a later round, which nobody answers while the
- * others wait. They get a short time in which they may still come; then this server gives up, if it
- * has no quorum.
+ * Notices that the voters will not follow an elected server.
+ *
+ * <p>They may have adopted a better vote after this server decided. It then gives up at once. Or
+ * they could not reach it, and vote in a later round. They then get a short time in which they may
+ * still come.
  */
 final class Desertion {
+    private final PhaseContext member;
     private final Learners learners;
+
+    /** Voters whose last vote is for another server. */
+    private final Set<Long> elsewhere = new TreeSet<>();
+
+    private long nextQuery;
+
+    /** Voters in a later round. */
     private final Set<Long> voters = new TreeSet<>();
+
     private final boolean appointed;
     private final long graceEnd;
 
@@ -20,19 +32,61 @@ final class Desertion {
      *     about it
      */
     Desertion(PhaseContext member, Learners learners, boolean appointed) {
+        this.member = member;
         this.learners = learners;
+        nextQuery = member.now() + Voting.QUERY_MILLIS;
         this.appointed = appointed;
         graceEnd = member.now() + member.ticks(1);
     }
 
-    void left(long voter) {
-        if (learners.introducedAs(voter) == null) {
+    void voted(long voter, Notification vote) {
+        if (learners.introducedAs(voter) != null) {
+            return;
+        }
+        long round = member.voting().round();
+        if (vote.state() == PeerState.LOOKING && vote.electionEpoch() > round) {
             voters.add(voter);
         }
+        boolean current =
+                vote.state() == PeerState.LOOKING
+                        ? vote.electionEpoch() == round
+                        : vote.electionEpoch() >= round
+                                || vote.peerEpoch() > member.history().currentEpoch();
+        if (current && vote.leader() != member.options().sid()) {
+            elsewhere.add(voter);
+        } else {
+            elsewhere.remove(voter);
+        }
+    }
+
+    boolean hasLeft(long voter) {
+        return voters.contains(voter);
+    }
+
+    /** Whether so many vote for other servers that the rest is no quorum. */
+    boolean isOutvoted() {
+        Set<Long> rest = new TreeSet<>(member.roster().quorums().voters());
+        rest.removeAll(elsewhere);
+        rest.removeIf(voter ->
+                member.voting().election().isAbsent(voter) && learners.introducedAs(voter) == null);
+        return !elsewhere.isEmpty() && !learners.isQuorum(rest);
+    }
+
+    /** Voters that have a leader send nothing unless they are asked. */
+    void query() {
+        nextQuery = member.now() + Voting.QUERY_MILLIS;
+        member.voting().election().query();
+    }
+
+    long nextQuery() {
+        return member.failover().isEnabled() && !learners.hasQuorum(LearnerState.Stage.INTRODUCED)
+                ? nextQuery
+                : Learners.NEVER;
     }
 
     void returned(long voter) {
         voters.remove(voter);
+        elsewhere.remove(voter);
     }
 
     /** The time at which this server gives up. */

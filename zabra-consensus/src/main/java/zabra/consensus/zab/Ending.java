@@ -4,9 +4,10 @@ import java.util.List;
 import zabra.protocol.quorum.QuorumMessage.HandOver;
 
 /**
- * The end of a primary: its server stops, does not vote any more, or its epoch has no zxids left.
- * If enough voters are Zabra servers, it names the next leader: itself in the last case, and
- * another server in the others. Otherwise the followers notice that it is gone, and elect.
+ * The end of a primary: its server stops, does not vote any more, has a slow disk, or its epoch has
+ * no zxids left. If enough voters are Zabra servers, it names the next leader: itself in the last
+ * case, and another server in the others. Otherwise the followers notice that it is gone, and
+ * elect.
  */
 final class Ending {
     private final PhaseContext member;
@@ -15,6 +16,9 @@ final class Ending {
     private final Handover handover;
     private Broadcast broadcast;
     private long epoch;
+
+    /** What is wrong with the disk, if that is why this server steps down; otherwise null. */
+    private String diskProblem;
 
     Ending(PhaseContext member, Learners learners) {
         this.member = member;
@@ -41,7 +45,7 @@ final class Ending {
 
     /** See {@link Zab#resign}. */
     void resign() {
-        if (broadcast == null || drain.hasBegun() || !handover.begin(epoch + 1)) {
+        if (broadcast == null || drain.hasBegun() || !handover.begin(epoch + 1, true)) {
             member.departure().resigned();
         }
     }
@@ -50,9 +54,33 @@ final class Ending {
      * This server does not vote any more, after a change of the membership. Others have to lead.
      */
     void removed() {
-        if (!drain.hasBegun() && !handover.isUnderWay() && !handover.begin(epoch + 1)) {
+        if (!drain.hasBegun() && !handover.isUnderWay() && !handover.begin(epoch + 1, true)) {
             drain.begin(true);
         }
+    }
+
+    /**
+     * Steps down if the disk is too slow. Without a handover all clients have to reconnect, so that
+     * waits for syncLimit.
+     */
+    void checkDisk(DiskLag disk) {
+        if (broadcast == null || drain.hasBegun() || handover.isUnderWay()) {
+            return;
+        }
+        if (disk.isTooSlow()
+                && learners.isQuorumCapable(false)
+                && handover.begin(epoch + 1, false)) {
+            diskProblem = disk.describe();
+        } else if (disk.lagMillis() > member.options().timing().syncMillis()
+                && learners.canDoWithoutThis()) {
+            diskProblem = disk.describe();
+            drain.begin(true);
+        }
+    }
+
+    private void stepDownForDisk() {
+        member.effects().diskTooSlow(diskProblem);
+        member.look(diskProblem);
     }
 
     /** See {@link Zab#leave}. */
@@ -145,7 +173,7 @@ final class Ending {
     /** The handover cannot take place. */
     private void failed() {
         member.departure().resigned();
-        if (!member.roster().votes()) {
+        if (!member.roster().votes() || diskProblem != null) {
             drain.begin(true);
         }
     }
@@ -161,6 +189,8 @@ final class Ending {
             // Elected by this server's vote, the other one would lead alone until initLimit.
             LearnerState best = learners.canDoWithoutThis() ? learners.bestSuccessor(false) : null;
             member.leave(best == null ? -1 : best.sid(), best == null ? 0 : best.acked());
+        } else if (diskProblem != null) {
+            stepDownForDisk();
         } else {
             member.look(
                     drain.isResigning()
@@ -183,6 +213,10 @@ final class Ending {
                 member.departure().farewell(learner.link());
             }
         }
-        member.change(next, last.round());
+        if (diskProblem == null) {
+            member.change(next, last.round());
+        } else {
+            stepDownForDisk();
+        }
     }
 }

@@ -17,6 +17,11 @@ import zabra.protocol.quorum.SessionTouch;
  * reported as done, all earlier ones are on disk. A step that fails ends the process.
  */
 public interface EnsembleEffects extends Effects {
+    /**
+     * For {@link #leaseRenewed}: the fast failover is off, so clients are answered without a lease.
+     */
+    long NO_LEASE_NEEDED = Long.MAX_VALUE;
+
     // ---- election port
 
     /** Sends a vote. It replaces an earlier one to the same server that has not left yet. */
@@ -164,7 +169,21 @@ public interface EnsembleEffects extends Effects {
     void fromLearner(Link link, long sid, QuorumMessage message);
 
     /** The sessions that a learner has heard from. Only while serving as leader. */
-    void touched(Link link, List<SessionTouch> touches);
+    void touched(long sid, List<SessionTouch> touches);
+
+    /**
+     * At that time no later leader was established, and the leader has all that this server had
+     * reported about its sessions.
+     *
+     * @param confirmedMillis on this server's monotonic clock, or {@link #NO_LEASE_NEEDED}
+     */
+    default void leaseRenewed(long confirmedMillis) {}
+
+    /** For operators: a leader was silent although it ran, so this server now waits longer. */
+    default void failoverTimeoutRaised(long millis) {}
+
+    /** This leader has stepped down, because its disk is too slow. It will not serve again soon. */
+    default void diskTooSlow(String why) {}
 
     /** For operators: the leader lost the learner on that link, or closed the link itself. */
     void learnerLost(Link link, LostLearner lost);

@@ -2,13 +2,16 @@ package zabra.consensus.zab;
 
 import zabra.protocol.Slice;
 import zabra.protocol.Zxid;
+import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.quorum.QuorumMessage.Ack;
 import zabra.protocol.quorum.QuorumMessage.Commit;
 import zabra.protocol.quorum.QuorumMessage.CommitAndActivate;
 import zabra.protocol.quorum.QuorumMessage.HandOver;
+import zabra.protocol.quorum.QuorumMessage.Heartbeats;
 import zabra.protocol.quorum.QuorumMessage.Inform;
 import zabra.protocol.quorum.QuorumMessage.InformAndActivate;
+import zabra.protocol.quorum.QuorumMessage.Lease;
 import zabra.protocol.quorum.QuorumMessage.Ping;
 import zabra.protocol.quorum.QuorumMessage.PingReply;
 import zabra.protocol.quorum.QuorumMessage.Prepare;
@@ -34,6 +37,7 @@ final class Following implements Phase {
     private final Acknowledgements acknowledgements;
     private final Succession succession;
     private final LeaderTimeout hearing;
+    private final LeaderWatch watch;
     private boolean broken;
 
     /**
@@ -62,9 +66,14 @@ final class Following implements Phase {
                 new Acknowledgements(link, epoch, ranges, observes, history.lastLogged());
         succession = new Succession(member, leader);
         hearing = new LeaderTimeout(member);
+        watch = new LeaderWatch(member, leader, epoch);
     }
 
-    void start() {
+    /**
+     * @param heartbeats null if the leader has announced none
+     */
+    void start(Heartbeats heartbeats) {
+        watch.configure(heartbeats);
         hearing.heard();
         link.send(new Ack(Zxid.of(epoch, 0)));
         proposals.confirm();
@@ -108,6 +117,7 @@ final class Following implements Phase {
             return;
         }
         hearing.heard();
+        watch.heard();
         try {
             handle(message);
         } catch (Breach breach) {
@@ -122,6 +132,20 @@ final class Following implements Phase {
         }
     }
 
+    /** See {@link Zab#onNotReading}. */
+    void notReading(Link on) {
+        if (on.equals(link)) {
+            watch.heard();
+            watch.confirmed();
+        }
+    }
+
+    @Override
+    public void voted(long from, Notification notification) {
+        watch.voted(from, notification);
+        watch.check();
+    }
+
     @Override
     public void toLeader(QuorumMessage message) {
         link.send(message);
@@ -130,7 +154,10 @@ final class Following implements Phase {
     private void handle(QuorumMessage message) throws Breach {
         switch (message) {
             case Proposal m -> proposals.propose(m);
-            case Commit(long zxid) -> proposals.commit(zxid);
+            case Commit(long zxid) -> {
+                proposals.commit(zxid);
+                watch.confirmed();
+            }
             case Inform m when observes -> proposals.inform(m);
             case CommitAndActivate(long zxid, long next) -> {
                 proposals.commit(zxid);
@@ -140,7 +167,12 @@ final class Following implements Phase {
                 proposals.inform(new Inform(zxid, txn));
                 activated(next);
             }
-            case Ping(long zxid) -> link.send(new PingReply(zxid, member.effects().touches()));
+            case Ping(long zxid) -> {
+                watch.replied();
+                link.send(new PingReply(zxid, member.effects().touches()));
+            }
+            case Lease m -> watch.leased(m);
+            case Heartbeats m -> watch.configure(m);
             case Sync _, Revalidated _ -> member.effects().fromLeader(message);
             case Prepare m when ranges -> succession.prepare(m, epoch);
             case HandOver m when ranges -> succession.handOver(m);
@@ -177,14 +209,16 @@ final class Following implements Phase {
 
     @Override
     public void time() {
-        if (member.isOver(nextMillis())) {
+        if (member.isOver(hearing.deadline(LearningStage.SERVING, null))) {
             fail(" was silent for too long, in state " + LearningStage.SERVING);
+        } else {
+            watch.check();
         }
     }
 
     @Override
     public long nextMillis() {
-        return hearing.deadline(LearningStage.SERVING, null);
+        return Math.min(hearing.deadline(LearningStage.SERVING, null), watch.nextMillis());
     }
 
     // ---- stopping

@@ -31,6 +31,7 @@ final class Handover {
     private Stage stage = Stage.NOT_ASKED;
     private LearnerState successor;
     private long epoch;
+    private boolean follows;
     private long until = NEVER;
 
     Handover(PhaseContext member, Learners learners) {
@@ -42,9 +43,10 @@ final class Handover {
      * Asks the others.
      *
      * @param nextEpoch the epoch of the successor
+     * @param follows whether this server follows the successor at once, which needs its disk
      * @return false if there is no possible successor
      */
-    boolean begin(long nextEpoch) {
+    boolean begin(long nextEpoch, boolean follows) {
         if (stage != Stage.NOT_ASKED) {
             return stage != Stage.FAILED;
         }
@@ -60,7 +62,10 @@ final class Handover {
         stage = Stage.ASKING_SUCCESSOR;
         until = member.now() + Math.max(1, member.options().timing().tickMillis() / 2);
         successor.link().send(new Prepare(successor.sid(), epoch));
-        member.history().storeAcceptedEpoch(epoch);
+        this.follows = follows;
+        if (follows) {
+            member.history().storeAcceptedEpoch(epoch);
+        }
         return true;
     }
 
@@ -95,7 +100,9 @@ final class Handover {
                     other.link().send(new Prepare(successor.sid(), epoch));
                 }
             }
-            member.prospects().expect(successor.sid(), epoch);
+            if (follows) {
+                member.prospects().expect(successor.sid(), epoch);
+            }
         }
         if (learner.isVoter()) {
             prepared.add(learner.sid());
@@ -113,7 +120,8 @@ final class Handover {
     }
 
     private void check(boolean late) {
-        if (stage != Stage.ASKING_OTHERS || member.history().acceptedEpoch() != epoch) {
+        if (stage != Stage.ASKING_OTHERS
+                || (follows && member.history().acceptedEpoch() != epoch)) {
             return;
         }
         boolean all = true;

@@ -11,14 +11,17 @@ import zabra.protocol.quorum.QuorumMessage.ObserverInfo;
  * @param sid its number; negative if it has none
  * @param follower whether it acknowledges proposals; an observer does not
  * @param ranges whether one acknowledgement, and one commit, covers all before it
+ * @param heartbeats whether both sides support the fast failover
  * @param acceptedEpoch the greatest epoch that it has accepted
  */
-record Introduction(long sid, boolean follower, boolean ranges, long acceptedEpoch) {
+record Introduction(
+        long sid, boolean follower, boolean ranges, boolean heartbeats, long acceptedEpoch) {
     /** The first message of this server. */
     static QuorumMessage by(PhaseContext member, boolean observes) {
         long acceptedEpoch = member.history().acceptedEpoch();
         LearnerInfo info =
-                LearnerInfo.withRanges(member.options().sid(), member.roster().current().version());
+                LearnerInfo.withRanges(member.options().sid(), member.roster().current().version())
+                        .withHeartbeats(member.failover().isEnabled());
         return observes
                 ? new ObserverInfo(acceptedEpoch, info)
                 : new FollowerInfo(acceptedEpoch, info);
@@ -59,6 +62,7 @@ record Introduction(long sid, boolean follower, boolean ranges, long acceptedEpo
             throw new Breach("it claims to be server " + info.sid() + ": check its myid");
         }
         long sid = info.hasSid() ? info.sid() : anonymous;
-        return new Introduction(sid, follower, info.ranges(), acceptedEpoch);
+        boolean heartbeats = info.heartbeats() && member.failover().isEnabled();
+        return new Introduction(sid, follower, info.ranges(), heartbeats, acceptedEpoch);
     }
 }

@@ -14,9 +14,11 @@ import zabra.protocol.quorum.PeerState;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.quorum.QuorumMessage.Ack;
 import zabra.protocol.quorum.QuorumMessage.AckEpoch;
+import zabra.protocol.quorum.QuorumMessage.Checksum;
 import zabra.protocol.quorum.QuorumMessage.Commit;
 import zabra.protocol.quorum.QuorumMessage.CommitAndActivate;
 import zabra.protocol.quorum.QuorumMessage.Diff;
+import zabra.protocol.quorum.QuorumMessage.Heartbeats;
 import zabra.protocol.quorum.QuorumMessage.Inform;
 import zabra.protocol.quorum.QuorumMessage.InformAndActivate;
 import zabra.protocol.quorum.QuorumMessage.LeaderInfo;
@@ -46,6 +48,7 @@ final class JoiningLeader implements Phase {
     private final History history;
     private final long leader;
     private final LeaderTimeout hearing;
+    private final JoinWatch watch;
 
     /** Whether this voter behaves as an observer, because it may have lost its data. */
     private final boolean observes;
@@ -74,11 +77,15 @@ final class JoiningLeader implements Phase {
     private Proposals proposals;
     private boolean storing;
 
+    /** Null if the leader has announced none. */
+    private Heartbeats heartbeats;
+
     JoiningLeader(PhaseContext member, long leader, long reserved) {
         this.member = member;
         this.history = member.history();
         this.leader = leader;
         this.hearing = new LeaderTimeout(member);
+        this.watch = new JoinWatch(member);
         this.reserved = reserved;
         observes = member.roster().observes() || !history.isVoting();
     }
@@ -96,8 +103,13 @@ final class JoiningLeader implements Phase {
     /** The leader leads now, so this phase continues. */
     void begin() {
         prospective = false;
-        hearing.heard();
+        heard();
         handleWaiting();
+    }
+
+    private void heard() {
+        hearing.heard();
+        watch.heard();
     }
 
     private void fail(String why) {
@@ -121,7 +133,7 @@ final class JoiningLeader implements Phase {
             return;
         }
         link = connected;
-        hearing.heard();
+        heard();
         stage = LearningStage.INTRODUCED;
         link.send(Introduction.by(member, observes));
     }
@@ -137,12 +149,18 @@ final class JoiningLeader implements Phase {
     /** A leader that has given up needs the vote of this server, and would leave it waiting. */
     @Override
     public void voted(long from, Notification vote) {
+        if (from == leader && vote.state() == PeerState.LEADING) {
+            watch.heard();
+        }
         boolean unanswered = stage == LearningStage.DIALING || stage == LearningStage.INTRODUCED;
-        if (from == leader
-                && unanswered
-                && vote.state() == PeerState.LOOKING
-                && vote.electionEpoch() > member.voting().round()) {
+        if (from != leader || !unanswered) {
+            return;
+        }
+        long round = member.voting().round();
+        if (vote.state() == PeerState.LOOKING && vote.electionEpoch() > round) {
             fail(" has begun another election");
+        } else if (vote.leader() != leader && vote.electionEpoch() >= round) {
+            fail(" votes for server " + vote.leader());
         }
     }
 
@@ -198,7 +216,7 @@ final class JoiningLeader implements Phase {
         if (!from.equals(link)) {
             return;
         }
-        hearing.heard();
+        heard();
         if (prospective || stage == LearningStage.TRUNCATING || stage == LearningStage.INSTALLING) {
             waiting.add(message);
             waitingBytes +=
@@ -219,7 +237,7 @@ final class JoiningLeader implements Phase {
     @Override
     public void progress(Link on) {
         if (on.equals(link)) {
-            hearing.heard();
+            heard();
         }
     }
 
@@ -378,7 +396,7 @@ final class JoiningLeader implements Phase {
     @Override
     public void snapshotReceived(Link from, Optional<Membership> membership) {
         if (from.equals(link) && stage == LearningStage.RECEIVING) {
-            hearing.heard();
+            heard();
             Optional<String> difference =
                     history.hasData()
                             ? member.effects()
@@ -422,6 +440,8 @@ final class JoiningLeader implements Phase {
                 stage = LearningStage.STORING;
                 store();
             }
+            case Checksum m -> proposals.compare(m);
+            case Heartbeats m -> heartbeats = m;
             case UpToDate _ when stage == LearningStage.SYNCHRONIZED -> serve();
             // Not answered now: the leader would take it for an acknowledgement.
             case Ping _, Sync _, Revalidated _ -> {}
@@ -474,11 +494,15 @@ final class JoiningLeader implements Phase {
             return;
         }
         stage = LearningStage.OVER;
-        member.joined(new Following(member, leader, epoch, link, ranges, observes, proposals));
+        Following following =
+                new Following(member, leader, epoch, link, ranges, observes, proposals);
+        member.joined(following);
+        following.start(heartbeats);
     }
 
     @Override
     public void durable() {
+        watch.heard();
         switch (stage) {
             case PROMISING -> promise();
             case STORING -> store();
@@ -488,7 +512,7 @@ final class JoiningLeader implements Phase {
 
     @Override
     public void stored(boolean done) {
-        hearing.heard();
+        heard();
         switch (stage) {
             case PROMISING -> promise();
             case TRUNCATING -> {
@@ -525,6 +549,8 @@ final class JoiningLeader implements Phase {
     public void time() {
         if (member.isOver(hearing.deadline(stage, dialing))) {
             fail(" was silent for too long, in state " + stage);
+        } else if (nextQuery() <= member.now() && !watch.query(leader)) {
+            fail(" does not answer, in state " + stage);
         } else if (stage == LearningStage.DIALING && dialing.nextAt() <= member.now()) {
             dialing.dial();
         } else if (hearing.signOfLifeAt(stage, ranges) <= member.now()) {
@@ -537,7 +563,12 @@ final class JoiningLeader implements Phase {
     @Override
     public long nextMillis() {
         long next = Math.min(hearing.deadline(stage, dialing), hearing.signOfLifeAt(stage, ranges));
+        next = Math.min(next, nextQuery());
         return stage == LearningStage.DIALING ? Math.min(next, dialing.nextAt()) : next;
+    }
+
+    private long nextQuery() {
+        return prospective ? Learners.NEVER : watch.nextQuery(stage);
     }
 
     @Override

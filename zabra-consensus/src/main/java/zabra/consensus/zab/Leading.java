@@ -7,13 +7,11 @@ import zabra.consensus.quorum.Membership;
 import zabra.consensus.quorum.MembershipRequest;
 import zabra.protocol.Zxid;
 import zabra.protocol.quorum.Notification;
-import zabra.protocol.quorum.PeerState;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.quorum.QuorumMessage.AckEpoch;
 import zabra.protocol.quorum.QuorumMessage.Leaving;
 import zabra.protocol.quorum.QuorumMessage.Prepared;
 import zabra.protocol.quorum.QuorumMessage.Proposal;
-import zabra.protocol.quorum.QuorumMessage.UpToDate;
 
 /**
  * An elected leader. It gets an epoch that a quorum accepts, and synchronizes its learners. When a
@@ -29,6 +27,7 @@ final class Leading implements Phase {
     private final Ending ending;
     private final Desertion desertion;
     private final LearnerHandshake handshake;
+    private final DiskLag diskLag;
 
     /** The server that handed over to this one, and is about to stop; -1 after an election. */
     private final long predecessor;
@@ -52,6 +51,7 @@ final class Leading implements Phase {
         sid = member.options().sid();
         learners = new Learners(member);
         ending = new Ending(member, learners);
+        diskLag = new DiskLag(member);
         discovery = new Discovery(member, greatestEpoch);
         desertion = new Desertion(member, learners, predecessor >= 0);
         handshake = new LearnerHandshake(this, member, learners, desertion);
@@ -268,7 +268,7 @@ final class Leading implements Phase {
     /** A learner has the history of this server. */
     void synchronizedLearner(LearnerState learner) {
         if (stage == LeadingStage.ESTABLISHED) {
-            serve(learner);
+            broadcast.serve(learner);
             broadcast.synchronizedLearner(learner);
             afterCommits();
         } else {
@@ -286,14 +286,10 @@ final class Leading implements Phase {
         history.commit(history.lastLogged());
         member.roster().committed(Zxid.of(epoch, 0));
         synchronizer.established();
+        broadcast.established();
         member.voting().established(epoch);
         member.effects().serve(sid, epoch);
-        learners.at(LearnerState.Stage.SYNCHRONIZED).forEach(this::serve);
-    }
-
-    private void serve(LearnerState learner) {
-        learner.serving(member.now());
-        learner.link().send(new UpToDate());
+        learners.at(LearnerState.Stage.SYNCHRONIZED).forEach(broadcast::serve);
     }
 
     // ---- broadcast
@@ -336,6 +332,7 @@ final class Leading implements Phase {
     @Override
     public void durable() {
         if (broadcast != null) {
+            diskLag.durable();
             broadcast.durable();
             afterCommits();
         }
@@ -343,6 +340,7 @@ final class Leading implements Phase {
 
     private void afterCommits() {
         synchronizer.committed(learners);
+        diskLag.committed();
         if (stage == LeadingStage.ESTABLISHED && !member.roster().votes()) {
             ending.removed();
         }
@@ -372,15 +370,13 @@ final class Leading implements Phase {
 
     @Override
     public void voted(long from, Notification notification) {
-        if (notification.state() != PeerState.LOOKING
-                || notification.electionEpoch() <= member.voting().round()
-                || !member.roster().isVoter(from)) {
-            return;
-        }
-        // It looks for another leader, in a later round than the one that elected this server.
-        desertion.left(from);
-        if (desertedAt() <= member.now()) {
-            giveUp("a voter looks for another leader");
+        if (stage != LeadingStage.ESTABLISHED && member.roster().isVoter(from)) {
+            desertion.voted(from, notification);
+            if (desertion.isOutvoted()) {
+                member.look("the other voters have chosen another leader");
+            } else if (desertion.hasLeft(from) && desertedAt() <= member.now()) {
+                giveUp("a voter looks for another leader");
+            }
         }
     }
 
@@ -405,6 +401,17 @@ final class Leading implements Phase {
         return stage == LeadingStage.ESTABLISHED ? NEVER : stageSince + member.ticks(stageTicks());
     }
 
+    /** A server may have been elected although its disk hangs. */
+    private long promiseEnd() {
+        return stage == LeadingStage.PROMISING && member.failover().isOn()
+                ? stageSince + DiskLag.HANGING_TIMEOUTS * member.failover().startTimeoutMillis()
+                : NEVER;
+    }
+
+    private long nextQuery() {
+        return stage == LeadingStage.ESTABLISHED ? NEVER : desertion.nextQuery();
+    }
+
     @Override
     public void time() {
         if (member.isOver(stageEnd())) {
@@ -415,11 +422,20 @@ final class Leading implements Phase {
             giveUp("no quorum of followers within " + limit + ", in state " + stage);
         } else if (member.isOver(desertedAt())) {
             giveUp("voters look for another leader");
+        } else if (member.isOver(promiseEnd())) {
+            member.failover().startTimedOut();
+            member.look(
+                    "the disk of this server has not stored the epoch for "
+                            + stageMillis()
+                            + " ms");
+        } else if (nextQuery() <= member.now()) {
+            desertion.query();
         } else if (!ending.time()) {
             learners.silent().forEach(silent -> drop(silent, learners.complaint(silent), false));
             if (nextPing() <= member.now()) {
                 broadcast.pingRegularly();
                 remindAbsentVoters();
+                ending.checkDisk(diskLag);
             }
         }
     }
@@ -441,8 +457,10 @@ final class Leading implements Phase {
 
     @Override
     public long nextMillis() {
+        long starting =
+                Math.min(Math.min(stageEnd(), desertedAt()), Math.min(promiseEnd(), nextQuery()));
         return Math.min(
-                Math.min(Math.min(stageEnd(), desertedAt()), ending.nextMillis()),
+                Math.min(starting, ending.nextMillis()),
                 Math.min(nextPing(), learners.nextSilentAt()));
     }
 

@@ -130,6 +130,10 @@ final class LearnerState {
         return introduction.ranges();
     }
 
+    boolean hasHeartbeats() {
+        return introduction.heartbeats();
+    }
+
     long acceptedEpoch() {
         return introduction.acceptedEpoch();
     }

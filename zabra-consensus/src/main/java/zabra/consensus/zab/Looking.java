@@ -1,7 +1,9 @@
 package zabra.consensus.zab;
 
+import zabra.consensus.election.Election;
 import zabra.protocol.Zxid;
 import zabra.protocol.quorum.Notification;
+import zabra.protocol.quorum.PeerState;
 import zabra.protocol.quorum.QuorumMessage;
 
 /**
@@ -15,6 +17,9 @@ final class Looking implements Phase {
     private final PhaseContext member;
     private final Callers callers;
     private boolean electing;
+
+    /** Since when other voters have taken this server for elected. */
+    private long chosenSince = Learners.NEVER;
 
     Looking(PhaseContext member) {
         this.member = member;
@@ -57,7 +62,36 @@ final class Looking implements Phase {
     public void voted(long from, Notification notification) {
         if (member.voting().learnMembers(from, notification) && electing) {
             member.voting().look();
+        } else if (electing && member.roster().isVoter(from) && isChosenBy(notification)) {
+            chosenSince = Math.min(chosenSince, member.now());
+            if (member.now() - chosenSince > member.ticks(2)) {
+                withdraw();
+            }
         }
+    }
+
+    /**
+     * Whether a voter waits for this server as its leader, or has given that up. During a change of
+     * the members, rounds also rise by themselves.
+     */
+    private boolean isChosenBy(Notification theirs) {
+        Election.Vote own = member.voting().election().vote();
+        long sid = member.options().sid();
+        if (own.leader() != sid
+                || member.roster().now().proposed().isPresent()
+                || theirs.proposed() != null) {
+            return false;
+        }
+        return theirs.state() == PeerState.LOOKING
+                ? theirs.electionEpoch() > own.round()
+                : theirs.leader() == sid && theirs.electionEpoch() == own.round();
+    }
+
+    private void withdraw() {
+        member.voting().candidacy().withdraw();
+        member.look(
+                "other voters have elected this server, but it hears no quorum, so it lets another"
+                        + " one lead");
     }
 
     @Override
@@ -83,7 +117,13 @@ final class Looking implements Phase {
 
     @Override
     public void accepted(Link link) {
-        callers.accepted(link);
+        if (member.history().isSettled()) {
+            callers.accepted(link);
+        } else {
+            // This server has not voted yet, and its disk may hang. The caller follows an earlier
+            // election.
+            link.close();
+        }
     }
 
     @Override

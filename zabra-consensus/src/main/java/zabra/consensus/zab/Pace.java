@@ -4,10 +4,21 @@ package zabra.consensus.zab;
 final class Pace {
     private long now;
     private long batch;
+    private long pausedMillis;
     private long patientUntil = Long.MIN_VALUE;
 
     long now() {
         return now;
+    }
+
+    /** A clock that stands still while this server is late, as in a garbage collection. */
+    long running() {
+        return now - pausedMillis;
+    }
+
+    /** The time at which {@link #running} reaches that value, if no pause comes. */
+    long whenRunning(long runningMillis) {
+        return runningMillis + pausedMillis;
     }
 
     /** A number that is different in each batch of events. */
@@ -31,6 +42,9 @@ final class Pace {
             // This batch is late, so this server was suspended. Messages that came meanwhile are
             // only processed now.
             patientUntil = nowMillis + timeout;
+        }
+        if (nowMillis > due) {
+            pausedMillis += nowMillis - Math.max(due, now);
         }
         now = nowMillis;
         batch++;

@@ -27,6 +27,8 @@ interface PhaseContext {
 
     Refusals refusals();
 
+    Failover failover();
+
     default long now() {
         return pace().now();
     }
@@ -55,7 +57,7 @@ interface PhaseContext {
     /** Another server leads. */
     void follow(long leader);
 
-    /** This server has joined its leader, and serves from now on. */
+    /** This server has joined its leader. The caller starts the new phase. */
     void joined(Following following);
 
     /**

@@ -2,6 +2,7 @@ package zabra.consensus.zab;
 
 import java.util.ArrayDeque;
 import zabra.protocol.Zxid;
+import zabra.protocol.quorum.QuorumMessage.Checksum;
 import zabra.protocol.quorum.QuorumMessage.Inform;
 import zabra.protocol.quorum.QuorumMessage.Proposal;
 
@@ -77,6 +78,14 @@ final class Proposals {
         if (stage == Stage.LIVE) {
             history.append(proposal);
         }
+    }
+
+    /**
+     * A transaction has its time and a digest, so an equal one proves an equal history. Unlike the
+     * comparison below, this needs no uncommitted transaction in the tree.
+     */
+    void compare(Checksum leaders) {
+        compared |= history.window().checksum(received).filter(leaders::equals).isPresent();
     }
 
     /** An ensemble that has lost its data uses the same zxids again, for other transactions. */

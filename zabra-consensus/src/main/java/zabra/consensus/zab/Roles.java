@@ -14,6 +14,7 @@ final class Roles implements PhaseContext {
     private final History history;
     private final Pace pace = new Pace();
     private final Voting voting;
+    private final Failover failover;
     private final Departure departure = new Departure(this);
     private final Prospects prospects = new Prospects(this);
     private final Refusals refusals = new Refusals(this);
@@ -34,6 +35,7 @@ final class Roles implements PhaseContext {
                         effects::membershipChanged);
         history = new History(options, recovered, roster, effects);
         voting = new Voting(this);
+        failover = new Failover(this);
         first = new Looking(this);
         phase = first;
     }
@@ -104,6 +106,11 @@ final class Roles implements PhaseContext {
     }
 
     @Override
+    public Failover failover() {
+        return failover;
+    }
+
+    @Override
     public void sawEpoch(long epoch) {
         greatestEpoch = Math.max(greatestEpoch, epoch);
     }
@@ -158,7 +165,6 @@ final class Roles implements PhaseContext {
     public void joined(Following following) {
         roster.forgetHeard();
         phase = following;
-        following.start();
     }
 
     @Override

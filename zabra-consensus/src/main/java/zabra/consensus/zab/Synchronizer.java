@@ -92,13 +92,11 @@ final class Synchronizer {
         switch (plan) {
             case SyncPlan.FromLast(long after) -> {
                 link.send(new Diff(committed));
-                sendAfter(learner, after, committed);
-                member.effects().historySent();
+                sendDifference(learner, after, committed);
             }
             case SyncPlan.Truncate(long to) -> {
                 link.send(new Trunc(to));
-                sendAfter(learner, to, committed);
-                member.effects().historySent();
+                sendDifference(learner, to, committed);
             }
             case SyncPlan.Snapshot _ -> {
                 // The state must not be older than the history. Until the rest arrives, the
@@ -112,6 +110,14 @@ final class Synchronizer {
         // A change that is proposed later comes as a proposal.
         Membership announced = established ? memberships.current() : memberships.latest();
         link.send(new NewLeader(epoch, announced.text()));
+    }
+
+    private void sendDifference(LearnerState learner, long after, long committed) {
+        if (learner.hasHeartbeats()) {
+            history.window().checksum(after).ifPresent(learner.link()::send);
+        }
+        sendAfter(learner, after, committed);
+        member.effects().historySent();
     }
 
     private void sendAfter(LearnerState learner, long after, long committed) {

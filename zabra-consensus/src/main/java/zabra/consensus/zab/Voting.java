@@ -17,6 +17,9 @@ final class Voting {
     /** At most this many servers that are not in the configuration can vote early. */
     private static final int EARLY_MAX = 100;
 
+    /** The time between the queries of a server that waits for an epoch to begin. */
+    static final int QUERY_MILLIS = 200;
+
     private final PhaseContext member;
     private final Election election;
     private final Candidacy candidacy = new Candidacy();

@@ -2,7 +2,10 @@ package zabra.consensus.zab;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import java.util.zip.CRC32C;
 import zabra.protocol.Zxid;
+import zabra.protocol.quorum.QuorumMessage.Checksum;
 import zabra.protocol.quorum.QuorumMessage.Proposal;
 
 /**
@@ -163,6 +166,17 @@ final class Window {
             entries[i] = get(from + i);
         }
         return List.of(entries);
+    }
+
+    /** The checksum of that transaction; empty if it is not an entry. */
+    Optional<Checksum> checksum(long zxid) {
+        int index = countUpTo(zxid) - 1;
+        if (index < 0 || get(index).zxid() != zxid) {
+            return Optional.empty();
+        }
+        CRC32C crc = new CRC32C();
+        crc.update(get(index).txn().toByteArray());
+        return Optional.of(new Checksum(zxid, (int) crc.getValue()));
     }
 
     /** The last transaction up to {@code zxid}: an entry, or at least the floor. */

@@ -64,7 +64,12 @@ public final class Zab implements Consensus {
     public long nextMillis() {
         long next = Math.min(roles.phase().nextMillis(), prospects.nextMillis());
         next = Math.min(next, departure.nextMillis());
-        return Math.min(election.nextMillis(), Math.max(next, pace.patientUntil()));
+        long earliest = pace.patientUntil();
+        if (roles.failover().isEnabled()) {
+            // Timeouts wait after a pause, but heartbeats must not.
+            earliest = Math.min(earliest, pace.now() + options.timing().heartbeatMillis() / 4);
+        }
+        return Math.min(election.nextMillis(), Math.max(next, earliest));
     }
 
     // ---- election port
@@ -74,6 +79,7 @@ public final class Zab implements Consensus {
         if (roles.refusals().ignores(notification)) {
             return;
         }
+        roles.failover().voted(from);
         Phase phase = roles.phase();
         phase.voted(from, notification);
         if (!phase.equals(roles.phase())) {
@@ -145,6 +151,13 @@ public final class Zab implements Consensus {
      */
     public void onProgress(Link link) {
         roles.phase().progress(link);
+    }
+
+    /** This server does not read the link at the moment, so silence on it means nothing. */
+    public void onNotReading(Link link) {
+        if (roles.phase() instanceof Following following) {
+            following.notReading(link);
+        }
     }
 
     /** A link broke, was closed by the other side, or brought invalid bytes. */
@@ -322,6 +335,11 @@ public final class Zab implements Consensus {
     /** As on disk. */
     public long currentEpoch() {
         return history.currentEpoch();
+    }
+
+    /** How long the leader may be silent now; 0 while the fast failover is off. */
+    public long failoverTimeoutMillis() {
+        return roles.failover().isOn() ? roles.failover().timeoutMillis() : 0;
     }
 
     /** Why it began to look for a leader the last time. */

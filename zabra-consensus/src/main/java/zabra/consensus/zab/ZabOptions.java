@@ -37,8 +37,33 @@ public record ZabOptions(
      * @param initLimit ticks of silence that are allowed in discovery, and again in synchronization
      * @param syncLimit ticks within which the other side must be heard
      * @param electionWaitMillis silence that ends an election in which not every voter has voted
+     * @param failoverMillis silence after which followers ask each other whether the leader is
+     *     gone; 0 to wait for {@code syncLimit}
      */
-    public record Timing(int tickMillis, int initLimit, int syncLimit, int electionWaitMillis) {}
+    public record Timing(
+            int tickMillis,
+            int initLimit,
+            int syncLimit,
+            int electionWaitMillis,
+            int failoverMillis) {
+        /** A leader may miss this many heartbeats. */
+        static final int HEARTBEATS_PER_TIMEOUT = 5;
+
+        /** The time between a leader's pings. The shortest session, of two ticks, needs several. */
+        int heartbeatMillis() {
+            return Math.max(1, Math.min(failoverMillis, tickMillis) / HEARTBEATS_PER_TIMEOUT);
+        }
+
+        /** The shortest lease that these heartbeats renew in time. */
+        public long leaseMinMillis() {
+            return Math.min(failoverMillis, tickMillis * 2L / 3);
+        }
+
+        /** The length of {@code syncLimit}. */
+        public long syncMillis() {
+            return (long) tickMillis * syncLimit;
+        }
+    }
 
     /**
      * How a leader brings learners up to date.
@@ -54,7 +79,7 @@ public record ZabOptions(
     /** A membership that does not change, with defaults for everything else. */
     public static ZabOptions of(
             long sid, Membership membership, int tickMillis, int initLimit, int syncLimit) {
-        Timing timing = new Timing(tickMillis, initLimit, syncLimit, 200);
+        Timing timing = new Timing(tickMillis, initLimit, syncLimit, 200, 0);
         Sync sync = new Sync(500, 8L << 20, 32L << 20, false);
         return new ZabOptions(sid, membership, Reconfig.OFF, timing, sync, COUNTER_MAX);
     }
@@ -62,6 +87,18 @@ public record ZabOptions(
     /** The same with shorter epochs, for tests. */
     public ZabOptions withLastCounter(long counter) {
         return new ZabOptions(sid, membership, reconfig, timing, sync, counter);
+    }
+
+    /** The same with another {@link Timing#failoverMillis}. */
+    public ZabOptions withFailover(int millis) {
+        Timing other =
+                new Timing(
+                        timing.tickMillis,
+                        timing.initLimit,
+                        timing.syncLimit,
+                        timing.electionWaitMillis,
+                        millis);
+        return new ZabOptions(sid, membership, reconfig, other, sync, lastCounter);
     }
 
     /** The same with a membership that may change. */

@@ -399,7 +399,7 @@ final class ModelServer implements EnsembleEffects, ModelDisk.Reports {
     }
 
     @Override
-    public void touched(Link link, List<SessionTouch> touches) {}
+    public void touched(long learner, List<SessionTouch> touches) {}
 
     @Override
     public void learnerLost(Link link, LostLearner lost) {}

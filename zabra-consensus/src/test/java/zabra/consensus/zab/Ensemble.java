@@ -477,7 +477,7 @@ final class Ensemble {
         }
 
         @Override
-        public void touched(Link link, List<SessionTouch> touches) {}
+        public void touched(long learner, List<SessionTouch> touches) {}
 
         @Override
         public void learnerLost(Link link, LostLearner learner) {

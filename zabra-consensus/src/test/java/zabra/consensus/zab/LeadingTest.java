@@ -389,6 +389,17 @@ final class LeadingTest {
     }
 
     @Test
+    void givesUpAtOnceWhenItsVotersAdoptABetterVote() {
+        leader.lead(z(1, 2), 1);
+        leader.asked();
+        Notification better = Notification.of(PeerState.LOOKING, 2, z(1, 3), 1, 1, "");
+        leader.zab.onVote(2, better);
+        assertThat(leader.asked()).isEmpty();
+        leader.zab.onVote(1, better);
+        assertThat(leader.asked()).containsExactly("role LOOKING");
+    }
+
+    @Test
     void whoConnectedBeforeItLedIsTakenOver() {
         leader.connect(1, 1, false);
         assertThat(leader.asked()).isEmpty();

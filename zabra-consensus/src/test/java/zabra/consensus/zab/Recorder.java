@@ -288,8 +288,10 @@ final class Recorder implements EnsembleEffects {
     }
 
     @Override
-    public void touched(Link link, List<SessionTouch> touches) {
-        asked.add("touched " + touches.size());
+    public void touched(long learner, List<SessionTouch> touches) {
+        if (!touches.isEmpty()) {
+            asked.add("touched " + touches.size());
+        }
     }
 
     @Override

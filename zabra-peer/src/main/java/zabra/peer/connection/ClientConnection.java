@@ -74,6 +74,7 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
     private final FlowControl flow;
     private final FrameInput input;
     private final ConnectionOutput output;
+    private final LeaseGate gate;
 
     /** The socket is closed when the backlog is written. */
     private boolean closing;
@@ -92,6 +93,7 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
         this.login = new ClientLogin(context, lane, transport);
         this.input = new FrameInput(this, lane, context.limits.maxFrameBytes());
         this.output = new ConnectionOutput(lane, transport);
+        this.gate = new LeaseGate(context.shared.lease(), scheduler.mailbox(), this::markDirty);
         this.flow =
                 new FlowControl(
                         lane,
@@ -528,7 +530,7 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
 
     void flush() {
         dirty = false;
-        if (state == State.CLOSED && !closing) {
+        if ((state == State.CLOSED && !closing) || !gate.isOpen(session(), lane.nowMillis())) {
             return;
         }
         try {

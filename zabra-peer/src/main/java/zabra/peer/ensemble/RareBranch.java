@@ -12,9 +12,13 @@ public enum RareBranch {
     /** A server does not follow a leader that lacks committed transactions. */
     LEADER_REFUSED,
     /** A server gets another tree while it keeps its clients between two leaders. */
-    TREE_REPLACED_DURING_HANDOVER,
-    /** The leader hands over while an unanswered sync delays committed transactions. */
-    SYNC_ABANDONED,
+    TREE_REPLACED_WHILE_HOLDING,
+    /** The leader fails before it answers a sync, and a later write is in the next history. */
+    SYNC_ANSWERED_BY_LATER_WRITE,
+    /** A server keeps its clients while it reconnects to the same leader. */
+    SAME_EPOCH_REJOINED,
+    /** A leader steps down because of its disk. */
+    DISK_TOO_SLOW,
     /** A server became read-only while its epoch was being established. */
     READ_ONLY_UNTIL_ESTABLISHED,
     /** A leader runs out of zxids after it has tried to reserve the next epoch for a successor. */

@@ -45,6 +45,8 @@ public final class ClientHandle implements Watcher {
     EventBlock.Selection openEvents;
 
     private boolean gone;
+    private boolean aborted;
+    private boolean usedElsewhere;
     private volatile long sessionId;
     private volatile SessionTracker.Session session;
 
@@ -95,7 +97,28 @@ public final class ClientHandle implements Watcher {
 
     /** Closes the connection when the lane reaches this point of the batch. */
     public void abort() {
+        aborted = true;
         batch().mark(this, OutputBatch.Kind.ABORT);
+    }
+
+    /** Whether the replica has ended it. Its remaining requests must not be executed. */
+    public boolean isAborted() {
+        return aborted;
+    }
+
+    /** Whether the last write of its session came through another connection. */
+    public void setUsedElsewhere(boolean used) {
+        usedElsewhere = used;
+    }
+
+    /**
+     * Whether the client may have continued on another connection. Clients leave after two thirds
+     * of their timeout.
+     */
+    public boolean mayHaveMoved(long nowMillis) {
+        return gone
+                || usedElsewhere
+                || !session.isHeardSince(nowMillis - session.timeoutMillis() * 2L / 3);
     }
 
     /** Closes the connection soon, because it has reached a limit. */

@@ -118,6 +118,10 @@ public final class ClientRequest implements ReplicaMessage, WriteRequest {
         return body;
     }
 
+    public boolean hasBody() {
+        return body != null;
+    }
+
     /** The length that counts for limits, also without the body. */
     public int bodyLength() {
         return bodyLength;
@@ -182,6 +186,10 @@ public final class ClientRequest implements ReplicaMessage, WriteRequest {
     /** Null if it was not refused. */
     public ErrorCode refusal() {
         return refusal;
+    }
+
+    public boolean isWrite() {
+        return kind == Kind.WRITE;
     }
 
     public boolean isSync() {

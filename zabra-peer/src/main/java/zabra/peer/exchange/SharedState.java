@@ -16,4 +16,5 @@ public record SharedState(
         Watches watches,
         Acls acls,
         MemoryBudget budget,
-        SharedPieces pieces) {}
+        SharedPieces pieces,
+        ClientLease lease) {}

@@ -129,7 +129,7 @@ final class ElectionConnection {
                         || last == null
                         || (last.electionEpoch() != next.electionEpoch()
                                 && now - askedAgainNanos > most);
-        asking = next.state() == PeerState.LOOKING;
+        asking = next.state() == PeerState.LOOKING || next.query();
         askedAgainNanos = now;
         if (another) {
             askedNanos = now;

@@ -63,6 +63,17 @@ public interface PeerEvents {
      */
     default void memberChanged(MemberView view, String why) {}
 
+    /**
+     * This member has kept its clients since it lost its leader, and cannot keep them any longer.
+     */
+    default void clientsDisconnected(String why) {}
+
+    /** A leader was silent although it ran, so this member now waits longer for it. */
+    default void failoverTimeoutRaised(long millis) {}
+
+    /** This leader steps down because of its disk. */
+    default void diskTooSlow(String why) {}
+
     /** This member does not join a leader that lacks its committed history. */
     default void leaderRefused(long leader, String why) {}
 

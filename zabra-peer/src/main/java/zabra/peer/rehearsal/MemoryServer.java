@@ -50,7 +50,8 @@ final class MemoryServer implements EnsemblePort {
         this.rehearsal = rehearsal;
         this.sid = sid;
         ZabOptions options =
-                ZabOptions.of(sid, rehearsal.membership(), TICK_MILLIS, INIT_LIMIT, SYNC_LIMIT);
+                ZabOptions.of(sid, rehearsal.membership(), TICK_MILLIS, INIT_LIMIT, SYNC_LIMIT)
+                        .withFailover(TICK_MILLIS);
         peer =
                 new Peer(
                         new DataTree(TreeOptions.DEFAULT, FEW_ZNODES, 0),
@@ -83,7 +84,7 @@ final class MemoryServer implements EnsemblePort {
     }
 
     boolean isServing() {
-        return peer.isServing();
+        return peer.view().serving();
     }
 
     boolean leads() {

@@ -78,8 +78,9 @@ final class Applier {
     private final JuteReader bodyReader = new JuteReader();
     private long deliverable;
     private boolean batchFull;
+    private boolean leaderGone;
     private long comparableAfter = Long.MIN_VALUE;
-    private long nowMillis;
+
     private long nowMicros;
     private long wallMillis;
     private volatile long lastZxid;
@@ -218,24 +219,9 @@ final class Applier {
         return taken;
     }
 
-    /**
-     * The leader that should answer the syncs is gone. If a sync delays committed transactions, its
-     * client is disconnected: they must be applied before this server follows another leader.
-     * Otherwise a write behind the sync would seem not to have become a transaction, and would be
-     * executed twice.
-     */
-    void giveUpSyncs() {
-        while (isBehindSync()) {
-            events.took(RareBranch.SYNC_ABANDONED);
-            complete(pending.pollFirst(), OutputBatch.Kind.ABORT);
-            run(nowMillis, false);
-        }
-    }
-
-    private boolean isBehindSync() {
-        Proposal next = logged.peekFirst();
-        ClientRequest head = pending.peekFirst();
-        return next != null && next.zxid() <= deliverable && head != null && head.isSync();
+    /** Whether the leader that should answer the pending syncs is gone. */
+    void setLeaderGone(boolean gone) {
+        leaderGone = gone;
     }
 
     /**
@@ -245,7 +231,7 @@ final class Applier {
      * @param mayWait whether to stop while memory is short
      */
     void run(long now, boolean mayWait) {
-        nowMillis = now;
+
         boolean progress = true;
         while (progress && isSomethingDue() && (!mayWait || memory.mayApply())) {
             progress = false;
@@ -297,13 +283,17 @@ final class Applier {
             apply(txn, null);
         } else if (head.became(txn)) {
             apply(txn, pending.pollFirst());
+        } else if (leaderGone && isOfFirstWrite(txn)) {
+            // A sync is in front. All that was committed before the sync precedes this write.
+            events.took(RareBranch.SYNC_ANSWERED_BY_LATER_WRITE);
+            answerInOrder(pending.pollFirst());
         } else if (isOfLaterWrite(txn)) {
             // Only a sync can be in front. The leader received it before this write. Either it was
             // answered, and everything that it waited for is applied by now, or its answer is on
             // the way.
             if (!head.isSync()) {
                 skip(txn);
-            } else if (head.isReached()) {
+            } else if (head.isReached() || leaderGone) {
                 answerInOrder(pending.pollFirst());
             } else {
                 return false;
@@ -313,6 +303,15 @@ final class Applier {
             apply(txn, null);
         }
         return true;
+    }
+
+    private boolean isOfFirstWrite(LoggedTxn txn) {
+        for (ClientRequest request : pending) {
+            if (request.isWrite()) {
+                return request.became(txn);
+            }
+        }
+        return false;
     }
 
     private boolean isOfLaterWrite(LoggedTxn txn) {
@@ -335,6 +334,7 @@ final class Applier {
             if (lost.became(txn)) {
                 return;
             }
+            lost.connection().abort();
             complete(lost, OutputBatch.Kind.ABORT);
             all.remove();
         }
@@ -358,7 +358,10 @@ final class Applier {
             sessions.created(txn.sessionId(), timeoutMillis);
         }
         if (asked != null) {
+            asked.connection().setUsedElsewhere(false);
             answer(asked, txn.txn());
+        } else if (txn.cxid() != 0) {
+            sessions.usedElsewhere(txn.sessionId());
         }
         if (txn.txn() instanceof Txn.CloseSession) {
             sessions.closed(txn.sessionId(), asked == null);

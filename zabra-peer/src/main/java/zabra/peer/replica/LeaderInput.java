@@ -41,6 +41,9 @@ final class LeaderInput {
         while (!unreported.isEmpty() && (zab.role() == Role.LEADING || hasRoom())) {
             unreported.remove().processed();
         }
+        if (!unreported.isEmpty()) {
+            zab.onNotReading(unreported.getLast());
+        }
     }
 
     private boolean hasRoom() {

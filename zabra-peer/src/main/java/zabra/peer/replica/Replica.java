@@ -134,13 +134,22 @@ public final class Replica implements ReplicaInbox {
                         shared, preparer, sessions, ports, alone ? null : ensemble.port());
         applier = new Applier(shared, ports, preparer, sessions, stats, memory);
         ReplicaParts parts =
-                new ReplicaParts(tree, ports, preparer, sessions, applier, barriers, memory, stats);
+                new ReplicaParts(
+                        tree,
+                        ports,
+                        preparer,
+                        sessions,
+                        applier,
+                        barriers,
+                        memory,
+                        stats,
+                        shared.lease());
         member = alone ? null : new ZabAdapter(this, parts, ensemble);
         consensus = alone ? new Alone(tree.lastZxid(), new Execution()) : member.zab();
         requests = new RequestProcessor(parts, options, consensus, member, clients);
         restoration = alone ? new SnapshotRestore(this, (Alone) consensus, requests, parts) : null;
         if (!alone) {
-            member.connect(requests);
+            member.connect(requests, parts);
         }
     }
 
@@ -384,9 +393,9 @@ public final class Replica implements ReplicaInbox {
 
     private void settle(boolean mayWait) {
         applier.run(nowMillis, mayWait);
-        if (requests.mode() != ServingMode.IDLE) {
+        if (requests.mode() != ServingMode.IDLE && requests.mode() != ServingMode.HOLDING) {
             // A snapshot may only have committed transactions. Without a quorum, delivered
-            // transactions may still be removed.
+            // transactions may still be removed, or the log may be being truncated.
             snapshots.consider(tree, journal, nowMillis);
         }
     }
@@ -401,12 +410,7 @@ public final class Replica implements ReplicaInbox {
     private void handle(ReplicaMessage message) {
         switch (message) {
             case ClientRequest request -> requests.request(request);
-            case ReplicaMessage.Durable(long zxid) -> {
-                consensus.durable(zxid);
-                if (member != null) {
-                    member.synced(nowMillis);
-                }
-            }
+            case ReplicaMessage.Durable(long zxid) -> consensus.durable(zxid);
             case ReplicaMessage.OpenSession open -> requests.open(open);
             case ReplicaMessage.Disconnected(ClientHandle connection) -> onDisconnected(connection);
             case ReplicaMessage.Task(Runnable action) -> action.run();

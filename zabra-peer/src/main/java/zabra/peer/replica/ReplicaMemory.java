@@ -156,7 +156,12 @@ public final class ReplicaMemory {
                 && !preparer.isBlocked();
     }
 
-    boolean isDiskBehind() {
+    /** Whether too many logged transactions are not applied. */
+    boolean isTreeBehind() {
+        return unappliedBytes >= log.max() + proposedBytesMax;
+    }
+
+    private boolean isDiskBehind() {
         return ports.journal().queuedBytes() >= log.max();
     }
 

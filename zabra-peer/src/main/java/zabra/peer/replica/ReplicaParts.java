@@ -1,5 +1,6 @@
 package zabra.peer.replica;
 
+import zabra.peer.exchange.ClientLease;
 import zabra.peer.port.PeerPorts;
 import zabra.peer.stats.ReplicaStats;
 import zabra.tree.DataTree;
@@ -14,4 +15,5 @@ record ReplicaParts(
         Applier applier,
         PendingSyncs barriers,
         ReplicaMemory memory,
-        ReplicaStats stats) {}
+        ReplicaStats stats,
+        ClientLease lease) {}

@@ -8,6 +8,7 @@ import zabra.consensus.zab.Link;
 import zabra.peer.ensemble.MemberOptions;
 import zabra.peer.ensemble.PeerLink;
 import zabra.peer.ensemble.RareBranch;
+import zabra.peer.exchange.ClientLease;
 import zabra.peer.exchange.ClientRequest;
 import zabra.peer.exchange.ReplicaMessage;
 import zabra.peer.exchange.Route;
@@ -33,6 +34,7 @@ import zabra.tree.prepare.EphemeralWish;
 import zabra.tree.prepare.Prepared;
 import zabra.tree.prepare.Preparer;
 import zabra.tree.prepare.WriteRequest;
+import zabra.tree.session.SessionReporter;
 
 /**
  * Accepts requests: makes transactions of them if this server is primary, or forwards them to the
@@ -56,6 +58,7 @@ final class RequestProcessor {
     private final ReplicaStats stats;
     private final ReplicaMemory memory;
     private final PeerEvents events;
+    private final ClientLease lease;
     private final WaitingRequests waiting;
     private final TxnEncoder encoder = new TxnEncoder();
 
@@ -95,6 +98,7 @@ final class RequestProcessor {
         this.options = options;
         this.stats = parts.stats();
         this.memory = parts.memory();
+        this.lease = parts.lease();
         this.events = parts.ports().events();
         this.waiting = new WaitingRequests(memory.budget().of(MemoryKind.FORWARDED));
         this.mode = uplink == null ? ServingMode.PRIMARY : ServingMode.IDLE;
@@ -114,6 +118,7 @@ final class RequestProcessor {
         nowMillis = now;
         nowMicros = micros;
         if (mode == ServingMode.IDLE && now >= readOnlyAtMillis) {
+            lease.lift();
             mode = ServingMode.READ_ONLY;
             admitEarly();
         }
@@ -132,6 +137,7 @@ final class RequestProcessor {
         }
         boolean held = mode == ServingMode.HOLDING;
         mode = serving;
+        applier.setLeaderGone(false);
         if (serving == ServingMode.PRIMARY) {
             preparer.reset();
             sessions.becomeLeader();
@@ -149,12 +155,25 @@ final class RequestProcessor {
         sessions.pending().creating().forEach(this::createInOrder);
         sessions.pending().takeRevalidating().forEach(this::open);
         for (ClientRequest held : applier.takePending()) {
+            if (held.isWrite() && !maySubmitAgain(held) && !held.connection().isAborted()) {
+                held.connection().abort();
+            }
             if (held.refusal() != null) {
                 inOrder(() -> applier.add(held));
             } else {
                 request(held);
             }
         }
+    }
+
+    /**
+     * A write must not follow later requests that its client has sent to another server. A leader
+     * has not kept the bodies of the writes that it proposed.
+     */
+    private boolean maySubmitAgain(ClientRequest write) {
+        return write.hasBody()
+                && (write.op() == OpCode.CLOSE_SESSION
+                        || !write.connection().mayHaveMoved(nowMillis));
     }
 
     private void admitEarly() {
@@ -164,12 +183,10 @@ final class RequestProcessor {
         }
     }
 
-    /**
-     * Another leader takes over. Requests that have not become transactions by now have reached
-     * nobody. They wait, and so do new ones.
-     */
+    /** The leader is gone. Requests wait for the next one; see {@link HeldClients}. */
     void hold() {
         mode = ServingMode.HOLDING;
+        applier.setLeaderGone(true);
         processWaiting(Integer.MAX_VALUE);
         barriers.abandon();
     }
@@ -188,6 +205,15 @@ final class RequestProcessor {
         barriers.abandon();
         applier.abandon();
         sessions.disconnectAll();
+    }
+
+    /**
+     * As {@link #stopServing}, but the time without a leader still counts for the read-only mode.
+     */
+    void stopWaitingForLeader() {
+        long at = readOnlyAtMillis;
+        stopServing();
+        readOnlyAtMillis = at;
     }
 
     /** There is no leader any more. After a while clients may read, if this is allowed. */
@@ -241,7 +267,9 @@ final class RequestProcessor {
     private void process(ClientRequest request) {
         Route route = Route.of(request.op());
         stats.waited(nowMicros - request.receivedMicros());
-        if (mode == ServingMode.IDLE || mode == ServingMode.LEAVING) {
+        if (mode == ServingMode.IDLE
+                || mode == ServingMode.LEAVING
+                || request.connection().isAborted()) {
             applier.add(request.refused(ErrorCode.SESSIONMOVED));
         } else if (request.op() == OpCode.CLOSE_SESSION && sessions.isLocal(request.sessionId())) {
             sessions.closedLocal(request.sessionId());
@@ -266,7 +294,7 @@ final class RequestProcessor {
             write(request);
         } else {
             stats.wrote(request, tree);
-            // While the leader hands over, the request is only held.
+            // Between two leaders, the request is only held.
             applier.add(request.forwarded());
             if (mode == ServingMode.LEARNER) {
                 forward(request);
@@ -385,9 +413,9 @@ final class RequestProcessor {
     // ---- learners
 
     /** A request that a learner forwarded. Each one except a sync becomes a transaction. */
-    void forwarded(PeerLink learner, QuorumMessage.Request request) {
+    void forwarded(PeerLink learner, SessionReporter owner, QuorumMessage.Request request) {
         if (!mustWait()) {
-            process(learner, request);
+            process(learner, owner, request);
             return;
         }
         long cost =
@@ -397,7 +425,7 @@ final class RequestProcessor {
                                 ? 0
                                 : HeapBytes.ofIdentities(request.authInfo()));
         if (cost <= MemoryLimits.SMALL_BYTES || !waiting.isFull()) {
-            waiting.add(learner, cost, () -> process(learner, request));
+            waiting.add(learner, cost, () -> process(learner, owner, request));
             return;
         }
         long sessionId = request.sessionId();
@@ -407,7 +435,7 @@ final class RequestProcessor {
             // These cannot fail, and need neither a body nor identities.
             QuorumMessage.Request bare =
                     new QuorumMessage.Request(sessionId, xid, op, NO_BODY, List.of());
-            waiting.add(learner, ClientRequest.cost(0, 0), () -> process(learner, bare));
+            waiting.add(learner, ClientRequest.cost(0, 0), () -> process(learner, owner, bare));
         } else {
             events.limitReached(Limit.FORWARDED, learner.remoteAddress());
             waiting.add(
@@ -421,7 +449,7 @@ final class RequestProcessor {
         waiting.removeAll(learner);
     }
 
-    private void process(Link learner, QuorumMessage.Request request) {
+    private void process(Link learner, SessionReporter owner, QuorumMessage.Request request) {
         OpCode op = OpCode.of(request.opCode());
         if (!isPrimary()) {
             return;
@@ -431,7 +459,7 @@ final class RequestProcessor {
             return;
         }
         if (op == OpCode.CREATE_SESSION) {
-            sessions.openedElsewhere(request, learner);
+            sessions.openedElsewhere(request, owner);
         }
         ErrorCode refusal = ErrorCode.UNIMPLEMENTED;
         if (Route.of(op) == Route.ORDERED || op == OpCode.CREATE_SESSION) {
@@ -439,7 +467,7 @@ final class RequestProcessor {
                     prepare(
                             new WriteRequest.Indirect(
                                     request.sessionId(),
-                                    learner,
+                                    owner,
                                     request.cxid(),
                                     op,
                                     request.body(),

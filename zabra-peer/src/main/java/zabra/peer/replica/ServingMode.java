@@ -8,7 +8,7 @@ public enum ServingMode {
     LEARNER,
     /** It finishes the accepted requests, and accepts no more. */
     LEAVING,
-    /** The leader is handing over to another one: requests wait for the new leader. */
+    /** It is between two leaders: clients stay connected, and their writes wait. */
     HOLDING,
     /** It has no quorum: clients that accept this may read. */
     READ_ONLY,

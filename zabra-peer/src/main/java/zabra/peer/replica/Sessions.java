@@ -2,7 +2,6 @@ package zabra.peer.replica;
 
 import java.util.ArrayList;
 import java.util.List;
-import zabra.consensus.zab.Link;
 import zabra.peer.ensemble.MemberOptions;
 import zabra.peer.exchange.ClientHandle;
 import zabra.peer.exchange.OpenStep;
@@ -22,6 +21,7 @@ import zabra.tree.prepare.SessionCheck;
 import zabra.tree.session.LongMap;
 import zabra.tree.session.SessionIds;
 import zabra.tree.session.SessionPassword;
+import zabra.tree.session.SessionReporter;
 import zabra.tree.session.SessionTracker;
 
 /**
@@ -55,8 +55,14 @@ public final class Sessions implements SessionCheck {
     /** Sessions whose clients are connected to this server. */
     private final LongMap<ClientHandle> attachedHere = new LongMap<>();
 
-    /** The time at which the leader was last told about active sessions. */
-    private long toldMillis;
+    /** Whether reports to the leader may have been lost with a link. */
+    private boolean reportAgain;
+
+    /**
+     * The learners of this leader by their numbers. A learner keeps its sessions when it
+     * reconnects.
+     */
+    private final LongMap<SessionReporter> learners = new LongMap<>();
 
     /** Sessions that only this server knows. */
     private final SessionTracker local;
@@ -349,6 +355,7 @@ public final class Sessions implements SessionCheck {
         });
         elsewhere.forEach(tracker::disown);
         expired.clear();
+        learners.clear();
         tracker.restart(clock.monotonicMillis());
     }
 
@@ -365,8 +372,26 @@ public final class Sessions implements SessionCheck {
         tree.sessions().forEach((id, timeoutMillis) -> tracker.add(id, timeoutMillis, now));
     }
 
+    /** The learner with that number, as the owner of its sessions. */
+    SessionReporter learner(long sid) {
+        SessionReporter learner = learners.get(sid);
+        if (learner == null) {
+            learner = new SessionReporter();
+            learner.reported(clock.monotonicMillis());
+            learners.put(sid, learner);
+        }
+        return learner;
+    }
+
+    /** A learner without a number gets another one each time that it connects. */
+    void learnerLost(long sid) {
+        if (sid < 0) {
+            learners.remove(sid);
+        }
+    }
+
     /** A client of a learner asks for a new session. */
-    void openedElsewhere(QuorumMessage.Request request, Link learner) {
+    void openedElsewhere(QuorumMessage.Request request, SessionReporter learner) {
         int timeoutMillis =
                 request.body().length() >= Integer.BYTES
                         ? new JuteReader(request.body().bytes()).readInt()
@@ -379,7 +404,7 @@ public final class Sessions implements SessionCheck {
     /**
      * A client connected to a learner with its session. If the session is alive, it moves there.
      */
-    boolean revalidate(QuorumMessage.Revalidate ask, Link learner) {
+    boolean revalidate(QuorumMessage.Revalidate ask, SessionReporter learner) {
         SessionTracker.Session session = tracker.get(ask.sessionId());
         if (session == null || session.isClosing()) {
             return false;
@@ -393,12 +418,12 @@ public final class Sessions implements SessionCheck {
     }
 
     /** A learner has heard from these sessions. */
-    void touched(List<SessionTouch> touches) {
-        long now = clock.monotonicMillis();
+    void touched(SessionReporter learner, List<SessionTouch> touches) {
+        learner.reported(clock.monotonicMillis());
         for (SessionTouch touch : touches) {
             SessionTracker.Session session = tracker.get(touch.sessionId());
             if (session != null) {
-                session.touch(now);
+                session.reportedBy(learner);
             }
         }
     }
@@ -407,16 +432,32 @@ public final class Sessions implements SessionCheck {
 
     /** The sessions of this server's clients that were heard since the last call. */
     List<SessionTouch> touches() {
-        long since = toldMillis;
-        toldMillis = clock.monotonicMillis();
+        long now = clock.monotonicMillis();
         List<SessionTouch> touches = new ArrayList<>();
         for (long sessionId : attachedHere.keys()) {
             SessionTracker.Session session = tracker.get(sessionId);
-            if (session != null && session.isHeardSince(since)) {
+            if (session != null
+                    && (session.takeTouch()
+                            || (reportAgain
+                                    && session.isHeardSince(now - session.timeoutMillis())))) {
                 touches.add(new SessionTouch(sessionId, session.timeoutMillis()));
             }
         }
+        reportAgain = false;
         return touches;
+    }
+
+    /** The next report has all active sessions, because earlier ones may have been lost. */
+    void reportAgain() {
+        reportAgain = true;
+    }
+
+    /** A request of this session was applied that did not come through this server. */
+    void usedElsewhere(long sessionId) {
+        ClientHandle connection = attachedHere.get(sessionId);
+        if (connection != null) {
+            connection.setUsedElsewhere(true);
+        }
     }
 
     void expire(long nowMillis) {

@@ -25,6 +25,7 @@ import zabra.peer.ensemble.EnsemblePort;
 import zabra.peer.ensemble.MemberView;
 import zabra.peer.ensemble.PeerLink;
 import zabra.peer.ensemble.RareBranch;
+import zabra.peer.exchange.ClientLease;
 import zabra.peer.exchange.ReplicaMessage;
 import zabra.peer.port.Journal;
 import zabra.peer.port.PeerEvents;
@@ -58,10 +59,8 @@ public final class ZabAdapter implements EnsembleEffects, LeaderLink {
 
     private final ReplicaMemory memory;
     private final LeaderInput input;
-    private final long syncMillis;
-
-    /** When the disk last finished a sync, or had nothing to write. */
-    private long diskKeptUpMillis;
+    private final ClientLease lease;
+    private final ZabOptions.Timing timing;
 
     /** States that were received on links and are not installed yet. */
     private final Map<Link, DataTree> received = new LinkedHashMap<>();
@@ -69,12 +68,14 @@ public final class ZabAdapter implements EnsembleEffects, LeaderLink {
     private final CompletableFuture<Void> resigned = new CompletableFuture<>();
     private final CompletableFuture<Void> left = new CompletableFuture<>();
     private RequestProcessor requests;
+    private HeldClients clients;
     private Membership inForce;
     private boolean started;
 
     /** Whether the state that was just received is known to contain this server's history. */
     private boolean receivedContainsOwn;
 
+    private volatile long failoverTimeoutMillis;
     private volatile MemberView view = MemberView.LOOKING;
 
     ZabAdapter(Replica replica, ReplicaParts parts, Ensemble ensemble) {
@@ -88,7 +89,8 @@ public final class ZabAdapter implements EnsembleEffects, LeaderLink {
         this.barriers = parts.barriers();
         this.port = ensemble.port();
         this.memory = parts.memory();
-        this.syncMillis = (long) options.timing().tickMillis() * options.timing().syncLimit();
+        this.lease = parts.lease();
+        this.timing = options.timing();
         this.events = parts.ports().events();
         this.sid = options.sid();
         this.localSessions = ensemble.clients().localSessions();
@@ -101,8 +103,14 @@ public final class ZabAdapter implements EnsembleEffects, LeaderLink {
         return zab;
     }
 
-    void connect(RequestProcessor to) {
+    void connect(RequestProcessor to, ReplicaParts parts) {
         requests = to;
+        clients = new HeldClients(to, parts, this, replica::settle, timing);
+    }
+
+    /** See {@link Zab#failoverTimeoutMillis}. Any thread. */
+    public long failoverTimeoutMillis() {
+        return failoverTimeoutMillis;
     }
 
     /** The role of this member at the moment. Any thread. */
@@ -119,22 +127,7 @@ public final class ZabAdapter implements EnsembleEffects, LeaderLink {
             zab.start();
         }
         memory.setWindowBytes(zab.windowBytes());
-        if (journal.queuedBytes() == 0) {
-            diskKeptUpMillis = nowMillis;
-        } else if (nowMillis - diskKeptUpMillis > syncMillis
-                && memory.isDiskBehind()
-                && zab.isPrimary()
-                && inForce.voters().size() > 2) {
-            // All writes wait for this disk now. The other voters can continue without it.
-            zab.abandonRole(
-                    "the disk of this leader has written nothing for syncLimit, and the queue of"
-                            + " its log is full");
-        }
-    }
-
-    /** The disk has finished a sync. */
-    void synced(long nowMillis) {
-        diskKeptUpMillis = nowMillis;
+        clients.time(nowMillis);
     }
 
     /** See {@link LeaderInput#readOn}. */
@@ -143,7 +136,7 @@ public final class ZabAdapter implements EnsembleEffects, LeaderLink {
     }
 
     long nextMillis() {
-        return zab.nextMillis();
+        return Math.min(zab.nextMillis(), clients.nextMillis());
     }
 
     /** The turn is over. */
@@ -179,7 +172,7 @@ public final class ZabAdapter implements EnsembleEffects, LeaderLink {
             case DurableStep.CurrentEpoch(long epoch) -> zab.onCurrentEpochStored(epoch);
             case DurableStep.Truncate(long zxid, _) -> {
                 if (outcome.done()) {
-                    applier.truncate(zxid);
+                    clients.truncated(zxid);
                 }
                 if (outcome.reloaded() != null) {
                     replaceTree(outcome.reloaded());
@@ -203,24 +196,8 @@ public final class ZabAdapter implements EnsembleEffects, LeaderLink {
     }
 
     private void replaceTree(DataTree other) {
-        if (requests.mode() == ServingMode.HOLDING) {
-            events.took(RareBranch.TREE_REPLACED_DURING_HANDOVER);
-        }
-        // Watches do not see the changes between the two states, so the clients must reconnect and
-        // ask again.
-        disconnectHeldClients();
         applier.replace(other);
         sessions.matchState();
-    }
-
-    /**
-     * The state may change in a way that clients must not see while they are kept between two
-     * leaders.
-     */
-    private void disconnectHeldClients() {
-        if (requests.mode() == ServingMode.HOLDING) {
-            requests.stopServing();
-        }
     }
 
     // ---- what the machine asks for
@@ -236,6 +213,7 @@ public final class ZabAdapter implements EnsembleEffects, LeaderLink {
         if (now.current().version() != inForce.version()) {
             inForce = now.current();
             // The transaction that made the change has to be applied first.
+            clients.release("the members have changed");
             replica.settle();
             applier.describeEnsemble(inForce);
         }
@@ -299,15 +277,12 @@ public final class ZabAdapter implements EnsembleEffects, LeaderLink {
 
     @Override
     public void deliver(long zxid) {
-        applier.deliver(zxid);
+        clients.deliver(zxid);
     }
 
     @Override
     public void deliverEarly(long zxid) {
-        // A leader that hands over has nothing to send. So this is the result of an election, and
-        // the clients cannot be kept.
-        disconnectHeldClients();
-        applier.deliver(zxid);
+        clients.deliverEarly(zxid);
     }
 
     @Override
@@ -333,7 +308,7 @@ public final class ZabAdapter implements EnsembleEffects, LeaderLink {
     @Override
     public long sendSnapshot(Link link) {
         // The newest possible state, so that fewer transactions have to follow it.
-        replica.settle();
+        clients.applyDelivered();
         replica.stats().sentState();
         ((PeerLink) link).sendSnapshot(tree.image());
         return tree.lastZxid();
@@ -360,7 +335,7 @@ public final class ZabAdapter implements EnsembleEffects, LeaderLink {
         if (txn.txn() instanceof Txn.Failed) {
             return Fit.UNKNOWN;
         }
-        replica.settle();
+        clients.applyDelivered();
         boolean comparable =
                 txn.hasDigest() && tree.digest() != 0 && txn.zxid() > applier.comparableAfter();
         return !comparable || DigestForecast.matches(tree, txn) ? Fit.YES : Fit.NO;
@@ -402,6 +377,7 @@ public final class ZabAdapter implements EnsembleEffects, LeaderLink {
 
     @Override
     public void expectState() {
+        clients.expectState();
         if (memory.hasRoomForAnotherTree() || tree.isUnloaded() || tree.lastZxid() <= 0) {
             return;
         }
@@ -437,10 +413,7 @@ public final class ZabAdapter implements EnsembleEffects, LeaderLink {
 
     @Override
     public void role(Role role) {
-        boolean holds = requests.mode() == ServingMode.HOLDING && role != Role.LOOKING;
-        if (requests.mode() != ServingMode.IDLE && !holds) {
-            requests.stopServing();
-        }
+        clients.roleChanged(role);
         if (role == Role.LOOKING && !tree.isUnloaded()) {
             requests.lookForLeader();
         }
@@ -449,10 +422,8 @@ public final class ZabAdapter implements EnsembleEffects, LeaderLink {
 
     @Override
     public void serve(long leader, long epoch) {
-        // The leader checks new requests against the tree, so the tree must have all its
-        // transactions.
-        replica.settle();
-        requests.serve(leader == sid ? ServingMode.PRIMARY : ServingMode.LEARNER);
+        sessions.reportAgain();
+        clients.serve(leader == sid ? ServingMode.PRIMARY : ServingMode.LEARNER, epoch);
         show(new MemberView(zab.role(), true, leader, epoch));
     }
 
@@ -466,27 +437,46 @@ public final class ZabAdapter implements EnsembleEffects, LeaderLink {
         switch (message) {
             case QuorumMessage.Request request -> {
                 ((PeerLink) link).stats().countRequest();
-                requests.forwarded((PeerLink) link, request);
+                requests.forwarded((PeerLink) link, sessions.learner(from), request);
             }
             case QuorumMessage.Revalidate ask -> {
                 replica.stats().revalidated();
                 link.send(
                         new QuorumMessage.Revalidated(
-                                ask.sessionId(), sessions.revalidate(ask, link)));
+                                ask.sessionId(), sessions.revalidate(ask, sessions.learner(from))));
             }
             default -> throw new IllegalStateException(message + " from learner " + from);
         }
     }
 
     @Override
-    public void touched(Link link, List<SessionTouch> touches) {
-        sessions.touched(touches);
+    public void touched(long learner, List<SessionTouch> touches) {
+        sessions.touched(sessions.learner(learner), touches);
+    }
+
+    @Override
+    public void leaseRenewed(long confirmedMillis) {
+        failoverTimeoutMillis = zab.failoverTimeoutMillis();
+        lease.renew(confirmedMillis);
+    }
+
+    @Override
+    public void failoverTimeoutRaised(long millis) {
+        events.failoverTimeoutRaised(millis);
+    }
+
+    @Override
+    public void diskTooSlow(String why) {
+        events.diskTooSlow(why);
+        replica.settle();
+        requests.stopServing();
     }
 
     /** The sessions of this learner live until another learner reports them, or they expire. */
     @Override
     public void learnerLost(Link link, LostLearner lost) {
         requests.learnerLost(link);
+        sessions.learnerLost(lost.sid());
         events.learnerLost(lost, ((PeerLink) link).remoteAddress());
     }
 
@@ -495,7 +485,7 @@ public final class ZabAdapter implements EnsembleEffects, LeaderLink {
         switch (message) {
             case QuorumMessage.Revalidated(long sessionId, boolean valid) ->
                     sessions.revalidated(sessionId, valid);
-            case QuorumMessage.Sync _ -> applier.syncReached();
+            case QuorumMessage.Sync _ -> clients.syncReached();
             default -> throw new IllegalStateException(message + " from the leader");
         }
     }
@@ -507,10 +497,7 @@ public final class ZabAdapter implements EnsembleEffects, LeaderLink {
 
     @Override
     public void hold() {
-        // Requests that are still open after this were never proposed.
-        replica.settle();
-        applier.giveUpSyncs();
-        requests.hold();
+        clients.hold();
     }
 
     @Override

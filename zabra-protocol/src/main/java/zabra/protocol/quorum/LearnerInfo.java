@@ -15,9 +15,15 @@ import zabra.protocol.MarshallingException;
  * @param configVersion of its committed config; 0 where it is not said
  * @param ranges whether it is a Zabra that lets one acknowledgement, and one commit, stand for all
  *     proposals of the epoch up to it; in force once {@link QuorumMessage.LeaderInfo} agrees
+ * @param heartbeats whether it also understands {@link QuorumMessage.Heartbeats}
  */
 public record LearnerInfo(
-        Form form, long sid, int protocolVersion, long configVersion, boolean ranges) {
+        Form form,
+        long sid,
+        int protocolVersion,
+        long configVersion,
+        boolean ranges,
+        boolean heartbeats) {
     /** What both sides speak; an older learner gets the handshake of before ZAB 1.0. */
     public static final int PROTOCOL_VERSION = 0x10000;
 
@@ -37,10 +43,13 @@ public record LearnerInfo(
     /** Behind what ZooKeeper says: {@code ZABRARNG}. */
     static final long RANGES_MARK = 0x5a41_4252_4152_4e47L;
 
+    /** Behind the first mark, where older releases ignore it: {@code ZABRAHBT}. */
+    private static final long HEARTBEATS_MARK = 0x5a41_4252_4148_4254L;
+
     static final int MARK_LENGTH = 8;
 
     public LearnerInfo(Form form, long sid, int protocolVersion, long configVersion) {
-        this(form, sid, protocolVersion, configVersion, false);
+        this(form, sid, protocolVersion, configVersion, false, false);
     }
 
     /** What ZooKeeper sends today. */
@@ -50,7 +59,12 @@ public record LearnerInfo(
 
     /** What Zabra sends. */
     public static LearnerInfo withRanges(long sid, long configVersion) {
-        return new LearnerInfo(Form.FULL, sid, PROTOCOL_VERSION, configVersion, true);
+        return new LearnerInfo(Form.FULL, sid, PROTOCOL_VERSION, configVersion, true, false);
+    }
+
+    /** The same, with or without the offer of heartbeats. */
+    public LearnerInfo withHeartbeats(boolean offered) {
+        return new LearnerInfo(form, sid, protocolVersion, configVersion, ranges, offered);
     }
 
     /** Whether it has a sid at all. */
@@ -66,12 +80,18 @@ public record LearnerInfo(
             case SID_AND_VERSION ->
                     out.writeInt(SID_AND_VERSION_LENGTH).writeLong(sid).writeInt(protocolVersion);
             case FULL -> {
-                out.writeInt(ranges ? FULL_LENGTH + MARK_LENGTH : FULL_LENGTH)
+                out.writeInt(
+                                FULL_LENGTH
+                                        + (ranges ? MARK_LENGTH : 0)
+                                        + (heartbeats ? MARK_LENGTH : 0))
                         .writeLong(sid)
                         .writeInt(protocolVersion)
                         .writeLong(configVersion);
                 if (ranges) {
                     out.writeLong(RANGES_MARK);
+                }
+                if (heartbeats) {
+                    out.writeLong(HEARTBEATS_MARK);
                 }
             }
         }
@@ -95,11 +115,13 @@ public record LearnerInfo(
             return new LearnerInfo(Form.SID_AND_VERSION, sid, protocolVersion, 0);
         }
         long configVersion = data.readLong();
-        return new LearnerInfo(Form.FULL, sid, protocolVersion, configVersion, hasMark(data));
+        boolean ranges = hasMark(data, RANGES_MARK);
+        boolean heartbeats = ranges && hasMark(data, HEARTBEATS_MARK);
+        return new LearnerInfo(Form.FULL, sid, protocolVersion, configVersion, ranges, heartbeats);
     }
 
     /** Whether the mark is what comes next. */
-    static boolean hasMark(JuteReader data) {
-        return data.remaining() >= MARK_LENGTH && data.readLong() == RANGES_MARK;
+    static boolean hasMark(JuteReader data, long mark) {
+        return data.remaining() >= MARK_LENGTH && data.readLong() == mark;
     }
 }

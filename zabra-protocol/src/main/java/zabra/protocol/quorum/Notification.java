@@ -20,6 +20,7 @@ import zabra.protocol.MarshallingException;
  * 44 n    config, UTF-8
  *    int  m                 only from Zabra, and only while a change of the members is open;
  *    m    proposed, UTF-8   ZooKeeper passes over it
+ *    long ZABRAQRY          only in a query; m is then -1 if no change is open
  * </pre>
  *
  * @param state what the sender does
@@ -31,6 +32,8 @@ import zabra.protocol.MarshallingException;
  * @param config the text of the sender's committed config; null below version 2
  * @param proposed the text of a later config that the sender has logged, and that is not committed
  *     as far as it knows; null without one
+ * @param query whether the sender asks for an answer, because its leader or its followers are
+ *     silent
  */
 public record Notification(
         PeerState state,
@@ -40,7 +43,8 @@ public record Notification(
         long peerEpoch,
         int version,
         String config,
-        String proposed) {
+        String proposed,
+        boolean query) {
     /** The longest body. A longer one, or an empty one, costs its sender the connection. */
     public static final int FRAME_LENGTH_MAX = 524_288;
 
@@ -49,6 +53,7 @@ public record Notification(
 
     private static final int LENGTH_28 = 28;
     private static final int LENGTH_40 = 40;
+    private static final long QUERY_MARK = 0x5a41_4252_4151_5259L;
 
     /** A notification without a proposed config. */
     public Notification(
@@ -59,7 +64,7 @@ public record Notification(
             long peerEpoch,
             int version,
             String config) {
-        this(state, leader, zxid, electionEpoch, peerEpoch, version, config, null);
+        this(state, leader, zxid, electionEpoch, peerEpoch, version, config, null, false);
     }
 
     /** A notification of today's version, without a proposed config. */
@@ -76,7 +81,13 @@ public record Notification(
     /** The same with a proposed config, or without one if it is null. */
     public Notification withProposed(String text) {
         return new Notification(
-                state, leader, zxid, electionEpoch, peerEpoch, version, config, text);
+                state, leader, zxid, electionEpoch, peerEpoch, version, config, text, query);
+    }
+
+    /** The same as a query. */
+    public Notification asQuery() {
+        return new Notification(
+                state, leader, zxid, electionEpoch, peerEpoch, version, config, proposed, true);
     }
 
     /**
@@ -96,8 +107,11 @@ public record Notification(
                 .writeLong(peerEpoch)
                 .writeInt(version)
                 .writeBuffer(config.getBytes(StandardCharsets.UTF_8));
-        if (proposed != null) {
-            out.writeBuffer(proposed.getBytes(StandardCharsets.UTF_8));
+        if (proposed != null || query) {
+            out.writeString(proposed);
+        }
+        if (query) {
+            out.writeLong(QUERY_MARK);
         }
         int length = out.position() - mark - 4;
         if (length > FRAME_LENGTH_MAX) {
@@ -133,8 +147,9 @@ public record Notification(
         int version = length == LENGTH_40 ? 0 : in.readInt();
         String config = version > 1 ? readConfig(in) : null;
         String proposed = version > 1 ? readProposed(in) : null;
+        boolean query = version > 1 && LearnerInfo.hasMark(in, QUERY_MARK);
         return new Notification(
-                state, leader, zxid, electionEpoch, peerEpoch, version, config, proposed);
+                state, leader, zxid, electionEpoch, peerEpoch, version, config, proposed, query);
     }
 
     private static String readConfig(JuteReader in) {

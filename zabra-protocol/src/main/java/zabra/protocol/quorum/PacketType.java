@@ -27,7 +27,10 @@ enum PacketType {
     PREPARE(0x5a01),
     PREPARED(0x5a02),
     HAND_OVER(0x5a03),
-    LEAVING(0x5a04);
+    LEAVING(0x5a04),
+    HEARTBEATS(0x5a05),
+    LEASE(0x5a06),
+    CHECKSUM(0x5a07);
 
     private static final PacketType[] TYPES = values();
     private static final int ZOOKEEPER_LAST = INFORM_AND_ACTIVATE.code;

@@ -12,14 +12,17 @@ import zabra.protocol.Slice;
 import zabra.protocol.Zxid;
 import zabra.protocol.quorum.QuorumMessage.Ack;
 import zabra.protocol.quorum.QuorumMessage.AckEpoch;
+import zabra.protocol.quorum.QuorumMessage.Checksum;
 import zabra.protocol.quorum.QuorumMessage.Commit;
 import zabra.protocol.quorum.QuorumMessage.CommitAndActivate;
 import zabra.protocol.quorum.QuorumMessage.Diff;
 import zabra.protocol.quorum.QuorumMessage.FollowerInfo;
 import zabra.protocol.quorum.QuorumMessage.HandOver;
+import zabra.protocol.quorum.QuorumMessage.Heartbeats;
 import zabra.protocol.quorum.QuorumMessage.Inform;
 import zabra.protocol.quorum.QuorumMessage.InformAndActivate;
 import zabra.protocol.quorum.QuorumMessage.LeaderInfo;
+import zabra.protocol.quorum.QuorumMessage.Lease;
 import zabra.protocol.quorum.QuorumMessage.Leaving;
 import zabra.protocol.quorum.QuorumMessage.NewLeader;
 import zabra.protocol.quorum.QuorumMessage.ObserverInfo;
@@ -100,11 +103,7 @@ public final class QuorumCodec {
             case Trunc m -> writeEmpty(out, PacketType.TRUNC, m.zxid());
             case Snap m -> writeEmpty(out, PacketType.SNAP, m.zxid());
             case LeaderInfo m -> writeLeaderInfo(out, m);
-            case AckEpoch m ->
-                    end(
-                            head(out, PacketType.ACK_EPOCH, m.lastZxid())
-                                    .writeInt(4)
-                                    .writeInt(m.currentEpoch()));
+            case AckEpoch m -> writeInt(out, PacketType.ACK_EPOCH, m.lastZxid(), m.currentEpoch());
             case Prepare m ->
                     end(
                             head(out, PacketType.PREPARE, Zxid.of(m.epoch(), 0))
@@ -118,6 +117,9 @@ public final class QuorumCodec {
                                     .writeLong(m.successor())
                                     .writeLong(m.round()));
             case Leaving _ -> writeEmpty(out, PacketType.LEAVING, -1);
+            case Heartbeats m -> writeInt(out, PacketType.HEARTBEATS, -1, m.intervalMillis());
+            case Lease m -> writeInt(out, PacketType.LEASE, -1, m.ageMillis());
+            case Checksum m -> writeInt(out, PacketType.CHECKSUM, m.zxid(), m.crc());
         }
     }
 
@@ -159,6 +161,10 @@ public final class QuorumCodec {
 
     private static void writeEmpty(JuteWriter out, PacketType type, long zxid) {
         head(out, type, zxid).writeInt(-1).writeInt(-1);
+    }
+
+    private static void writeInt(JuteWriter out, PacketType type, long zxid, int value) {
+        end(head(out, type, zxid).writeInt(Integer.BYTES).writeInt(value));
     }
 
     private static void writeTxn(JuteWriter out, PacketType type, long zxid, Slice txn) {
@@ -250,7 +256,10 @@ public final class QuorumCodec {
             case OBSERVER_INFO -> new ObserverInfo(Zxid.epoch(zxid), LearnerInfo.read(data));
             case LEADER_INFO -> {
                 int protocolVersion = need(data, type).readInt();
-                yield new LeaderInfo(Zxid.epoch(zxid), protocolVersion, LearnerInfo.hasMark(data));
+                yield new LeaderInfo(
+                        Zxid.epoch(zxid),
+                        protocolVersion,
+                        LearnerInfo.hasMark(data, LearnerInfo.RANGES_MARK));
             }
             case ACK_EPOCH -> new AckEpoch(zxid, need(data, type).readInt());
             case INFORM_AND_ACTIVATE -> {
@@ -264,6 +273,9 @@ public final class QuorumCodec {
                 yield new HandOver(successor, zxid, data.readLong());
             }
             case LEAVING -> new Leaving();
+            case HEARTBEATS -> new Heartbeats(millis(data, type));
+            case LEASE -> new Lease(millis(data, type));
+            case CHECKSUM -> new Checksum(zxid, need(data, type).readInt());
         };
     }
 
@@ -272,6 +284,14 @@ public final class QuorumCodec {
             throw new MarshallingException(type + " without data");
         }
         return data;
+    }
+
+    private static int millis(JuteReader data, PacketType type) {
+        int millis = need(data, type).readInt();
+        if (millis < 0) {
+            throw new MarshallingException(type + " of " + millis + " ms");
+        }
+        return millis;
     }
 
     private static String text(JuteReader data) {

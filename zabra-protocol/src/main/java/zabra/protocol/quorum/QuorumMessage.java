@@ -234,4 +234,23 @@ public sealed interface QuorumMessage {
      * leader could not tell a planned stop from a crash.
      */
     record Leaving() implements QuorumMessage {}
+
+    // Only from a leader to a learner that has offered heartbeats in its LearnerInfo.
+
+    /**
+     * Switches the fast failover on or off. The first one comes before {@link UpToDate}.
+     *
+     * @param intervalMillis between the leader's pings; 0 while some learner does not support it
+     */
+    record Heartbeats(int intervalMillis) implements QuorumMessage {}
+
+    /**
+     * The answer to each {@link PingReply}.
+     *
+     * @param ageMillis this long before the reply arrived, a quorum still followed this leader
+     */
+    record Lease(int ageMillis) implements QuorumMessage {}
+
+    /** The CRC32C of the last transaction that both have. Follows {@link Diff} or {@link Trunc}. */
+    record Checksum(long zxid, int crc) implements QuorumMessage {}
 }

@@ -20,7 +20,10 @@ final class HandOverMessagesTest {
                 new QuorumMessage.Prepare(3, 7),
                 new QuorumMessage.Prepared(7),
                 new QuorumMessage.HandOver(3, 0x6_0000_0009L, 12),
-                new QuorumMessage.Leaving());
+                new QuorumMessage.Leaving(),
+                new QuorumMessage.Heartbeats(100),
+                new QuorumMessage.Lease(7),
+                new QuorumMessage.Checksum(0x1_0000_0002L, -5));
     }
 
     private static byte[] bytes(QuorumMessage message) {
@@ -58,7 +61,7 @@ final class HandOverMessagesTest {
 
     @Test
     void areFarFromWhatZooKeeperSends() {
-        for (int code : new int[] {0, 20, 0x5a00, 0x5a05, -1}) {
+        for (int code : new int[] {0, 20, 0x5a00, 0x5a08, -1}) {
             assertThat(PacketType.of(code)).isNull();
         }
         for (PacketType type : PacketType.values()) {

@@ -57,7 +57,15 @@ class LeaderPortCapturesTest {
     /** But for those that only servers of Zabra send. */
     @Test
     void everyKindWasCaptured() {
-        Set<String> ours = Set.of("Prepare", "Prepared", "HandOver", "Leaving");
+        Set<String> ours =
+                Set.of(
+                        "Prepare",
+                        "Prepared",
+                        "HandOver",
+                        "Leaving",
+                        "Heartbeats",
+                        "Lease",
+                        "Checksum");
         assertThat(
                         packets().stream()
                                 .map(capture -> read(capture.bytes()).getClass().getSimpleName())

@@ -3,6 +3,7 @@ package zabra.protocol.quorum;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import zabra.protocol.JuteReader;
 import zabra.protocol.JuteWriter;
@@ -38,6 +39,31 @@ final class RangesTest {
         assertMarked(
                 new QuorumMessage.LeaderInfo(3, LearnerInfo.PROTOCOL_VERSION),
                 new QuorumMessage.LeaderInfo(3, LearnerInfo.PROTOCOL_VERSION, true));
+    }
+
+    @Test
+    void aLearnerOffersHeartbeatsBehindWhatOlderReleasesRead() {
+        LearnerInfo released = LearnerInfo.withRanges(1, 9);
+        QuorumMessage offer = new QuorumMessage.FollowerInfo(3, released.withHeartbeats(true));
+        byte[] bytes = bytes(offer);
+        assertThat(QuorumCodec.read(new JuteReader(bytes))).isEqualTo(offer);
+        bytes[bytes.length - 5] ^= 1;
+        assertThat(QuorumCodec.read(new JuteReader(bytes)))
+                .isEqualTo(new QuorumMessage.FollowerInfo(3, released));
+    }
+
+    @Test
+    void aQueryIsAVoteWithAMarkBehindIt() {
+        Notification plain = Notification.of(PeerState.FOLLOWING, 3, 7, 2, 1, "config");
+        for (Notification vote : List.of(plain, plain.withProposed("next"))) {
+            JuteWriter out = new JuteWriter();
+            vote.asQuery().write(out);
+            int length = out.position() - 4;
+            assertThat(Notification.read(new JuteReader().wrap(out.array(), 4, length)))
+                    .isEqualTo(vote.asQuery());
+            assertThat(Notification.read(new JuteReader().wrap(out.array(), 4, length - 1)))
+                    .isEqualTo(vote);
+        }
     }
 
     @Test

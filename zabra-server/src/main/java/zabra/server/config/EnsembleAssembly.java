@@ -223,7 +223,8 @@ final class EnsembleAssembly {
                         settings.get(EnsembleKeys.HANDSHAKE_TIMEOUT),
                         settings.get(EnsembleKeys.MULTI_ADDRESS),
                         new TlsAssembly(settings).servers(membership),
-                        QuorumSaslKeys.options(settings)),
+                        QuorumSaslKeys.options(settings),
+                        failoverTimeoutMillis()),
                 new MemberOptions(
                         settings.get(EnsembleKeys.LOCAL_SESSIONS),
                         settings.get(EnsembleKeys.LOCAL_SESSIONS_UPGRADING),
@@ -240,6 +241,19 @@ final class EnsembleAssembly {
                                     + " the key, or add servers"));
         }
         return serves;
+    }
+
+    private int failoverTimeoutMillis() {
+        int millis = settings.get(OwnKeys.FAILOVER_TIMEOUT);
+        if (millis > 0 && millis < QuorumPortsConfig.FAILOVER_TIMEOUT_MILLIS_MIN) {
+            settings.problem(
+                    settings.say(
+                            OwnKeys.FAILOVER_TIMEOUT,
+                            "the unit is milliseconds; use at least "
+                                    + QuorumPortsConfig.FAILOVER_TIMEOUT_MILLIS_MIN
+                                    + ", or 0 to wait for syncLimit"));
+        }
+        return millis;
     }
 
     private int stopWaitSeconds() {

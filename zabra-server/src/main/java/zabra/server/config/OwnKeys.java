@@ -42,6 +42,13 @@ final class OwnKeys {
     static final Applied<Integer> MEMBER_STOP_WAIT =
             key("member.stopWaitSeconds", Values.whole(0, 86_400, "seconds"), 0);
 
+    /** See {@link QuorumPortsConfig#failoverTimeoutMillis}. */
+    static final Applied<Integer> FAILOVER_TIMEOUT =
+            key(
+                    "failover.timeoutMs",
+                    Values.whole(0, 600_000, "milliseconds"),
+                    QuorumPortsConfig.FAILOVER_TIMEOUT_MILLIS);
+
     /** Whether {@code zoo.cfg} follows the members of the ensemble. */
     static final Applied<Boolean> CONFIG_UPDATE = key("config.update", Values.trueOrFalse(), true);
 

@@ -17,6 +17,8 @@ import zabra.network.sasl.QuorumSaslOptions;
  * @param multiAddress a server may have several addresses ({@code multiAddress.enabled})
  * @param tls TLS between servers; empty for plain text ({@code sslQuorum})
  * @param sasl SASL between servers; empty for none ({@code quorum.auth.…})
+ * @param failoverTimeoutMillis silence after which a leader is replaced; 0 for {@code syncLimit}
+ *     ticks ({@code failover.timeoutMs})
  */
 public record QuorumPortsConfig(
         boolean listenOnAll,
@@ -25,9 +27,33 @@ public record QuorumPortsConfig(
         int handshakeTimeoutMillis,
         boolean multiAddress,
         Optional<QuorumTlsOptions> tls,
-        Optional<QuorumSaslOptions> sasl) {
+        Optional<QuorumSaslOptions> sasl,
+        int failoverTimeoutMillis) {
+
+    static final int FAILOVER_TIMEOUT_MILLIS = 500;
+    static final int FAILOVER_TIMEOUT_MILLIS_MIN = 100;
 
     /** The defaults of all keys. */
     public static final QuorumPortsConfig DEFAULT =
             new QuorumPortsConfig(false, 3, 5000, -1, false, Optional.empty(), Optional.empty());
+
+    /** With the default failover timeout. */
+    public QuorumPortsConfig(
+            boolean listenOnAll,
+            int bindRetries,
+            int connectTimeoutMillis,
+            int handshakeTimeoutMillis,
+            boolean multiAddress,
+            Optional<QuorumTlsOptions> tls,
+            Optional<QuorumSaslOptions> sasl) {
+        this(
+                listenOnAll,
+                bindRetries,
+                connectTimeoutMillis,
+                handshakeTimeoutMillis,
+                multiAddress,
+                tls,
+                sasl,
+                FAILOVER_TIMEOUT_MILLIS);
+    }
 }

@@ -140,7 +140,8 @@ public final class EnsembleMember {
                         config.sessions().tickMillis(),
                         member.initLimit(),
                         member.syncLimit(),
-                        ELECTION_WAIT_MILLIS),
+                        ELECTION_WAIT_MILLIS,
+                        member.ports().failoverTimeoutMillis()),
                 new ZabOptions.Sync(
                         member.windowTxns(),
                         WINDOW_BYTES_MAX,

@@ -33,6 +33,8 @@ public final class EnsembleStats {
     private volatile long servingSince;
     private final LongAdder lostLearners = new LongAdder();
     private final CountSinceReset lostLearnerCount = new CountSinceReset(lostLearners::sum);
+    private final LongAdder diskHandovers = new LongAdder();
+    private final CountSinceReset diskHandoverCount = new CountSinceReset(diskHandovers::sum);
     private final LongAdder lookings = new LongAdder();
     private final CountSinceReset lookingCount = new CountSinceReset(lookings::sum);
     private final CountByRole commits = new CountByRole();
@@ -131,6 +133,11 @@ public final class EnsembleStats {
         lostLearners.increment();
     }
 
+    /** A leader stepped down because of its disk. */
+    void diskTooSlow() {
+        diskHandovers.increment();
+    }
+
     /** Records the size of a proposal. */
     void proposed(int bytes) {
         Sizes known = proposals;
@@ -168,6 +175,7 @@ public final class EnsembleStats {
         all.add(new Metric.Count("learner_proposal_received_count", logged.asLearner()));
         all.add(new Metric.Count("looking_count", lookingCount.get()));
         all.add(new Metric.Count("lost_learner_count", lostLearnerCount.get()));
+        all.add(new Metric.Count("slow_disk_handover_count", diskHandoverCount.get()));
         all.add(Metric.Summary.of("election_time", elections));
         all.add(Metric.Summary.of("unavailable_time", unavailable));
         all.add(Metric.Summary.of("leader_unavailable_time", leaderUnavailable));
@@ -183,6 +191,7 @@ public final class EnsembleStats {
         logged.reset();
         lookingCount.reset();
         lostLearnerCount.reset();
+        diskHandoverCount.reset();
         for (Distribution stats :
                 List.of(elections, unavailable, leaderUnavailable, followerSyncs, observerSyncs)) {
             stats.requestReset();

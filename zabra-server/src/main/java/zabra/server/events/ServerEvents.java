@@ -233,6 +233,25 @@ public final class ServerEvents implements PeerEvents {
     }
 
     @Override
+    public void clientsDisconnected(String why) {
+        LOG.info("Disconnecting the clients that waited for a leader: {}", why);
+    }
+
+    @Override
+    public void failoverTimeoutRaised(long millis) {
+        LOG.info(
+                "A leader was silent for a while, so this server now waits {} ms before it suspects"
+                        + " one. Look for long pauses, a throttled CPU or a slow network",
+                millis);
+    }
+
+    @Override
+    public void diskTooSlow(String why) {
+        ensemble.diskTooSlow();
+        LOG.warn("Another server leads from now on, because {}. Check this disk", why);
+    }
+
+    @Override
     public void voted(long sid, boolean hasData) {
         quorum.voted(sid, hasData);
     }

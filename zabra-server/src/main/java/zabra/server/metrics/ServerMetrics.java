@@ -327,6 +327,8 @@ final class ServerMetrics {
     /** A standalone server reports these too, because monitors ask in any mode. */
     private void ensembleTo(List<Metric> all) {
         all.addAll(events.ensemble().metrics());
+        long timeout = member.isPresent() ? peer.replica().member().failoverTimeoutMillis() : 0;
+        all.add(new Metric.Gauge("failover_timeout_ms", timeout));
         Distribution acknowledged =
                 member.isPresent() ? peer.replica().stats().commits() : new Distribution();
         all.add(Metric.Percentiles.ofMicros("quorum_ack_latency", acknowledged));

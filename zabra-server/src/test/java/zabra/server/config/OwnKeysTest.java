@@ -85,6 +85,25 @@ final class OwnKeysTest {
     }
 
     @Test
+    void refusesAFailoverTimeoutThatLooksLikeSeconds() {
+        String name = "member.name=zabra-0";
+        assertThat(reading(THREE).set(name).set("failover.timeoutMs=2").problems())
+                .singleElement()
+                .asString()
+                .contains("milliseconds");
+        assertThat(
+                        reading(THREE)
+                                .set(name)
+                                .set("failover.timeoutMs=0")
+                                .config()
+                                .ensemble()
+                                .orElseThrow()
+                                .ports()
+                                .failoverTimeoutMillis())
+                .isZero();
+    }
+
+    @Test
     void whoWaitsBeforeItStopsMustBeAbleToAskTheOthers() {
         String wait = "member.stopWaitSeconds=600";
         String name = "member.name=zabra-0";

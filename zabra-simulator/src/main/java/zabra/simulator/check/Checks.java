@@ -39,8 +39,10 @@ public final class Checks {
     /**
      * @param membership the first of the ensemble; null for a server alone
      * @param servers all servers, also those that may only join later
+     * @param leases whether the servers use the fast failover. ZooKeeper's timing does not tell
+     *     clients in time
      */
-    public Checks(Membership membership, Collection<String> servers) {
+    public Checks(Membership membership, Collection<String> servers, boolean leases) {
         ensemble = membership != null;
         history = new History(all);
         all.add(history.model());
@@ -66,6 +68,9 @@ public final class Checks {
             all.add(new OneLeaderPerEpoch());
             all.add(new LeadersHoldHistory(history, electorate, ledgers));
             all.add(new OrderedCommits());
+        }
+        if (ensemble && leases) {
+            all.add(new DisconnectedBeforeExpiry());
         }
     }
 

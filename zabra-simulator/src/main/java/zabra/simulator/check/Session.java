@@ -2,6 +2,7 @@ package zabra.simulator.check;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** A session as its client sees it. */
 public final class Session {
@@ -20,16 +21,26 @@ public final class Session {
 
     private final String client;
     private final long id;
+    private final Predicate<Session> seemsConnected;
     private boolean readOnly;
     private final Map<Watch, Long> watches = new LinkedHashMap<>();
 
-    public Session(String client, long id) {
+    /**
+     * @param seemsConnected see {@link #seemsConnected}
+     */
+    public Session(String client, long id, Predicate<Session> seemsConnected) {
+        this.seemsConnected = seemsConnected;
         this.client = client;
         this.id = id;
     }
 
     public String client() {
         return client;
+    }
+
+    /** Whether its client believes that it is connected, over a network that has not delayed it. */
+    boolean seemsConnected() {
+        return seemsConnected.test(this);
     }
 
     public long id() {

@@ -118,6 +118,24 @@ public final class SimulatedClient {
         return connected;
     }
 
+    private boolean seemsConnected(Session asked) {
+        return connected
+                && asked == session
+                && !timesOutWithin(network.delayMaxMicros())
+                && !network.wasCut(name, socket.remoteHost(), 2_000L * grantedMillis);
+    }
+
+    /** Whether the client gives up its connection within that time, unless it hears something. */
+    private boolean timesOutWithin(long moreMicros) {
+        return time.nowMicros() + moreMicros - heardMicros >= grantedMillis * 2000L / 3;
+    }
+
+    private void giveUp() {
+        trace.line(name, "hears nothing");
+        leave();
+        redial();
+    }
+
     public void start() {
         life.after(dice.between(0L, 1_000_000L), this::dial);
         life.after(thinkMicrosMax, this::think);
@@ -205,10 +223,8 @@ public final class SimulatedClient {
                     if (socket != watched) {
                         return;
                     }
-                    if (time.nowMicros() - heardMicros >= grantedMillis * 2000L / 3) {
-                        trace.line(name, "hears nothing");
-                        leave();
-                        redial();
+                    if (timesOutWithin(0)) {
+                        giveUp();
                         return;
                     }
                     if (connected) {
@@ -262,7 +278,9 @@ public final class SimulatedClient {
 
         @Override
         public void bytes(byte[] bytes) {
-            if (socket == mine) {
+            if (socket == mine && timesOutWithin(0)) {
+                giveUp();
+            } else if (socket == mine) {
                 heardMicros = time.nowMicros();
                 for (JuteReader frame : frames.take(bytes)) {
                     if (socket == mine) {
@@ -299,7 +317,7 @@ public final class SimulatedClient {
             return;
         }
         if (session == null) {
-            session = new Session(name, response.sessionId());
+            session = new Session(name, response.sessionId(), this::seemsConnected);
             password = response.password();
             xid = 0;
         } else if (session.id() != response.sessionId()) {

@@ -6,6 +6,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import zabra.peer.replica.ZabAdapter;
 import zabra.simulator.check.Checks;
 import zabra.simulator.check.Violation;
 import zabra.simulator.world.Dice;
@@ -44,6 +45,8 @@ public final class Machine {
     private FusedDisk fuse;
     private ServerProcess server;
     private long slowUntilMicros;
+    private long hangsUntilMicros;
+    private boolean calm;
     private boolean stopping;
 
     public Machine(
@@ -117,6 +120,11 @@ public final class Machine {
         return isUp() && server != null && server.isServing();
     }
 
+    /** Whether it leads an established epoch of an ensemble. */
+    public boolean isLeading() {
+        return place.membership() != null && isServing() && member().view().leader() == sid();
+    }
+
     /** The number in an epoch file, as it stands on the disk itself; -1 where there is none. */
     long epochOnDisk(String file) {
         try {
@@ -138,7 +146,7 @@ public final class Machine {
         stopping = false;
         life = new Incarnation(time, name + "#" + ++incarnations, name, this::failed);
         trace.line(life.name(), "starts");
-        if (dice.oneIn(5)) {
+        if (dice.oneIn(5) && !calm) {
             network.moved(name, dice.between(100_000L, 15_000_000L));
         }
         fuse = new FusedDisk(disk);
@@ -245,6 +253,27 @@ public final class Machine {
         slowUntilMicros = time.nowMicros() + micros;
     }
 
+    /** No sync ends for a while. */
+    public void hangDisk(long micros) {
+        trace.line(name, "has a disk that hangs for " + micros + " µs");
+        hangsUntilMicros = time.nowMicros() + micros;
+    }
+
+    /** From now on its name is always right, and no sync takes unusually long. */
+    public void calm() {
+        calm = true;
+        network.moved(name, 0);
+    }
+
+    /** The part of the running server that belongs to the ensemble. */
+    public ZabAdapter member() {
+        return server.member();
+    }
+
+    public long sid() {
+        return place.sid();
+    }
+
     /** Nothing hinders the machine any more; where a server was about to stop, it has. */
     public void heal() {
         if (stopping) {
@@ -252,6 +281,7 @@ public final class Machine {
         }
         disk.heal();
         slowUntilMicros = 0;
+        hangsUntilMicros = 0;
         if (isUp()) {
             fuse.defuse();
             life.goOn();
@@ -261,7 +291,9 @@ public final class Machine {
     long syncMicros() {
         long most = options.syncMicrosMax();
         boolean slow = time.nowMicros() < slowUntilMicros;
-        return dice.between(20L, slow ? most * 200 : dice.oneIn(200) ? most * 100 : most);
+        return Math.max(0, hangsUntilMicros - time.nowMicros())
+                + dice.between(
+                        20L, slow ? most * 200 : dice.oneIn(200) && !calm ? most * 100 : most);
     }
 
     void diskFailed(String what, IOException cause) {

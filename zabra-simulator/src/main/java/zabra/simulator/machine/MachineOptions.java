@@ -1,5 +1,6 @@
 package zabra.simulator.machine;
 
+import java.util.List;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.zab.ZabOptions;
@@ -25,6 +26,7 @@ import zabra.storage.TxnLogOptions;
  * @param clients how members treat clients
  * @param lastCounter of an epoch: small in some, so that leaders change to the next
  * @param isShortOfMemory whether writes often wait at the leader, and replies for their sockets
+ * @param failoverMillis silence after which a leader is replaced; 0 for syncLimit
  */
 public record MachineOptions(
         int tickMillis,
@@ -36,7 +38,8 @@ public record MachineOptions(
         long windowBytes,
         MemberOptions clients,
         long lastCounter,
-        boolean isShortOfMemory) {
+        boolean isShortOfMemory,
+        int failoverMillis) {
 
     /** Ticks for discovery and synchronization, each. */
     private static final int INIT_LIMIT = 10;
@@ -71,7 +74,7 @@ public record MachineOptions(
                     sid,
                     current,
                     new ZabOptions.Reconfig(changes, 2, false),
-                    zab.timing(),
+                    zab.withFailover(options.failoverMillis).timing(),
                     new ZabOptions.Sync(
                             options.windowTxns,
                             options.windowBytes,
@@ -96,7 +99,8 @@ public record MachineOptions(
                 dice.oneIn(2) ? 8L << 20 : dice.between(0L, 10_000L),
                 new MemberOptions(dice.oneIn(4), !dice.oneIn(4), dice.oneIn(2)),
                 dice.oneIn(5) ? dice.between(20L, 2_000L) : ZabOptions.COUNTER_MAX,
-                dice.named("memory").oneIn(3));
+                dice.named("memory").oneIn(3),
+                dice.named("failover").pick(List.of(0, 300, 500, 500, 1000)));
     }
 
     /** After which questions on an election connection had no answer for too long. */

@@ -24,6 +24,7 @@ import zabra.peer.port.PeerEvents;
 import zabra.peer.port.PeerPorts;
 import zabra.peer.replica.Replica;
 import zabra.peer.replica.ReplicaHost;
+import zabra.peer.replica.ZabAdapter;
 import zabra.protocol.quorum.QuorumMessage.Proposal;
 import zabra.simulator.check.Checks;
 import zabra.simulator.check.Violation;
@@ -246,6 +247,11 @@ final class ServerProcess {
         return tree;
     }
 
+    /** Only in an ensemble. */
+    ZabAdapter member() {
+        return peer.replica().member();
+    }
+
     /** Whether clients are served. */
     boolean isServing() {
         return alone || peer.view().serving();
@@ -294,6 +300,16 @@ final class ServerProcess {
             @Override
             public void leaderRefused(long leader, String why) {
                 took(RareBranch.LEADER_REFUSED);
+            }
+
+            @Override
+            public void diskTooSlow(String why) {
+                took(RareBranch.DISK_TOO_SLOW);
+            }
+
+            @Override
+            public void clientsDisconnected(String why) {
+                machine.trace("disconnects its clients: " + why);
             }
 
             @Override

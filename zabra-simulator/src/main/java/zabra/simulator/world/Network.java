@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Connections between hosts, as TCP gives them: each direction in order, with a delay; nothing is
@@ -45,6 +46,7 @@ public final class Network {
     private final long mostMicros;
     private final Map<String, Listening> listeners = new TreeMap<>();
     private final Set<String> cut = new TreeSet<>();
+    private final Map<String, Long> mendedMicros = new TreeMap<>();
 
     /** Until when the names of hosts lead to addresses that they no longer have. */
     private final Map<String, Long> staleUntilMicros = new TreeMap<>();
@@ -65,7 +67,12 @@ public final class Network {
     }
 
     long delay() {
-        return dice.between(leastMicros, dice.oneIn(100) ? mostMicros * 10 : mostMicros);
+        return dice.between(leastMicros, dice.oneIn(100) ? delayMaxMicros() : mostMicros);
+    }
+
+    /** The longest delay of a packet on a path that is not cut. */
+    public long delayMaxMicros() {
+        return mostMicros * 10;
     }
 
     /** {@code owner} takes connections at {@code address} as long as it lives. */
@@ -175,6 +182,7 @@ public final class Network {
 
     public void mend(String from, String to) {
         if (cut.remove(from + ">" + to)) {
+            mendedMicros.put(from + ">" + to, time.nowMicros());
             trace.line("network", "mended " + from + ">" + to);
             pump();
         }
@@ -182,6 +190,7 @@ public final class Network {
 
     /** All paths are whole. */
     public void mendAll() {
+        cut.forEach(path -> mendedMicros.put(path, time.nowMicros()));
         cut.clear();
         trace.line("network", "whole");
         pump();
@@ -195,6 +204,15 @@ public final class Network {
 
     public boolean isCut(String from, String to) {
         return cut.contains(from + ">" + to);
+    }
+
+    /** Whether either direction between two hosts was cut within that time. */
+    public boolean wasCut(String one, String other, long withinMicros) {
+        return Stream.of(one + ">" + other, other + ">" + one)
+                .anyMatch(path ->
+                        cut.contains(path)
+                                || mendedMicros.getOrDefault(path, Long.MIN_VALUE)
+                                        > time.nowMicros() - withinMicros);
     }
 
     /** The open ends of all connections, oldest first. */

@@ -1,6 +1,5 @@
 package zabra.simulator.world;
 
-import java.util.Comparator;
 import java.util.PriorityQueue;
 
 /**
@@ -8,12 +7,17 @@ import java.util.PriorityQueue;
  * two things at one moment the one that was asked for first. Nothing else decides an order.
  */
 public final class VirtualTime {
-    private static final Comparator<Event> ORDER =
-            Comparator.comparingLong(Event::atMicros).thenComparingLong(Event::order);
 
-    private record Event(long atMicros, long order, Runnable action) {}
+    private record Event(long atMicros, long order, Runnable action) implements Comparable<Event> {
+        @Override
+        public int compareTo(Event other) {
+            return atMicros == other.atMicros
+                    ? Long.compare(order, other.order)
+                    : Long.compare(atMicros, other.atMicros);
+        }
+    }
 
-    private final PriorityQueue<Event> queue = new PriorityQueue<>(ORDER);
+    private final PriorityQueue<Event> queue = new PriorityQueue<>();
     private long nowMicros;
     private long asked;
     private long steps;

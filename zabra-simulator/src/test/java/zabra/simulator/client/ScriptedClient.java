@@ -9,16 +9,16 @@ import zabra.simulator.world.World;
 
 /** A simulated client of one server that sends the requests of a test instead of random ones. */
 public final class ScriptedClient {
-    private static final int TIMEOUT_MILLIS = 40_000;
 
     private final SimulatedClient client;
     private final Script script;
 
-    public ScriptedClient(String name, World world, Checks checks, String server) {
+    public ScriptedClient(
+            String name, World world, Checks checks, String server, int timeoutMillis) {
         List<String> servers = List.of(server + ":client");
         client =
                 new SimulatedClient(
-                        name, world, checks, servers, TIMEOUT_MILLIS, 0, true, List.of());
+                        name, world, checks, servers, timeoutMillis, 0, true, List.of());
         script = new Script(name, world.dice().named(name), List.of());
         client.dial();
     }

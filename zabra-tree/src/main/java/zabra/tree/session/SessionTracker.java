@@ -74,6 +74,12 @@ public final class SessionTracker implements SessionCheck {
         /** Whether it was touched at {@code millis} (monotonic) or later. Any thread. */
         boolean isHeardSince(long millis);
 
+        /** Whether it was touched since the last call. */
+        boolean takeTouch();
+
+        /** It is in the report that has just come from that server. */
+        void reportedBy(SessionReporter server);
+
         /** Whether it was handed out as expired or is being closed. Any thread. */
         boolean isClosing();
 
@@ -135,8 +141,8 @@ public final class SessionTracker implements SessionCheck {
     }
 
     /**
-     * It is not known where the session is attached. The first connection that uses it may do so.
-     * When it is attached next, all others are excluded.
+     * It is not known where the session is attached. The first connection that uses it becomes its
+     * owner.
      */
     public void disown(long sessionId) {
         TrackedSession session = sessions.get(sessionId);
@@ -168,9 +174,7 @@ public final class SessionTracker implements SessionCheck {
         if (session == null || session.isClosing()) {
             return ErrorCode.SESSIONEXPIRED;
         }
-        return session.owner() == null || session.owner() == attachment
-                ? ErrorCode.OK
-                : ErrorCode.SESSIONMOVED;
+        return session.claim(attachment) == attachment ? ErrorCode.OK : ErrorCode.SESSIONMOVED;
     }
 
     @Override
@@ -202,6 +206,9 @@ public final class SessionTracker implements SessionCheck {
         while (head != null) {
             unschedule(head);
             if (!head.isClosing()) {
+                if (dueTick(head) <= emptyTick) {
+                    head.allowForLostReports();
+                }
                 if (dueTick(head) > emptyTick) {
                     schedule(head);
                 } else {

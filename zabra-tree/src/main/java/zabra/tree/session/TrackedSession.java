@@ -27,7 +27,15 @@ final class TrackedSession implements SessionTracker.Session {
 
     private volatile boolean closing;
     private Object attachment;
+
+    /** The connection attached last, kept after its end. */
     private Object owner;
+
+    /** The server that reported it last; null for none. */
+    private SessionReporter reporter;
+
+    /** Not derived from {@link #heardMillis}, which may be ahead of the clock after a stall. */
+    private volatile boolean touched = true;
 
     /** Replica thread only, as the two links. */
     int bucket = IN_NO_BUCKET;
@@ -54,6 +62,10 @@ final class TrackedSession implements SessionTracker.Session {
 
     @Override
     public void touch(long nowMillis) {
+        if (!touched) {
+            touched = true;
+        }
+
         // A stall not yet noticed by the clock makes this too late: it lengthens a life.
         long now = clock.toHearing(nowMillis);
         long heard = heardMillis();
@@ -65,6 +77,40 @@ final class TrackedSession implements SessionTracker.Session {
     @Override
     public boolean isHeardSince(long millis) {
         return heardMillis() >= clock.toHearing(millis);
+    }
+
+    @Override
+    public boolean takeTouch() {
+        boolean was = touched;
+        if (was) {
+            touched = false;
+        }
+        return was;
+    }
+
+    @Override
+    public void reportedBy(SessionReporter server) {
+        reporter = server;
+        touch(server.reportedMillis());
+    }
+
+    /**
+     * A server whose reports have stopped may have answered the client after its last one. The
+     * timeout then starts at that report, unless the client had been silent for long.
+     */
+    void allowForLostReports() {
+        if (reporter != null && isHeardSince(reporter.reportedMillis() - timeoutMillis * 2L / 3)) {
+            touch(reporter.reportedMillis());
+        }
+        reporter = null;
+    }
+
+    /** Makes that connection the owner, if none is known. Returns the owner. */
+    Object claim(Object connection) {
+        if (owner == null) {
+            owner = connection;
+        }
+        return owner;
     }
 
     /** In hearing time. */
@@ -91,15 +137,11 @@ final class TrackedSession implements SessionTracker.Session {
         return attachment;
     }
 
-    /** The connection attached last, kept after its end. */
-    Object owner() {
-        return owner;
-    }
-
     void attach(Object connection, int negotiatedMillis) {
         attachment = connection;
         owner = connection;
         timeoutMillis = negotiatedMillis;
+        reporter = connection instanceof SessionReporter server ? server : null;
     }
 
     void detach() {

@@ -323,4 +323,32 @@ class SessionTrackerTest {
         }
         assertThat(tracker.count()).isEqualTo(model.size());
     }
+
+    @Test
+    void reportsEveryTouchAfterAStall() {
+        SessionTracker stalled = new SessionTracker(100);
+        SessionTracker.Session session = stalled.add(1, 1_000, 0);
+        session.touch(60_000);
+        stalled.expire(60_000, _ -> {});
+        assertThat(session.takeTouch()).isTrue();
+        assertThat(session.takeTouch()).isFalse();
+        session.touch(60_100);
+        assertThat(session.takeTouch()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"300, 1400", "1000, 1100"})
+    void countsFromTheLastReportOfAServerThatFellSilent(long lastReport, long expiry) {
+        SessionTracker leader = new SessionTracker(100);
+        SessionReporter learner = new SessionReporter();
+        SessionTracker.Session session = leader.add(1, 1_000, 0);
+        session.reportedBy(learner);
+        long now = 0;
+        while (!session.isClosing()) {
+            now += 100;
+            learner.reported(Math.min(now, lastReport));
+            leader.expire(now, _ -> {});
+        }
+        assertThat(now).isEqualTo(expiry);
+    }
 }

@@ -1,0 +1,129 @@
+package zabra.consensus.zab;
+
+/**
+ * What a member remembers about the fast failover from one leader to the next: whether it is on,
+ * the lease, and how long a leader may be silent.
+ *
+ * <p>The timeout grows to twice the longest silence after which a leader was heard again. It
+ * shrinks slowly.
+ */
+final class Failover {
+    /** A silence of more than this many configured timeouts was a real failure. */
+    private static final int FALSE_ALARM_TIMEOUTS = 4;
+
+    private static final long HALF_LIFE_MILLIS = 10 * 60_000;
+
+    /** A time before every reading of the clock. */
+    private static final long LONG_AGO = Long.MIN_VALUE / 2;
+
+    private final PhaseContext member;
+    private final ZabOptions.Timing timing;
+    private int intervalMillis;
+    private int startTimeouts;
+    private long confirmedMillis = LONG_AGO;
+    private long raisedMillis;
+    private long raisedAt;
+    private long deposed = -1;
+    private long deposedHeardAt;
+
+    Failover(PhaseContext member) {
+        this.member = member;
+        timing = member.options().timing();
+    }
+
+    /** Whether this server's configuration allows it. */
+    boolean isEnabled() {
+        return timing.failoverMillis() > 0;
+    }
+
+    /** Whether the last leader and all its learners used it. */
+    boolean isOn() {
+        return intervalMillis > 0;
+    }
+
+    /** The time between that leader's pings; 0 if the fast failover is off. */
+    int intervalMillis() {
+        return intervalMillis;
+    }
+
+    void setInterval(int millis) {
+        intervalMillis = millis;
+        startTimeouts = 0;
+        publish();
+    }
+
+    /**
+     * The timeout while an epoch begins. It doubles after each attempt, because all disks may be
+     * slow, or the leader may answer no queries.
+     */
+    long startTimeoutMillis() {
+        return timeoutMillis() << startTimeouts;
+    }
+
+    void startTimedOut() {
+        startTimeouts = Math.min(startTimeouts + 1, Short.SIZE);
+    }
+
+    /** See {@link EnsembleEffects#leaseRenewed}. */
+    void confirm(long millis) {
+        if (millis > confirmedMillis) {
+            confirmedMillis = millis;
+            publish();
+        }
+    }
+
+    long confirmedMillis() {
+        return confirmedMillis;
+    }
+
+    private void publish() {
+        member.effects().leaseRenewed(isOn() ? confirmedMillis : EnsembleEffects.NO_LEASE_NEEDED);
+    }
+
+    /** How long a leader may be silent now. */
+    long timeoutMillis() {
+        long halvings = Math.clamp((member.now() - raisedAt) / HALF_LIFE_MILLIS, 0, Long.SIZE - 1);
+        return Math.max(configuredMillis(), raisedMillis >> halvings);
+    }
+
+    /** The leader may be configured with a longer timeout than this server. */
+    private long configuredMillis() {
+        return Math.max(
+                timing.failoverMillis(),
+                (long) intervalMillis * ZabOptions.Timing.HEARTBEATS_PER_TIMEOUT);
+    }
+
+    /** The leader was heard again after this much silence. */
+    void silenceEnded(long millis) {
+        if (millis <= FALSE_ALARM_TIMEOUTS * configuredMillis()) {
+            raise(2 * millis);
+        }
+    }
+
+    void raise(long wantedMillis) {
+        long millis = Math.min(wantedMillis, timing.syncMillis());
+        if (millis > timeoutMillis()) {
+            raisedMillis = millis;
+            raisedAt = member.now();
+            member.effects().failoverTimeoutRaised(millis);
+        }
+    }
+
+    /**
+     * This server leaves a leader that it last heard at that {@linkplain Pace#running running
+     * time}.
+     */
+    void depose(long leader, long heardAt) {
+        deposed = leader;
+        deposedHeardAt = heardAt;
+        member.voting().election().markSilent(leader);
+    }
+
+    /** A vote came from that server. */
+    void voted(long from) {
+        if (from == deposed) {
+            deposed = -1;
+            silenceEnded(member.pace().running() - deposedHeardAt);
+        }
+    }
+}

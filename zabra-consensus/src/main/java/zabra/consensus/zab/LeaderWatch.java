@@ -1,0 +1,162 @@
+package zabra.consensus.zab;
+
+import java.util.ArrayDeque;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import zabra.protocol.quorum.Notification;
+import zabra.protocol.quorum.PeerState;
+import zabra.protocol.quorum.QuorumMessage.Heartbeats;
+import zabra.protocol.quorum.QuorumMessage.Lease;
+
+/**
+ * Finds out whether the leader of a serving learner is gone. A learner that suspects its leader
+ * keeps following it, and queries the voters. It leaves only if a quorum has lost that leader, too.
+ * So one bad link causes no election.
+ */
+final class LeaderWatch {
+    /** A leader that sends, but does not hear a quorum, gets this many timeouts. */
+    private static final int UNCONFIRMED_TIMEOUTS = 4;
+
+    /** What another voter has said counts for this many heartbeats. */
+    private static final int REPORT_HEARTBEATS = 3;
+
+    private final PhaseContext member;
+    private final Failover failover;
+    private final Pace pace;
+    private final long leader;
+    private final long epoch;
+
+    /** When this server sent the ping replies that the leader has not answered with a lease. */
+    private final ArrayDeque<Long> replies = new ArrayDeque<>();
+
+    /** When each voter last said that it has lost this leader. */
+    private final Map<Long, Long> reports = new TreeMap<>();
+
+    private boolean expectsLeases;
+    private long nextQuery = Long.MIN_VALUE;
+
+    // In running time, so that this server's own pauses do not count.
+    private final long startedAt;
+    private long heardAt;
+    private long confirmedAt;
+
+    LeaderWatch(PhaseContext member, long leader, long epoch) {
+        this.member = member;
+        this.leader = leader;
+        this.epoch = epoch;
+        failover = member.failover();
+        pace = member.pace();
+        startedAt = pace.running();
+    }
+
+    /**
+     * @param announced null if the leader does not support the fast failover
+     */
+    void configure(Heartbeats announced) {
+        expectsLeases = announced != null;
+        heardAt = pace.running();
+        confirmed();
+        failover.setInterval(expectsLeases ? announced.intervalMillis() : 0);
+    }
+
+    /** The leader has sent something. */
+    void heard() {
+        long silence = pace.running() - heardAt;
+        heardAt += silence;
+        if (failover.isOn() && silence > failover.intervalMillis()) {
+            failover.silenceEnded(silence);
+        }
+    }
+
+    /** The leader has shown that it hears a quorum. */
+    void confirmed() {
+        confirmedAt = pace.running();
+    }
+
+    void replied() {
+        if (expectsLeases) {
+            replies.add(member.now());
+        }
+    }
+
+    void leased(Lease lease) throws Breach {
+        Long repliedAt = replies.poll();
+        if (repliedAt == null) {
+            throw Breach.unexpected(lease, LearningStage.SERVING);
+        }
+        failover.confirm(repliedAt - lease.ageMillis());
+        if (lease.ageMillis() < 2 * failover.timeoutMillis()) {
+            confirmed();
+        }
+    }
+
+    void voted(long from, Notification vote) {
+        boolean lost =
+                vote.query()
+                        || vote.state() == PeerState.LOOKING
+                        || vote.leader() != leader
+                        || vote.peerEpoch() > epoch;
+        if (lost && member.roster().isVoter(from)) {
+            reports.put(from, member.now());
+        }
+    }
+
+    /** Queries the voters if that is due, and ends the calling phase if the leader is gone. */
+    void check() {
+        if (!failover.isOn() || suspectedAt() > member.now()) {
+            return;
+        }
+        if (quorumAgrees()) {
+            depose();
+        } else if (nextQuery <= member.now()) {
+            nextQuery = member.now() + failover.intervalMillis();
+            member.voting().election().query();
+        }
+    }
+
+    private boolean quorumAgrees() {
+        long oldest = member.now() - (long) REPORT_HEARTBEATS * failover.intervalMillis();
+        reports.values().removeIf(at -> at < oldest);
+        Set<Long> agreeing = new TreeSet<>(reports.keySet());
+        if (member.roster().votes()) {
+            agreeing.add(member.options().sid());
+        }
+        return member.roster().quorums().containsQuorum(agreeing);
+    }
+
+    private void depose() {
+        long timeout = failover.timeoutMillis();
+        boolean silent = pace.running() - heardAt >= timeout;
+        long since = silent ? heardAt : confirmedAt;
+        if (since - startedAt < 2 * timeout) {
+            // The cause may be a slow request that is submitted again to each new leader.
+            failover.raise(2 * timeout);
+        }
+        failover.depose(leader, since);
+        member.look(
+                "leader "
+                        + leader
+                        + (silent ? " was silent for " : " has heard no quorum for ")
+                        + (pace.running() - since)
+                        + " ms, and a quorum agrees that it is gone");
+    }
+
+    private long suspectedAt() {
+        long timeout = failover.timeoutMillis();
+        return pace.whenRunning(
+                Math.min(heardAt + timeout, confirmedAt + UNCONFIRMED_TIMEOUTS * timeout));
+    }
+
+    /**
+     * A pause shows only as a late timer, so the timer is short. A punctual ping comes before it.
+     */
+    long nextMillis() {
+        return failover.isOn()
+                ? Math.min(
+                        member.now() + failover.intervalMillis() * 3L / 2,
+                        Math.max(suspectedAt(), nextQuery))
+                : Learners.NEVER;
+    }
+}

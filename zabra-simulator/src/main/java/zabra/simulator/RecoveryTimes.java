@@ -1,0 +1,152 @@
+package zabra.simulator;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongConsumer;
+import zabra.consensus.quorum.Quorums;
+import zabra.peer.ensemble.MemberView;
+import zabra.simulator.check.Violation;
+import zabra.simulator.machine.Machine;
+import zabra.simulator.machine.MachineOptions;
+import zabra.simulator.world.Dice;
+import zabra.simulator.world.World;
+
+/**
+ * Checks how soon servers serve after one fault, with ordinary disks and networks. The time is
+ * simulated.
+ */
+final class RecoveryTimes {
+    /** The longest start of a simulated server. */
+    private static final long START_MILLIS = 300;
+
+    /** For an election and a synchronization. */
+    private static final long JOIN_MILLIS = 1_000;
+
+    /** A server that some voters cannot reach may be elected a few times before it withdraws. */
+    private static final int PARTITION_TICKS = 60;
+
+    /** Longer than syncLimit and initLimit. */
+    private static final int STABLE_TICKS = 12;
+
+    private static final long STEP_MILLIS = 20;
+
+    private final World world;
+    private final Dice dice;
+    private final List<Machine> machines;
+    private final MachineOptions options;
+    private final LongConsumer run;
+
+    /**
+     * @param run lets that many milliseconds pass
+     */
+    RecoveryTimes(World world, List<Machine> machines, MachineOptions options, LongConsumer run) {
+        this.world = world;
+        this.dice = world.dice().named("recovery");
+        this.machines = machines;
+        this.options = options;
+        this.run = run;
+    }
+
+    /** All machines have just been started. They all run again when this returns. */
+    void check() {
+        await(
+                "every server serves soon after a start",
+                START_MILLIS + JOIN_MILLIS,
+                () -> serveTogether(machines));
+        Machine leader = machines.stream().filter(Machine::isLeading).findFirst().orElseThrow();
+        Quorums quorums = leader.member().zab().memberships().quorums();
+        if (dice.oneIn(3)) {
+            partition(quorums);
+        } else {
+            silence(leader, quorums);
+        }
+    }
+
+    private void silence(Machine leader, Quorums quorums) {
+        List<Machine> others = without(machines, leader);
+        if (!isQuorum(others, quorums)) {
+            return;
+        }
+        long timeout =
+                others.stream()
+                        .mapToLong(each -> each.member().failoverTimeoutMillis())
+                        .max()
+                        .orElseThrow();
+        leader.pause(60_000_000L);
+        await(
+                "a silent leader is replaced soon",
+                timeout + JOIN_MILLIS,
+                () -> serveTogether(others) && others.stream().anyMatch(Machine::isLeading));
+        leader.heal();
+        await("a server that returns serves soon", JOIN_MILLIS, () -> serveTogether(machines));
+    }
+
+    /** Cuts random directions of all links except those within one quorum. */
+    private void partition(Quorums quorums) {
+        List<Machine> quorum = someQuorum(quorums);
+        for (Machine from : machines) {
+            for (Machine to : without(machines, from)) {
+                if (!(quorum.contains(from) && quorum.contains(to)) && dice.oneIn(3)) {
+                    world.network().cut(from.name(), to.name());
+                }
+            }
+        }
+        await(
+                "a quorum that can talk gets a stable leader",
+                (long) PARTITION_TICKS * options.tickMillis(),
+                this::leaderStays);
+        world.network().mendAll();
+    }
+
+    private List<Machine> someQuorum(Quorums quorums) {
+        List<Machine> quorum = machines;
+        for (int i = 0; i < machines.size(); i++) {
+            List<Machine> smaller = without(quorum, dice.pick(quorum));
+            quorum = isQuorum(smaller, quorums) ? smaller : quorum;
+        }
+        return quorum;
+    }
+
+    private boolean leaderStays() {
+        Optional<MemberView> before = leaderView();
+        if (before.isEmpty()) {
+            return false;
+        }
+        run.accept((long) STABLE_TICKS * options.tickMillis());
+        return before.equals(leaderView());
+    }
+
+    private Optional<MemberView> leaderView() {
+        return machines.stream()
+                .filter(Machine::isLeading)
+                .map(each -> each.member().view())
+                .max(Comparator.comparingLong(MemberView::epoch));
+    }
+
+    private static boolean serveTogether(List<Machine> some) {
+        return some.stream().allMatch(Machine::isServing)
+                && some.stream().map(each -> each.member().view().epoch()).distinct().count() == 1;
+    }
+
+    private static List<Machine> without(List<Machine> some, Machine one) {
+        return some.stream().filter(each -> each != one).toList();
+    }
+
+    private static boolean isQuorum(List<Machine> some, Quorums quorums) {
+        return quorums.containsQuorum(new TreeSet<>(some.stream().map(Machine::sid).toList()));
+    }
+
+    private void await(String rule, long millis, BooleanSupplier condition) {
+        world.trace().line("simulation", "checks: " + rule);
+        long deadline = world.time().nowMillis() + millis;
+        while (!condition.getAsBoolean()) {
+            if (world.time().nowMillis() > deadline) {
+                throw new Violation(rule, "not within " + millis + " ms");
+            }
+            run.accept(STEP_MILLIS);
+        }
+    }
+}

@@ -1,0 +1,29 @@
+package zabra.simulator.check;
+
+import java.util.Map;
+import java.util.TreeMap;
+import zabra.protocol.Zxid;
+import zabra.protocol.txn.LoggedTxn;
+import zabra.protocol.txn.Txn;
+
+/** A client knows that it is disconnected before its session expires. Locks rely on this. */
+final class DisconnectedBeforeExpiry implements Check {
+    private final Map<Long, Session> sessions = new TreeMap<>();
+
+    @Override
+    public void heard(Session session, long zxid) {
+        sessions.put(session.id(), session);
+    }
+
+    @Override
+    public void delivered(long zxid, LoggedTxn txn) {
+        if (txn.txn() instanceof Txn.CloseSession && txn.cxid() == 0) {
+            Session session = sessions.remove(txn.sessionId());
+            if (session != null && session.seemsConnected()) {
+                throw new Violation(
+                        "a client is disconnected before its session expires",
+                        session + " expired at " + Zxid.toString(zxid));
+            }
+        }
+    }
+}
