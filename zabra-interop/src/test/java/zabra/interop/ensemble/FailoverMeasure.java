@@ -1,197 +1,153 @@
 package zabra.interop.ensemble;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.EnumMap;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.stream.Collectors;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import zabra.interop.server.Await;
 import zabra.interop.server.ServerKind;
 import zabra.interop.server.ServerOptions;
-import zabra.interop.wire.RawClient;
-import zabra.interop.wire.Request;
 
 /**
- * Measures how long nobody's write is acknowledged when a server of three ends: {@code
- * bench/failover}. Zabra and the reference in turns, {@code -Dinterop.rounds} times; the numbers go
- * to {@code -Dinterop.results}, as JSON.
+ * The measurement of {@code bench/failover}: what clients see when one of three servers fails.
+ * Zabra and the reference run in turns, {@code -Dinterop.rounds} times. {@code -Dinterop.preload}
+ * names the library that delays syncs. The outcomes go to {@code -Dinterop.results} as JSON.
  */
 final class FailoverMeasure {
-    private static final int SESSION_MILLIS = 30_000;
-    private static final int BEFORE = 100;
-    private static final int AFTER = 300;
+    private static final int WRITES_BEFORE = 250;
+    private static final int WRITES_AFTER = 50;
 
     @TempDir Path directory;
 
-    /** What ends, and how. */
-    private enum End {
-        LEADER_KILLED,
-        LEADER_STOPPED,
-        FOLLOWER_KILLED
-    }
+    private final List<String> outcomes = new ArrayList<>();
 
-    /**
-     * @param gapMillis the longest time in which no write at all was acknowledged
-     * @param slowestMillis the longest time in which one of the clients had none
-     * @param failed writes that failed for clients of servers that nothing happened to
-     */
-    private record Outcome(double gapMillis, double slowestMillis, long failed) {}
+    private enum Failure {
+        LEADER_STOPPED(0),
+        LEADER_KILLED(0),
+        LEADER_SILENT(0),
+        LEADER_DISK_HANGS(6),
+        LEADER_DISK_SLOW(8),
+        FOLLOWER_DISK_HANGS(12),
+        FOLLOWER_KILLED(0);
+
+        /** How long to watch at least, because servers react to a disk only after a while. */
+        private final int seconds;
+
+        Failure(int seconds) {
+            this.seconds = seconds;
+        }
+    }
 
     @Test
     void measure() throws Exception {
-        int rounds = Integer.getInteger("interop.rounds", 3);
+        try (Ensemble zabra = start(ServerKind.ZABRA);
+                Ensemble reference = start(ServerKind.REFERENCE)) {
+            for (int round = Integer.getInteger("interop.rounds", 3); round > 0; round--) {
+                for (Failure failure : Failure.values()) {
+                    measure(zabra, failure);
+                    measure(reference, failure);
+                }
+                Files.writeString(
+                        Path.of(System.getProperty("interop.results")),
+                        "[\n" + String.join(",\n", outcomes) + "\n]\n");
+            }
+        }
+    }
+
+    private Ensemble start(ServerKind kind) {
         ServerOptions options =
                 ServerOptions.defaults()
                         .with("tickTime", "2000")
                         .with("initLimit", "10")
                         .with("syncLimit", "5");
-        Map<ServerKind, Map<End, List<Outcome>>> all = new EnumMap<>(ServerKind.class);
-        try (Ensemble zabra = start(ServerKind.ZABRA, options);
-                Ensemble reference = start(ServerKind.REFERENCE, options)) {
-            for (int round = 0; round < rounds; round++) {
-                for (End end : End.values()) {
-                    for (Ensemble ensemble : List.of(zabra, reference)) {
-                        ServerKind kind = ensemble.member(1).kind();
-                        Outcome outcome = measure(ensemble, end);
-                        System.out.println(kind + " " + end + " " + outcome);
-                        all.computeIfAbsent(kind, k -> new EnumMap<>(End.class))
-                                .computeIfAbsent(end, e -> new ArrayList<>())
-                                .add(outcome);
-                    }
-                }
-            }
+        Ensemble ensemble =
+                Ensemble.startDirect(
+                        directory.resolve(kind.name()), Ensemble.all(kind, 3), options);
+        ensemble.members().forEach(Member::kill);
+        for (Member member : ensemble.members()) {
+            member.startBy(List.of("env", "LD_PRELOAD=" + System.getProperty("interop.preload")));
+            ensemble.start(member);
         }
-        String json = json(all);
-        System.out.println(json);
-        String results = System.getProperty("interop.results");
-        if (results != null) {
-            Files.writeString(Path.of(results), json);
-        }
-    }
-
-    private Ensemble start(ServerKind kind, ServerOptions options) throws Exception {
-        Path own = directory.resolve(kind.name());
-        Ensemble ensemble = Ensemble.startDirect(own, Ensemble.all(kind, 3), options);
-        try (RawClient client = RawClient.connect(ensemble.leader().port(), SESSION_MILLIS)) {
-            for (int i = 0; i < 3; i++) {
-                client.succeed(Request.create("/probe" + i, null, 0));
-            }
-            client.closeSession();
-        }
+        ensemble.awaitAll();
         return ensemble;
     }
 
-    private static Outcome measure(Ensemble ensemble, End end) throws Exception {
+    private void measure(Ensemble ensemble, Failure failure) throws Exception {
         Member victim =
-                end == End.FOLLOWER_KILLED ? ensemble.followers().getFirst() : ensemble.leader();
-        List<Probe> probes = new ArrayList<>();
-        List<Probe> elsewhere = new ArrayList<>();
-        for (Member member : ensemble.members()) {
-            int first = member.id() - 1;
-            Probe probe = new Probe("/probe" + first, ensemble.ports(), first);
-            probes.add(probe);
-            if (member != victim) {
-                elsewhere.add(probe);
+                failure.name().startsWith("LEADER")
+                        ? ensemble.leader()
+                        : ensemble.followers().getFirst();
+        Map<Member, TimedWriter> writers = new LinkedHashMap<>();
+        try (ExecutorService threads = Executors.newCachedThreadPool()) {
+            try {
+                for (Member member : ensemble.members()) {
+                    writers.put(member, new TimedWriter(ensemble, member));
+                    var _ = threads.submit(writers.get(member));
+                }
+                awaitWrites(writers.values(), WRITES_BEFORE);
+                writers.values().forEach(TimedWriter::reset);
+                strike(victim, failure);
+                long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(failure.seconds);
+                do {
+                    awaitWrites(writers.values(), WRITES_AFTER);
+                } while (System.nanoTime() < end);
+                writers.forEach(
+                        (member, writer) -> record(member, failure, member != victim, writer));
+            } finally {
+                writers.values().forEach(TimedWriter::stop);
             }
         }
-        try (ExecutorService threads = Executors.newFixedThreadPool(probes.size())) {
-            List<Future<Void>> running = new ArrayList<>();
-            probes.forEach(probe -> running.add(threads.submit(probe)));
-            awaitWrites(probes, System.nanoTime(), BEFORE);
-            long struck = System.nanoTime();
-            switch (end) {
-                case LEADER_KILLED, FOLLOWER_KILLED -> victim.kill();
-                case LEADER_STOPPED -> victim.stop();
-            }
-            awaitWrites(probes, System.nanoTime(), AFTER);
-            probes.forEach(Probe::stop);
-            for (Future<Void> each : running) {
-                each.get();
-            }
-            double slowest =
-                    probes.stream()
-                            .mapToDouble(probe -> gap(probe.acknowledged(), struck))
-                            .max()
-                            .orElseThrow();
-            List<Long> merged = new ArrayList<>();
-            probes.forEach(probe -> merged.addAll(probe.acknowledged()));
-            Collections.sort(merged);
-            long failed = elsewhere.stream().mapToLong(Probe::failed).sum();
+        if (!Files.deleteIfExists(syncDelay(victim))) {
+            victim.kill();
             ensemble.start(victim);
-            ensemble.awaitAll();
-            return new Outcome(gap(merged, struck), slowest, failed);
+        }
+        ensemble.awaitAll();
+    }
+
+    private static void strike(Member victim, Failure failure) throws IOException {
+        switch (failure) {
+            case LEADER_STOPPED -> victim.stop();
+            case LEADER_KILLED, FOLLOWER_KILLED -> victim.kill();
+            case LEADER_SILENT -> victim.freeze();
+            case LEADER_DISK_HANGS, FOLLOWER_DISK_HANGS ->
+                    Files.write(syncDelay(victim), new byte[600_000]);
+            case LEADER_DISK_SLOW -> Files.write(syncDelay(victim), new byte[500]);
         }
     }
 
-    /** Each has this many acknowledged after {@code since}. */
-    private static void awaitWrites(List<Probe> probes, long since, int count) {
+    private static Path syncDelay(Member member) {
+        return member.directory().resolve("sync-delay");
+    }
+
+    private static void awaitWrites(Collection<TimedWriter> writers, int count) {
+        Map<TimedWriter, Integer> goals = new HashMap<>();
+        writers.forEach(writer -> goals.put(writer, writer.writes() + count));
         Await.until(
-                "all write",
+                "all clients write",
                 Ensemble.PATIENCE,
-                () -> {
-                    for (Probe probe : probes) {
-                        List<Long> times = probe.acknowledged();
-                        if (times.size() < count || times.get(times.size() - count) < since) {
-                            return false;
-                        }
-                    }
-                    return true;
-                });
+                () -> writers.stream().allMatch(writer -> writer.writes() >= goals.get(writer)));
     }
 
-    /** The longest pause after {@code since}, in milliseconds. */
-    private static double gap(List<Long> times, long since) {
-        long longest = 0;
-        long before = times.getFirst();
-        for (long time : times) {
-            if (time > since) {
-                longest = Math.max(longest, time - before);
-            }
-            before = time;
-        }
-        return longest / 1e6;
-    }
-
-    private static String json(Map<ServerKind, Map<End, List<Outcome>>> all) {
-        assertThat(all).hasSize(2);
-        return all.entrySet().stream()
-                .map(entry ->
-                        "\"%s\": {%n%s%n}"
-                                .formatted(
-                                        entry.getKey().name().toLowerCase(Locale.ROOT),
-                                        ends(entry.getValue())))
-                .collect(Collectors.joining(",\n", "{\n", "\n}\n"));
-    }
-
-    private static String ends(Map<End, List<Outcome>> of) {
-        return of.entrySet().stream()
-                .map(entry ->
-                        " \"%s\": [%s]"
-                                .formatted(
-                                        entry.getKey().name().toLowerCase(Locale.ROOT),
-                                        entry.getValue().stream()
-                                                .map(FailoverMeasure::one)
-                                                .collect(Collectors.joining(",\n  "))))
-                .collect(Collectors.joining(",\n"));
-    }
-
-    private static String one(Outcome outcome) {
-        return String.format(
-                Locale.ROOT,
-                "{\"gapMillis\": %.1f, \"slowestMillis\": %.1f, \"failed\": %d}",
-                outcome.gapMillis(),
-                outcome.slowestMillis(),
-                outcome.failed());
+    private void record(Member member, Failure failure, boolean healthy, TimedWriter writer) {
+        String json =
+                "{'kind': '%s', 'fault': '%s', 'healthy': %b, 'gapMillis': %d, 'disconnects': %d}"
+                        .formatted(
+                                member.kind().name(),
+                                failure,
+                                healthy,
+                                writer.gapMillis(),
+                                writer.disconnects());
+        outcomes.add(json.replace('\'', '"'));
+        System.out.println(outcomes.getLast());
     }
 }

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import zabra.interop.wire.Handshake;
 import zabra.interop.wire.RawClient;
@@ -24,7 +23,6 @@ final class Probe implements Callable<Void> {
     private int at;
     private final List<Long> acknowledged = new ArrayList<>();
     private volatile boolean stopped;
-    private final AtomicLong failed = new AtomicLong();
 
     /** Begins with the {@code first} of the servers. */
     Probe(String path, List<Integer> ports, int first) {
@@ -35,11 +33,6 @@ final class Probe implements Callable<Void> {
 
     void stop() {
         stopped = true;
-    }
-
-    /** Writes that were under way when a connection ended, or were refused. */
-    long failed() {
-        return failed.get();
     }
 
     /** When writes were acknowledged, in {@link System#nanoTime}, in order. */
@@ -56,7 +49,6 @@ final class Probe implements Callable<Void> {
         Handshake.Session session = null;
         byte[] data = new byte[100];
         while (!stopped) {
-            boolean writing = false;
             try (RawClient client = RawClient.open(ports.get(at), REPLY_MILLIS)) {
                 Handshake handshake =
                         session == null
@@ -68,16 +60,12 @@ final class Probe implements Callable<Void> {
                 }
                 session = client.session();
                 while (!stopped) {
-                    writing = true;
                     client.succeed(Request.setData(path, data, -1));
-                    writing = false;
                     acknowledge();
                     LockSupport.parkNanos(PAUSE_NANOS);
                 }
             } catch (IOException e) {
-                if (writing) {
-                    failed.incrementAndGet();
-                }
+
                 at = (at + 1) % ports.size();
                 LockSupport.parkNanos(PAUSE_NANOS);
             }
