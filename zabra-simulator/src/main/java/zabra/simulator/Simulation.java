@@ -70,14 +70,18 @@ public final class Simulation {
             }
         }
         List<String> addresses = names.stream().map(name -> name + ":client").toList();
-        checks = new Checks(membership, names, machineOptions.failoverMillis() > 0);
+        // In some seeds, this server behaves like an older release.
+        int older = dice.named("older").between(1, 8 * servers);
+        boolean fast = servers > 1 && machineOptions.failoverMillis() > 0 && older > names.size();
+        checks = new Checks(membership, names, fast);
         for (int sid = 1; sid <= servers + spare; sid++) {
             Membership known =
                     sid <= servers
                             ? membership
                             : Ensembles.with(membership, candidates.get(sid - 1));
             var place = new MachineOptions.Place(sid, known, changes);
-            machines.add(new Machine(place, world, machineOptions, checks, options.tampering()));
+            MachineOptions own = sid == older ? machineOptions.withoutFailover() : machineOptions;
+            machines.add(new Machine(place, world, own, checks, options.tampering()));
         }
         int count = shape.between(1, 6);
         for (int i = 1; i <= count; i++) {
@@ -98,9 +102,9 @@ public final class Simulation {
         Dice loss = dice.named("loss");
         Nemesis afterLoss = new Nemesis(world, loss, machines, clientNames);
         diskLoss = new DiskLoss(loss, checks, machines, clients, afterLoss);
-        boolean timed = membership != null && machineOptions.failoverMillis() > 0;
+
         recoveryTimes =
-                timed ? new RecoveryTimes(world, machines, machineOptions, this::runFor) : null;
+                fast ? new RecoveryTimes(world, machines, machineOptions, this::runFor) : null;
     }
 
     private Network network(Dice dice, Dice shape) {

@@ -176,6 +176,26 @@ final class FailoverScenariosTest {
     }
 
     @Test
+    void aCutOffLeaderDisconnectsBusyClientsInTimeToSaveTheirSessions() {
+        ScriptedClient busy = ensemble.connect(leader, 9_000);
+        ensemble.cut(leader, first);
+        ensemble.cut(leader, second);
+        ensemble.run(2_700);
+        ensemble.complete(busy.get("/a", false));
+        ensemble.run(3_600);
+        assertThat(busy.isConnected()).isFalse();
+    }
+
+    @Test
+    void aFollowerWhoseDiskHangsDoesNotHoldItsClients() {
+        first.hangDisk(FOR_EVER_MICROS);
+        ensemble.complete(client.set("/a"));
+        ensemble.await("the leader drops it", () -> !first.isServing());
+        ensemble.run(20);
+        assertThat(client.isConnected()).isFalse();
+    }
+
+    @Test
     void aLeaderWhoseDiskHangsHandsOver() {
         leader.hangDisk(FOR_EVER_MICROS);
         writeFor(4_000);

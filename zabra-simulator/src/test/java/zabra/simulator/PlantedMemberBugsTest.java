@@ -35,7 +35,9 @@ class PlantedMemberBugsTest {
 
     @Test
     void forgettingTheProposedMembersIsFound() {
-        assertThat(found(forgetting(NEXT::equals))).contains("history stays");
+        // A quorum that forgets a committed change also locks out the servers that remember it.
+        assertThat(found(forgetting(NEXT::equals)))
+                .containsAnyOf("history stays", "healed servers agree");
     }
 
     /** Servers that were away while the members changed never learn of it. */

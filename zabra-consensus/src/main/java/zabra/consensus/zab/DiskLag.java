@@ -1,7 +1,7 @@
 package zabra.consensus.zab;
 
 /**
- * Measures how long a leader's disk lags behind the commits. A transaction that is committed
+ * Measures how long this server's disk lags behind the commits. A transaction that is committed
  * without this disk proves that the disks of a quorum are faster. So a leader never steps down when
  * all disks are slow.
  */
@@ -64,12 +64,16 @@ final class DiskLag {
         boolean slow =
                 slowSamples >= SLOW_SAMPLES_MIN
                         && sampledAt - slowSince >= SLOW_TIMEOUTS * timeoutMillis;
-        return timeoutMillis > 0 && (slow || lagMillis() >= HANGING_TIMEOUTS * timeoutMillis);
+        return timeoutMillis > 0 && (slow || isHanging());
+    }
+
+    boolean isHanging() {
+        return timeoutMillis > 0 && lagMillis() >= HANGING_TIMEOUTS * timeoutMillis;
     }
 
     String describe() {
-        return "the disk of this leader is "
+        return "the disk of this server is "
                 + Math.max(lagMillis(), lastLagMillis)
-                + " ms behind the disks of its followers";
+                + " ms behind those of the quorum";
     }
 }

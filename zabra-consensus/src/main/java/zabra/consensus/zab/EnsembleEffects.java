@@ -182,7 +182,7 @@ public interface EnsembleEffects extends Effects {
     /** For operators: a leader was silent although it ran, so this server now waits longer. */
     default void failoverTimeoutRaised(long millis) {}
 
-    /** This leader has stepped down, because its disk is too slow. It will not serve again soon. */
+    /** The role ends, and the disk of this server is too slow. It will not serve again soon. */
     default void diskTooSlow(String why) {}
 
     /** For operators: the leader lost the learner on that link, or closed the link itself. */

@@ -38,6 +38,7 @@ final class Following implements Phase {
     private final Succession succession;
     private final LeaderTimeout hearing;
     private final LeaderWatch watch;
+    private final DiskLag diskLag;
     private boolean broken;
 
     /**
@@ -67,6 +68,7 @@ final class Following implements Phase {
         succession = new Succession(member, leader);
         hearing = new LeaderTimeout(member);
         watch = new LeaderWatch(member, leader, epoch);
+        diskLag = new DiskLag(member);
     }
 
     /**
@@ -85,6 +87,9 @@ final class Following implements Phase {
     }
 
     private void fail(String why) {
+        if (diskLag.isHanging()) {
+            member.effects().diskTooSlow(diskLag.describe());
+        }
         member.look("leader " + leader + why);
     }
 
@@ -130,10 +135,11 @@ final class Following implements Phase {
         if (on.equals(link)) {
             hearing.heard();
         }
+        excuseSilence(on);
     }
 
     /** See {@link Zab#onNotReading}. */
-    void notReading(Link on) {
+    void excuseSilence(Link on) {
         if (on.equals(link)) {
             watch.heard();
             watch.confirmed();
@@ -157,6 +163,7 @@ final class Following implements Phase {
             case Commit(long zxid) -> {
                 proposals.commit(zxid);
                 watch.confirmed();
+                diskLag.committed();
             }
             case Inform m when observes -> proposals.inform(m);
             case CommitAndActivate(long zxid, long next) -> {
@@ -195,6 +202,8 @@ final class Following implements Phase {
 
     @Override
     public void durable() {
+        diskLag.durable();
+        diskLag.committed();
         acknowledgements.durable(history.durable());
     }
 

@@ -168,15 +168,21 @@ final class Window {
         return List.of(entries);
     }
 
-    /** The checksum of that transaction; empty if it is not an entry. */
+    /**
+     * The checksum of the last entry up to {@code zxid} that is not a refused request. Those are
+     * logged without a comparison of the trees, so they prove nothing.
+     */
     Optional<Checksum> checksum(long zxid) {
         int index = countUpTo(zxid) - 1;
-        if (index < 0 || get(index).zxid() != zxid) {
+        while (index >= 0 && get(index).isFailed()) {
+            index--;
+        }
+        if (index < 0) {
             return Optional.empty();
         }
         CRC32C crc = new CRC32C();
         crc.update(get(index).txn().toByteArray());
-        return Optional.of(new Checksum(zxid, (int) crc.getValue()));
+        return Optional.of(new Checksum(get(index).zxid(), (int) crc.getValue()));
     }
 
     /** The last transaction up to {@code zxid}: an entry, or at least the floor. */

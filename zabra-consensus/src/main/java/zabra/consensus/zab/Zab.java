@@ -156,7 +156,7 @@ public final class Zab implements Consensus {
     /** This server does not read the link at the moment, so silence on it means nothing. */
     public void onNotReading(Link link) {
         if (roles.phase() instanceof Following following) {
-            following.notReading(link);
+            following.excuseSilence(link);
         }
     }
 

@@ -402,6 +402,7 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
     private void open(ConnectRequest request, OpenStep step) {
         state = State.OPENING;
         flow.setOpening(true);
+        gate.setSessionTimeout(context.clampTimeout(request.timeoutMillis()));
         context.open(handle, request, step);
     }
 
@@ -530,7 +531,11 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
 
     void flush() {
         dirty = false;
-        if ((state == State.CLOSED && !closing) || !gate.isOpen(session(), lane.nowMillis())) {
+        if (state == State.CLOSED && !closing) {
+            return;
+        }
+        if (!gate.isOpen(handle, lane.nowMillis())) {
+            scheduler.slow.add(this);
             return;
         }
         try {

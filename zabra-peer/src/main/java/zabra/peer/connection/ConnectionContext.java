@@ -101,7 +101,7 @@ public final class ConnectionContext {
                         step));
     }
 
-    private int clampTimeout(int askedMillis) {
+    int clampTimeout(int askedMillis) {
         AdmissionLimits now = admission;
         return Math.clamp(
                 askedMillis, now.minSessionTimeoutMillis(), now.maxSessionTimeoutMillis());

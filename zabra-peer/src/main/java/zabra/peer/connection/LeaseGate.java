@@ -1,8 +1,8 @@
 package zabra.peer.connection;
 
+import zabra.peer.exchange.ClientHandle;
 import zabra.peer.exchange.ClientLease;
 import zabra.peer.exchange.Mailbox;
-import zabra.tree.session.SessionTracker;
 
 /**
  * Keeps the output of one connection back while the {@link ClientLease} has run out. Lane thread
@@ -12,6 +12,7 @@ final class LeaseGate {
     private final ClientLease lease;
     private final Mailbox mailbox;
     private final Runnable retry;
+    private int timeoutMillis;
     private boolean waiting;
 
     /**
@@ -24,17 +25,22 @@ final class LeaseGate {
     }
 
     /**
-     * @param session null before it is open
+     * The client has asked for a session. A returning one is answered before the session is
+     * attached.
      */
-    boolean isOpen(SessionTracker.Session session, long nowMillis) {
-        if (session == null || lease.allows(session.timeoutMillis(), nowMillis)) {
+    void setSessionTimeout(int millis) {
+        timeoutMillis = millis;
+    }
+
+    boolean isOpen(ClientHandle connection, long nowMillis) {
+        if (lease.allows(timeoutMillis, nowMillis) || timeoutMillis == 0 || connection.isLocal()) {
             return true;
         }
         if (!waiting) {
             waiting = true;
             lease.onRenewal(() -> mailbox.execute(this::renewed));
         }
-        return lease.allows(session.timeoutMillis(), nowMillis);
+        return lease.allows(timeoutMillis, nowMillis);
     }
 
     private void renewed() {

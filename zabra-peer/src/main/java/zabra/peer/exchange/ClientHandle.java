@@ -47,6 +47,7 @@ public final class ClientHandle implements Watcher {
     private boolean gone;
     private boolean aborted;
     private boolean usedElsewhere;
+    private volatile boolean local;
     private volatile long sessionId;
     private volatile SessionTracker.Session session;
 
@@ -76,9 +77,15 @@ public final class ClientHandle implements Watcher {
     }
 
     /** The replica has opened the session. The client is told by the batch that follows. */
-    public void attached(SessionTracker.Session opened) {
+    public void attached(SessionTracker.Session opened, boolean isLocal) {
+        local = isLocal;
         sessionId = opened.id();
         session = opened;
+    }
+
+    /** Whether only this server knows the session. No leader can expire it. Any thread. */
+    public boolean isLocal() {
+        return local;
     }
 
     /** The replica has learned that the socket is closed. */

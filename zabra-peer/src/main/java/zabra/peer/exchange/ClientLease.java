@@ -35,17 +35,20 @@ public final class ClientLease {
         }
     }
 
-    /** Lets the server send without a limit. */
-    public void lift() {
-        renew(UNLIMITED);
-    }
-
     public boolean isLimited() {
         return confirmedMillis != UNLIMITED;
     }
 
     public boolean allows(int sessionTimeoutMillis, long nowMillis) {
-        return nowMillis - Math.max(minMillis, sessionTimeoutMillis / 3) <= confirmedMillis;
+        return nowMillis - lengthMillis(sessionTimeoutMillis) <= confirmedMillis;
+    }
+
+    public long lengthMillis(int sessionTimeoutMillis) {
+        return Math.max(minMillis, sessionTimeoutMillis / 3);
+    }
+
+    public long confirmedMillis() {
+        return confirmedMillis;
     }
 
     /**

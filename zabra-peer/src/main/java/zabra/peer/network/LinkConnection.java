@@ -22,6 +22,7 @@ final class LinkConnection implements Receiver, SyncThreads.StateReceiver {
     /** The longest first message, before it is known who sends it. */
     private static final int FIRST_BYTES_MAX = 16 << 10;
 
+    private static final int LONG_MESSAGE_BYTES = 4 << 10;
     private static final long PROGRESS_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final QuorumPort port;
@@ -150,11 +151,7 @@ final class LinkConnection implements Receiver, SyncThreads.StateReceiver {
             if (state != null) {
                 stateFull = !state.write(Arrays.copyOfRange(bytes, offset, length));
                 readOrNot();
-                long now = port.loop().nanos();
-                if (now - progressAt >= PROGRESS_NANOS) {
-                    progressAt = now;
-                    reportProgress();
-                }
+                receivedPart();
                 return;
             }
             int used = decoder.feed(bytes, offset, length - offset);
@@ -182,7 +179,19 @@ final class LinkConnection implements Receiver, SyncThreads.StateReceiver {
 
     @Override
     public void endOfRead() {
+        if (dialed && messages.isEmpty() && messageBytes > LONG_MESSAGE_BYTES) {
+            // A leader that sends a long message over a slow link is not silent.
+            receivedPart();
+        }
         deliver();
+    }
+
+    private void receivedPart() {
+        long now = port.loop().nanos();
+        if (now - progressAt >= PROGRESS_NANOS) {
+            progressAt = now;
+            reportProgress();
+        }
     }
 
     private void deliver() {

@@ -71,6 +71,9 @@ public interface PeerEvents {
     /** A leader was silent although it ran, so this member now waits longer for it. */
     default void failoverTimeoutRaised(long millis) {}
 
+    /** No quorum was heard for so long that a client with that session timeout gets no answers. */
+    default void leaseRanOut(long ageMillis, int sessionTimeoutMillis) {}
+
     /** This leader steps down because of its disk. */
     default void diskTooSlow(String why) {}
 

@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.Predicate;
 import zabra.consensus.quorum.Membership;
 import zabra.peer.ensemble.RareBranch;
 import zabra.peer.exchange.ClientRequest;
@@ -210,6 +211,19 @@ final class Applier {
             complete(waiting, OutputBatch.Kind.ABORT);
         }
         pending.clear();
+    }
+
+    /**
+     * Disconnects the clients of such writes. None of their requests is answered or submitted any
+     * more.
+     */
+    void abortWrites(Predicate<ClientRequest> which) {
+        for (ClientRequest request : pending) {
+            if (request.isWrite() && (request.connection().isAborted() || which.test(request))) {
+                request.connection().abort();
+                request.refused(ErrorCode.SESSIONMOVED);
+            }
+        }
     }
 
     /** Removes and returns all requests that wait for an answer, in order. */

@@ -53,7 +53,9 @@ final class Auditor {
     }
 
     private static Txn part(Txn txn, int index) {
-        return txn instanceof Txn.Multi(List<Txn> parts) ? parts.get(index) : txn;
+        return txn instanceof Txn.Multi(List<Txn> parts) && index < parts.size()
+                ? parts.get(index)
+                : txn;
     }
 
     /** A sequential znode has its number only now. */

@@ -4,6 +4,7 @@ import java.util.List;
 import zabra.consensus.zab.Role;
 import zabra.consensus.zab.ZabOptions;
 import zabra.peer.ensemble.RareBranch;
+import zabra.peer.exchange.ClientRequest;
 import zabra.protocol.OpCode;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.txn.RequestRecord;
@@ -95,6 +96,9 @@ final class HeldClients {
 
     /** This server is part of an established epoch. */
     void serve(ServingMode mode, long newEpoch) {
+        // Some clients use the same xids on each connection, so a transaction could seem to be
+        // theirs.
+        applier.abortWrites(this::mayHaveMoved);
         deliverUncommitted();
         // The leader checks new requests against the tree, so the tree must have all its
         // transactions.
@@ -113,7 +117,7 @@ final class HeldClients {
                             List.of()));
         } else {
             epoch = newEpoch;
-            requests.serve(mode);
+            resume(mode);
         }
     }
 
@@ -126,8 +130,22 @@ final class HeldClients {
         awaitsSync = false;
         settle.run();
         if (requests.mode() != ServingMode.LEAVING) {
-            requests.serve(ServingMode.LEARNER);
+            resume(ServingMode.LEARNER);
         }
+    }
+
+    /**
+     * A write must not follow later requests that its client has sent to another server. A leader
+     * has not kept the bodies of the writes that it proposed.
+     */
+    private void resume(ServingMode mode) {
+        applier.abortWrites(write -> mayHaveMoved(write) || !write.hasBody());
+        requests.serve(mode);
+    }
+
+    private boolean mayHaveMoved(ClientRequest write) {
+        return write.op() != OpCode.CLOSE_SESSION
+                && write.connection().mayHaveMoved(parts.ports().clock().monotonicMillis());
     }
 
     // ---- the history of the next leader

@@ -8,7 +8,6 @@ import zabra.consensus.zab.Link;
 import zabra.peer.ensemble.MemberOptions;
 import zabra.peer.ensemble.PeerLink;
 import zabra.peer.ensemble.RareBranch;
-import zabra.peer.exchange.ClientLease;
 import zabra.peer.exchange.ClientRequest;
 import zabra.peer.exchange.ReplicaMessage;
 import zabra.peer.exchange.Route;
@@ -58,7 +57,7 @@ final class RequestProcessor {
     private final ReplicaStats stats;
     private final ReplicaMemory memory;
     private final PeerEvents events;
-    private final ClientLease lease;
+
     private final WaitingRequests waiting;
     private final TxnEncoder encoder = new TxnEncoder();
 
@@ -75,6 +74,9 @@ final class RequestProcessor {
 
     private long nowMillis;
     private long nowMicros;
+
+    /** The wait for a leader before this time is no reason to throttle a request. */
+    private long resumedMicros = Long.MIN_VALUE;
 
     /**
      * @param uplink null for a single server
@@ -98,7 +100,7 @@ final class RequestProcessor {
         this.options = options;
         this.stats = parts.stats();
         this.memory = parts.memory();
-        this.lease = parts.lease();
+
         this.events = parts.ports().events();
         this.waiting = new WaitingRequests(memory.budget().of(MemoryKind.FORWARDED));
         this.mode = uplink == null ? ServingMode.PRIMARY : ServingMode.IDLE;
@@ -118,7 +120,7 @@ final class RequestProcessor {
         nowMillis = now;
         nowMicros = micros;
         if (mode == ServingMode.IDLE && now >= readOnlyAtMillis) {
-            lease.lift();
+
             mode = ServingMode.READ_ONLY;
             admitEarly();
         }
@@ -152,28 +154,17 @@ final class RequestProcessor {
 
     /** Processes the requests that were held, in their order, as if they came now. */
     private void resumeHeld() {
+        resumedMicros = nowMicros;
         sessions.pending().creating().forEach(this::createInOrder);
         sessions.pending().takeRevalidating().forEach(this::open);
         for (ClientRequest held : applier.takePending()) {
-            if (held.isWrite() && !maySubmitAgain(held) && !held.connection().isAborted()) {
-                held.connection().abort();
-            }
+
             if (held.refusal() != null) {
                 inOrder(() -> applier.add(held));
             } else {
                 request(held);
             }
         }
-    }
-
-    /**
-     * A write must not follow later requests that its client has sent to another server. A leader
-     * has not kept the bodies of the writes that it proposed.
-     */
-    private boolean maySubmitAgain(ClientRequest write) {
-        return write.hasBody()
-                && (write.op() == OpCode.CLOSE_SESSION
-                        || !write.connection().mayHaveMoved(nowMillis));
     }
 
     private void admitEarly() {
@@ -278,7 +269,8 @@ final class RequestProcessor {
             applier.add(request.refused(ErrorCode.NOTREADONLY));
         } else if (options.throttledOpWaitMillis() > 0
                 && request.op() != OpCode.CLOSE_SESSION
-                && nowMicros - request.receivedMicros() > options.throttledOpWaitMillis() * 1000L) {
+                && nowMicros - Math.max(request.receivedMicros(), resumedMicros)
+                        > options.throttledOpWaitMillis() * 1000L) {
             stats.throttled();
             applier.add(request.refused(ErrorCode.THROTTLEDOP));
         } else if (route == Route.UNKNOWN) {

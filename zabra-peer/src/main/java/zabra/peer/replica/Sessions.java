@@ -2,6 +2,7 @@ package zabra.peer.replica;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import zabra.peer.ensemble.MemberOptions;
 import zabra.peer.exchange.ClientHandle;
 import zabra.peer.exchange.OpenStep;
@@ -209,7 +210,7 @@ public final class Sessions implements SessionCheck {
             SessionTracker by, SessionTracker.Session session, ReplicaMessage.OpenSession open) {
         ClientHandle connection = open.connection();
         by.attach(session.id(), connection, open.timeoutMillis(), clock.monotonicMillis());
-        connection.attached(session);
+        connection.attached(session, isLocal(session.id()));
         if (!connection.isGone()) {
             attachedHere.put(session.id(), connection);
         }
@@ -287,7 +288,7 @@ public final class Sessions implements SessionCheck {
         long now = clock.monotonicMillis();
         SessionTracker.Session global = tracker.add(sessionId, timeoutMillis, now);
         tracker.attach(sessionId, connection, timeoutMillis, now);
-        connection.attached(global);
+        connection.attached(global, false);
         return timeoutMillis;
     }
 
@@ -325,6 +326,10 @@ public final class Sessions implements SessionCheck {
     /** Disconnects the client without an answer, because nobody is served here at the moment. */
     void reject(ReplicaMessage.OpenSession open) {
         open.connection().abort();
+    }
+
+    void forEachConnection(Consumer<ClientHandle> action) {
+        attachedHere.forEach(action);
     }
 
     /** Nobody is served here from now on. */

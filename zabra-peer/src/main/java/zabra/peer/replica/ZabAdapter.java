@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import zabra.consensus.election.Election;
 import zabra.consensus.quorum.InvalidMembershipException;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.quorum.MembershipRequest;
@@ -26,7 +25,6 @@ import zabra.peer.ensemble.MemberView;
 import zabra.peer.ensemble.PeerLink;
 import zabra.peer.ensemble.RareBranch;
 import zabra.peer.exchange.ClientLease;
-import zabra.peer.exchange.ReplicaMessage;
 import zabra.peer.port.Journal;
 import zabra.peer.port.PeerEvents;
 import zabra.protocol.ErrorCode;
@@ -59,6 +57,7 @@ public final class ZabAdapter implements EnsembleEffects, LeaderLink {
 
     private final ReplicaMemory memory;
     private final LeaderInput input;
+    private final LeaseWatch leaseWatch;
     private final ClientLease lease;
     private final ZabOptions.Timing timing;
 
@@ -90,6 +89,7 @@ public final class ZabAdapter implements EnsembleEffects, LeaderLink {
         this.port = ensemble.port();
         this.memory = parts.memory();
         this.lease = parts.lease();
+        this.leaseWatch = new LeaseWatch(parts);
         this.timing = options.timing();
         this.events = parts.ports().events();
         this.sid = options.sid();
@@ -128,6 +128,7 @@ public final class ZabAdapter implements EnsembleEffects, LeaderLink {
         }
         memory.setWindowBytes(zab.windowBytes());
         clients.time(nowMillis);
+        leaseWatch.time(nowMillis);
     }
 
     /** See {@link LeaderInput#readOn}. */
@@ -423,6 +424,7 @@ public final class ZabAdapter implements EnsembleEffects, LeaderLink {
     @Override
     public void serve(long leader, long epoch) {
         sessions.reportAgain();
+        leaseWatch.serving();
         clients.serve(leader == sid ? ServingMode.PRIMARY : ServingMode.LEARNER, epoch);
         show(new MemberView(zab.role(), true, leader, epoch));
     }
@@ -467,7 +469,9 @@ public final class ZabAdapter implements EnsembleEffects, LeaderLink {
 
     @Override
     public void diskTooSlow(String why) {
-        events.diskTooSlow(why);
+        if (zab.role() == Role.LEADING) {
+            events.diskTooSlow(why);
+        }
         replica.settle();
         requests.stopServing();
     }
@@ -527,73 +531,14 @@ public final class ZabAdapter implements EnsembleEffects, LeaderLink {
 
     /** Receives what the port to the other servers reports. */
     public EnsembleInbox inbox() {
-        return new Inbox();
+        return new ZabInbox(replica, zab, input, events, this::snapshotReceived);
     }
 
-    /** Passes what the port reports to the replica thread. */
-    private final class Inbox implements EnsembleInbox {
-        @Override
-        public void vote(long from, Notification notification) {
-            events.voted(from, notification.zxid() != Election.NO_DATABASE);
-            replica.execute(() -> zab.onVote(from, notification));
-        }
-
-        @Override
-        public void reachable(long server, boolean reachable) {
-            replica.execute(() -> zab.onReachable(server, reachable));
-        }
-
-        @Override
-        public void accepted(PeerLink link) {
-            replica.execute(() -> zab.onAccepted(link));
-        }
-
-        @Override
-        public void dialed(long leader, PeerLink link) {
-            replica.execute(() -> zab.onDialed(leader, link));
-        }
-
-        @Override
-        public void dialFailed(long leader) {
-            replica.execute(() -> zab.onDialFailed(leader));
-        }
-
-        @Override
-        public void messages(PeerLink link, List<QuorumMessage> messages) {
-            Runnable turn =
-                    () -> {
-                        for (int i = 0; i < messages.size(); i++) {
-                            zab.onMessage(link, messages.get(i));
-                        }
-                        input.processed(link);
-                    };
-            replica.enqueue(new ReplicaMessage.Task(turn), messages.size());
-        }
-
-        @Override
-        public void progress(PeerLink link) {
-            replica.execute(() -> zab.onProgress(link));
-        }
-
-        @Override
-        public void snapshotReceived(PeerLink link, DataTree state) {
-            replica.execute(() -> {
-                received.put(link, state);
-                receivedContainsOwn = false;
-                zab.onSnapshotReceived(link, membershipIn(state));
-                // If the machine wanted the state, it has taken it.
-                received.remove(link);
-            });
-        }
-
-        @Override
-        public void closed(PeerLink link) {
-            replica.execute(() -> zab.onClosed(link));
-        }
-
-        @Override
-        public void located(PeerLink link, long found) {
-            replica.execute(() -> zab.onLocated(link, found));
-        }
+    private void snapshotReceived(Link link, DataTree state) {
+        received.put(link, state);
+        receivedContainsOwn = false;
+        zab.onSnapshotReceived(link, membershipIn(state));
+        // If the machine wanted the state, it has taken it.
+        received.remove(link);
     }
 }

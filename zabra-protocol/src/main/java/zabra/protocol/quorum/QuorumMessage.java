@@ -8,6 +8,7 @@ import zabra.protocol.MarshallingException;
 import zabra.protocol.Slice;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.protocol.txn.RequestRecord;
+import zabra.protocol.txn.Txn;
 
 /**
  * A message between a leader and its learners. {@link QuorumCodec} encodes it.
@@ -156,6 +157,11 @@ public sealed interface QuorumMessage {
             return heapBytes;
         }
 
+        /** Whether it records a refused request. It then changes nothing, and has no digest. */
+        public boolean isFailed() {
+            return LoggedTxn.read(new JuteReader(txn)).txn() instanceof Txn.Failed;
+        }
+
         /** The encoded transaction. */
         public Slice txn() {
             return txn;
@@ -251,6 +257,6 @@ public sealed interface QuorumMessage {
      */
     record Lease(int ageMillis) implements QuorumMessage {}
 
-    /** The CRC32C of the last transaction that both have. Follows {@link Diff} or {@link Trunc}. */
+    /** The CRC32C of the last change that both have. Follows {@link Diff} or {@link Trunc}. */
     record Checksum(long zxid, int crc) implements QuorumMessage {}
 }

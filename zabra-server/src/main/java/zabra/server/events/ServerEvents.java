@@ -60,6 +60,7 @@ public final class ServerEvents implements PeerEvents {
     private final RareLine longFrames;
     private final LimitLog limits;
     private final RareLine stalledDisk;
+    private final RareLine leases;
     private final RareLine connectionFailures;
     private final RareLine mismatches;
 
@@ -93,6 +94,7 @@ public final class ServerEvents implements PeerEvents {
         longFrames = new RareLine(clock::monotonicMillis);
         limits = new LimitLog(clock);
         stalledDisk = new RareLine(clock::monotonicMillis);
+        leases = new RareLine(clock::monotonicMillis);
         connectionFailures = new RareLine(clock::monotonicMillis);
         mismatches = new RareLine(clock::monotonicMillis, MISMATCH_PAUSE_MILLIS);
     }
@@ -243,6 +245,18 @@ public final class ServerEvents implements PeerEvents {
                 "A leader was silent for a while, so this server now waits {} ms before it suspects"
                         + " one. Look for long pauses, a throttled CPU or a slow network",
                 millis);
+    }
+
+    @Override
+    public void leaseRanOut(long ageMillis, int sessionTimeoutMillis) {
+        leases.write(more ->
+                LOG.warn(
+                        "The last confirmation from a quorum is {} ms old, so clients with a"
+                            + " session timeout of {} ms get no answers. This server was paused, is"
+                            + " cut off, or lags. See docs/failover.md{}",
+                        ageMillis,
+                        sessionTimeoutMillis,
+                        more));
     }
 
     @Override

@@ -21,8 +21,7 @@ import zabra.storage.TxnLogOptions;
  * @param compression of snapshots
  * @param syncMicrosMax the usual most that a sync takes; one in two hundred takes up to a hundred
  *     times as long
- * @param windowTxns transactions kept for learners in memory, at least
- * @param windowBytes more than those up to this size; small, so that logs and snapshots are sent
+ * @param window small, so that logs and snapshots are sent
  * @param clients how members treat clients
  * @param lastCounter of an epoch: small in some, so that leaders change to the next
  * @param isShortOfMemory whether writes often wait at the leader, and replies for their sockets
@@ -34,8 +33,7 @@ public record MachineOptions(
         TxnLogOptions log,
         Snapshots.Compression compression,
         long syncMicrosMax,
-        int windowTxns,
-        long windowBytes,
+        Window window,
         MemberOptions clients,
         long lastCounter,
         boolean isShortOfMemory,
@@ -76,13 +74,16 @@ public record MachineOptions(
                     new ZabOptions.Reconfig(changes, 2, false),
                     zab.withFailover(options.failoverMillis).timing(),
                     new ZabOptions.Sync(
-                            options.windowTxns,
-                            options.windowBytes,
+                            options.window.txns,
+                            options.window.bytes,
                             zab.sync().windowHeapBytesMax(),
                             false),
                     options.lastCounter);
         }
     }
+
+    /** A leader keeps at least this many transactions in memory, and more up to that size. */
+    public record Window(int txns, long bytes) {}
 
     /** As the dice say. */
     public static MachineOptions draw(Dice dice) {
@@ -95,12 +96,27 @@ public record MachineOptions(
                         true),
                 dice.oneIn(4) ? Snapshots.Compression.GZ : Snapshots.Compression.NONE,
                 dice.between(200L, 20_000L),
-                dice.between(2, 500),
-                dice.oneIn(2) ? 8L << 20 : dice.between(0L, 10_000L),
+                new Window(
+                        dice.between(2, 500), dice.oneIn(2) ? 8L << 20 : dice.between(0L, 10_000L)),
                 new MemberOptions(dice.oneIn(4), !dice.oneIn(4), dice.oneIn(2)),
                 dice.oneIn(5) ? dice.between(20L, 2_000L) : ZabOptions.COUNTER_MAX,
                 dice.named("memory").oneIn(3),
                 dice.named("failover").pick(List.of(0, 300, 500, 500, 1000)));
+    }
+
+    /** For a server that offers no heartbeats, like an older release. */
+    public MachineOptions withoutFailover() {
+        return new MachineOptions(
+                tickMillis,
+                snapCount,
+                log,
+                compression,
+                syncMicrosMax,
+                window,
+                clients,
+                lastCounter,
+                isShortOfMemory,
+                0);
     }
 
     /** After which questions on an election connection had no answer for too long. */
