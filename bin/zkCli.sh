@@ -19,6 +19,5 @@ while [ -L "$self" ]; do
 done
 ZOOBINDIR=$(cd "$(dirname "$self")" && pwd -P)
 . "$ZOOBINDIR/zkEnv.sh"
-zabra_merge_flags
 
 exec "$ZOOBINDIR/zabra" shell "$@"

@@ -56,15 +56,12 @@ export JVMFLAGS SERVER_JVMFLAGS CLIENT_JVMFLAGS JMXDISABLE JMXPORT JMXAUTH JMXSS
 
 zabra_jmx_enabled() { [ "${JMXDISABLE:-false}" = false ]; }
 
-# Puts all flags into SERVER_JVMFLAGS and CLIENT_JVMFLAGS, in the order of ZooKeeper's scripts. The last one wins.
+# Adds the flags that the variables above ask for. The user's own SERVER_JVMFLAGS override them.
 zabra_merge_flags() {
-    local jmx=-Dcom.sun.management.jmxremote
-    SERVER_JVMFLAGS=${ZOO_DATADIR_AUTOCREATE_DISABLE:+-Dzookeeper.datadir.autocreate=false }${SERVER_JVMFLAGS:-}
-    SERVER_JVMFLAGS+=${JVMFLAGS:+ $JVMFLAGS}
-    CLIENT_JVMFLAGS+=${JVMFLAGS:+ $JVMFLAGS}
-    JVMFLAGS=
+    local jmx=-Dcom.sun.management.jmxremote flags=${ZOO_DATADIR_AUTOCREATE_DISABLE:+-Dzookeeper.datadir.autocreate=false }
     if zabra_jmx_enabled && [ -n "${JMXPORT:-}" ]; then
-        SERVER_JVMFLAGS+=" $jmx.port=$JMXPORT $jmx.authenticate=${JMXAUTH:-false} $jmx.ssl=${JMXSSL:-false}"
-        SERVER_JVMFLAGS+=${JMXHOSTNAME:+ -Djava.rmi.server.hostname=$JMXHOSTNAME}
+        flags+="$jmx.port=$JMXPORT $jmx.authenticate=${JMXAUTH:-false} $jmx.ssl=${JMXSSL:-false} "
+        flags+=${JMXHOSTNAME:+-Djava.rmi.server.hostname=$JMXHOSTNAME }
     fi
+    SERVER_JVMFLAGS=$flags${SERVER_JVMFLAGS:-}
 }

@@ -198,7 +198,7 @@ status() {
     echo "Client port found: $port. Client address: $host. Client SSL: $ssl."
     if [ $ssl = true ]; then
         # The client flags or ZABRA_TLS name the certificate. The port needs TLS, whatever the flags say.
-        answer=$(CLIENT_JVMFLAGS="$CLIENT_JVMFLAGS -Dzookeeper.client.secure=true" \
+        answer=$(CLIENT_JVMFLAGS="${CLIENT_JVMFLAGS:-} -Dzookeeper.client.secure=true" \
             "$ZOOBINDIR/zabra" ask srvr --server "$host:$port")
     else
         answer=$(srvr "$host" "$port")

@@ -2,6 +2,7 @@ package zabra.cli;
 
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -26,8 +28,10 @@ import zabra.network.tls.TlsException;
 import zabra.server.PeerLimits;
 import zabra.server.StartInputs;
 import zabra.server.config.ConfigReader;
+import zabra.server.config.DataDirException;
 import zabra.server.config.LoadedConfig;
 import zabra.server.config.ServerConfig;
+import zabra.server.ports.ServerLogins;
 import zabra.server.run.ServerExit;
 import zabra.storage.StorageException;
 import zabra.tools.check.ConfigSummary;
@@ -53,6 +57,8 @@ import zabra.tools.check.ConfigSummary;
             "  zabra server --set dataDir=/tmp/z --set clientPort=2181"
         })
 final class ServerCommand implements Callable<Integer> {
+    private static final String NO_START = "this user could not start the server here: ";
+
     /** For the help. */
     static Map<String, String> exitCodes() {
         Map<String, String> codes = new LinkedHashMap<>();
@@ -118,8 +124,7 @@ final class ServerCommand implements Callable<Integer> {
         loaded.settings().forEach(out::println);
         try {
             StartInputs inputs =
-                    StartInputs.check(
-                            loaded.withFile(), warning -> out.println("warning: " + warning));
+                    readInputs(loaded.withFile(), warning -> out.println("warning: " + warning));
             tellOfCertificates(inputs.config(), out);
             if (!inputs.logins().isVerified()) {
                 return refuse(
@@ -135,6 +140,25 @@ final class ServerCommand implements Callable<Integer> {
             return refuse(Failure.text(e));
         } catch (StorageException e) {
             return refuse(e.getMessage());
+        }
+    }
+
+    /**
+     * People also check a file as another user or on another machine, so its directories cause only
+     * warnings.
+     */
+    private static StartInputs readInputs(ServerConfig config, Consumer<String> warnings)
+            throws IOException {
+        try {
+            config.dirs().verify();
+        } catch (DataDirException e) {
+            warnings.accept(NO_START + e.getMessage());
+        }
+        try {
+            return StartInputs.check(config, warnings);
+        } catch (AccessDeniedException e) {
+            warnings.accept(NO_START + Failure.text(e));
+            return new StartInputs(config, ServerLogins.read(config));
         }
     }
 

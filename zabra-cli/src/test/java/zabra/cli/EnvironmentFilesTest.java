@@ -85,7 +85,7 @@ final class EnvironmentFilesTest {
                     JVMFLAGS=-Da; [ -f /no/such ] && . /no/such          | -Da
                     false; no-such-command; JVMFLAGS=-Da                 | -Da
                     set -eu; file=x; home=x; JVMFLAGS=-Da                | -Da
-                    JVMFLAGS=-Db SERVER_JVMFLAGS=-Da CLIENT_JVMFLAGS=-Da | -Da -Db
+                    JVMFLAGS=-Db SERVER_JVMFLAGS=-Da CLIENT_JVMFLAGS=-Da | -Db -Da
                     JVMFLAGS=-Djava.library.path=/mine                   | /native:/mine
                     """)
     void serverShellAndChecksGetTheSameSettings(String line, String expected) throws Exception {
@@ -126,8 +126,6 @@ final class EnvironmentFilesTest {
                     exit 0                                         | ends the script
                     JVMFLAGS=-javaagent:none.jar=7071              | cannot read none.jar
                     JVMFLAGS=-javaagent:jre/release=7071:none.yaml | cannot read none.yaml
-                    JVMFLAGS=-Xloggc:none/gc.log                   | cannot write none/gc.log
-                    JVMFLAGS=-Xlog:gc*:file=none/gc.log:time       | cannot write none/gc.log
                     JMXPORT=many                                   | no port
                     JMXPORT=9 JMXAUTH=true                         | Password file
                     ZK_SERVER_HEAP=1g                              | Invalid maximum heap size
@@ -176,7 +174,8 @@ final class EnvironmentFilesTest {
         assertThat(home.resolve("my logs/zk.log"))
                 .as(outcome.said())
                 .content()
-                .contains("[myid:2] Zabra");
+                .contains("[myid:2] Zabra")
+                .doesNotContain("has no effect");
     }
 
     @Test
@@ -198,5 +197,34 @@ final class EnvironmentFilesTest {
         Outcome outcome = run("bin/zkServer.sh stop other.cfg");
         assertThat(outcome.said()).contains("There is no ");
         assertThat(outcome.code()).isOne();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "JVMFLAGS=-Xloggc:none/gc.log, cannot write none/gc.log, 0",
+        "JVMFLAGS=-Xlog:gc*:file=none/gc.log:time, cannot write none/gc.log, 0",
+        "exit 0, ends the script, 2"
+    })
+    void aProblemOfTheEnvironmentIsAFindingInJson(String line, String reason, int configurationCode)
+            throws Exception {
+        write("conf/java.env", line);
+        write("conf/zoo.cfg", "dataDir=" + home + "/data");
+
+        Outcome outcome =
+                runWithRealJava("bin/zabra check --offline --json conf/zoo.cfg 2>/dev/null");
+
+        assertThat(outcome.said())
+                .startsWith("{\"free\":false")
+                .contains("environment-unusable", reason, "config-good");
+        assertThat(outcome.code()).isOne();
+        Outcome configuration = run(CHECK);
+        assertThat(configuration.said()).contains(reason);
+        assertThat(configuration.code()).isEqualTo(configurationCode);
+    }
+
+    @Test
+    void aUsersJmxFlagOverridesTheDefault() throws Exception {
+        write("conf/java.env", "JMXPORT=9 SERVER_JVMFLAGS=-Dcom.sun.management.jmxremote.ssl=true");
+        assertThat(javaCommand(START)).containsSubsequence("ssl=false", "ssl=true");
     }
 }

@@ -228,4 +228,50 @@ class ServerCommandTest {
         assertThat(run.code()).isEqualTo(ExitCode.INVALID);
         assertThat(run.err()).contains(jaas + " is invalid");
     }
+
+    @Test
+    void checkOnlyWarnsOfADirectoryThatItCannotCreate() throws IOException {
+        Run run =
+                Run.of(
+                        "server",
+                        "--check",
+                        config(
+                                        "dataDir="
+                                                + directory
+                                                + "\ndataLogDir="
+                                                + directory.resolve("zoo.cfg/log"))
+                                .toString());
+        assertThat(run.out()).contains("could not start the server here: Unable to create");
+        assertThat(run.code()).isZero();
+    }
+
+    @Test
+    void checkAcceptsACertificateForTheAddressOfAHost() throws Exception {
+        X509Bundle own =
+                new CertificateBuilder()
+                        .ecp256()
+                        .setIsCertificateAuthority(true)
+                        .subject("CN=zk")
+                        .addSanIpAddress("127.0.0.1")
+                        .buildSelfSigned();
+        Path pem =
+                Files.writeString(
+                        directory.resolve("tls.crt"),
+                        own.getCertificatePEM() + own.getPrivateKeyPEM());
+        Path file =
+                config(
+                        String.join(
+                                "\n",
+                                "dataDir=" + directory,
+                                "initLimit=10",
+                                "syncLimit=5",
+                                "member.name=zk-0",
+                                "server.1=localhost:1:2;5",
+                                "server.2=localhost:3:4;6",
+                                "tls.certificate=" + pem,
+                                "tls.authority=" + pem));
+        assertThat(Run.of("server", "--check", file.toString()).out())
+                .contains("configuration is good")
+                .doesNotContain("not for localhost");
+    }
 }

@@ -21,13 +21,14 @@ import zabra.storage.FileSystemDisk;
  */
 public record StartInputs(ServerConfig config, ServerLogins logins) {
     /**
-     * Fails as the start would, but changes no file and opens no port.
+     * Fails as the start would, but changes no file and opens no port. The caller verifies that the
+     * directories are writable.
      *
      * @throws zabra.storage.StorageException if the directory belongs to another server
      */
     public static StartInputs check(ServerConfig config, Consumer<String> warnings)
             throws IOException {
-        config.dirs().verify();
+
         certificates(config).close();
         return read(config, FileSystemDisk::new, warnings, warnings);
     }

@@ -7,7 +7,6 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import zabra.consensus.quorum.Membership;
 import zabra.network.client.ClientListener;
 import zabra.network.client.EventLoops;
 import zabra.network.sasl.SaslServers;
@@ -54,6 +53,9 @@ public final class ZabraServer implements AutoCloseable {
     /** Session ids of a standalone server carry this server id. */
     private static final int STANDALONE_ID = 1;
 
+    /** Without the stored members. */
+    private final ServerConfig configured;
+
     private final ServerConfig config;
     private final ServerEnvironment environment;
     private final CloseStack parts;
@@ -84,6 +86,7 @@ public final class ZabraServer implements AutoCloseable {
             ServerEvents events,
             CloseStack parts)
             throws IOException {
+        this.configured = configured;
         this.environment = environment;
         this.events = events;
         this.parts = parts;
@@ -94,7 +97,7 @@ public final class ZabraServer implements AutoCloseable {
         pages = new HttpPorts(configured, certificates, fatal);
         parts.push(pages);
         pages.open();
-        StartInputs inputs = claimDirectories(configured);
+        StartInputs inputs = claimDirectories();
 
         config = inputs.config();
         disks = new ServerStorage(config, environment.disks(), events, fatal);
@@ -103,11 +106,11 @@ public final class ZabraServer implements AutoCloseable {
         MemoryLimits memory = PeerLimits.memory(config, environment);
         TreeLock lock = new TreeLock();
         if (config.ensemble().isPresent()) {
-            Membership inFile = configured.ensemble().orElseThrow().membership();
+
             member =
                     new EnsembleMember(
                             config,
-                            inFile,
+                            configured.ensemble().orElseThrow().membership(),
                             memory,
                             disks,
                             lock,
@@ -204,7 +207,7 @@ public final class ZabraServer implements AutoCloseable {
     }
 
     /** Locks the directories, reads the inputs, and marks new directories as this server's. */
-    private StartInputs claimDirectories(ServerConfig configured) throws IOException {
+    private StartInputs claimDirectories() throws IOException {
         DirectoryLocks locks = DirectoryLocks.take(configured.dirs());
         parts.push(() -> unlock(locks));
         StartInputs inputs =
@@ -313,7 +316,9 @@ public final class ZabraServer implements AutoCloseable {
         PortRebinder own = new PortRebinder(ensemble, member, ports, listener);
         parts.push(own);
         Optional<ConfigFileUpdater> configFile =
-                ensemble.update().map(file -> new ConfigFileUpdater(ensemble, file));
+                ensemble.update()
+                        .map(file ->
+                                new ConfigFileUpdater(configured.ensemble().orElseThrow(), file));
         configFile.ifPresent(parts::push);
         events.whenMembersChanged(now -> {
             own.changed(now);

@@ -119,6 +119,11 @@ public final class CheckCommand implements Callable<Integer> {
         Preflight preflight =
                 new Preflight(
                         tls.settings(null).withClientFlags(System.getenv()), waitSeconds, accepted);
+        // bin/zabra sets this variable.
+        System.getenv()
+                .getOrDefault("ZABRA_CHECK_PROBLEMS", "")
+                .lines()
+                .forEach(preflight::addEnvironmentProblem);
         CheckReport report =
                 switch (kind == null ? guess() : kind) {
                     case CONFIG -> {

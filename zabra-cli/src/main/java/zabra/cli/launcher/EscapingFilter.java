@@ -1,13 +1,12 @@
 package zabra.cli.launcher;
 
-import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.IThrowableProxy;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.classic.spi.StackTraceElementProxy;
 import ch.qos.logback.core.spi.FilterReply;
 import java.util.Arrays;
-import org.slf4j.Marker;
+import java.util.function.Supplier;
 import zabra.protocol.Printable;
 import zabra.server.audit.AuditLog;
 
@@ -18,20 +17,12 @@ import zabra.server.audit.AuditLog;
  */
 final class EscapingFilter extends PermanentFilter {
     @Override
-    public FilterReply decide(
-            Marker marker,
-            Logger logger,
-            Level level,
-            String format,
-            Object[] values,
-            Throwable thrown) {
+    FilterReply filter(Logger logger, Supplier<LoggingEvent> logged) {
         // The audit log escapes each field, and needs the tabs between them.
-        if ((format == null && thrown == null)
-                || !level.isGreaterOrEqual(logger.getEffectiveLevel())
-                || logger.getName().equals(AuditLog.LOGGER)) {
+        if (logger.getName().equals(AuditLog.LOGGER)) {
             return FilterReply.NEUTRAL;
         }
-        LoggingEvent event = new LoggingEvent(Logger.FQCN, logger, level, format, thrown, values);
+        LoggingEvent event = logged.get();
         String message = String.valueOf(event.getFormattedMessage());
         if (isSafe(message) && isSafe(event.getThrowableProxy())) {
             return FilterReply.NEUTRAL;
@@ -40,7 +31,7 @@ final class EscapingFilter extends PermanentFilter {
                 new LoggingEvent(
                         Logger.FQCN,
                         logger,
-                        level,
+                        event.getLevel(),
                         Printable.line(message),
                         escaped(event.getThrowableProxy()),
                         null));

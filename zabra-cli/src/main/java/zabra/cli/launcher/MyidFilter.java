@@ -1,9 +1,9 @@
 package zabra.cli.launcher;
 
-import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.core.spi.FilterReply;
-import org.slf4j.Marker;
+import java.util.function.Supplier;
 import org.slf4j.spi.MDCAdapter;
 
 /** Sets {@code %X{myid}} in each thread that logs, because ZooKeeper's log patterns use it. */
@@ -17,15 +17,9 @@ final class MyidFilter extends PermanentFilter {
     }
 
     @Override
-    public FilterReply decide(
-            Marker marker,
-            Logger logger,
-            Level level,
-            String format,
-            Object[] values,
-            Throwable thrown) {
+    FilterReply filter(Logger logger, Supplier<LoggingEvent> logged) {
         MDCAdapter fields = logger.getLoggerContext().getMDCAdapter();
-        if (level.isGreaterOrEqual(logger.getEffectiveLevel()) && fields.get(KEY) == null) {
+        if (fields.get(KEY) == null) {
             fields.put(KEY, myid);
         }
         return FilterReply.NEUTRAL;

@@ -20,12 +20,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 import zabra.cli.TestServer;
 import zabra.client.ConnectString;
 import zabra.client.ZabraClient;
 import zabra.server.ZabraServer;
 import zabra.server.config.ConfigReader;
+import zabra.tools.connect.ServerAddress;
 import zabra.tools.data.BackupTool;
 import zabra.tools.data.DataLocation;
 import zabra.tools.dev.FreePorts;
@@ -231,7 +233,8 @@ class CheckCommandTest {
     @CsvSource({
         "authProvider.1=example.Token, config-auth-provider",
         "observerMasterPort=2191, config-observer-masters",
-        "oraclePath=/oracle, config-oracle"
+        "oraclePath=/oracle, config-oracle",
+        "sessionRequireClientSASLAuth=ture, config-misspelt-protection"
     })
     void whatMayLockOthersOutIsUnknownUntilItIsAccepted(String line, String id) throws IOException {
         Path file = config("dataDir=" + directory, line);
@@ -274,10 +277,13 @@ class CheckCommandTest {
         assertThat(check("--accept=backup-damaged", file)).isOne();
     }
 
-    @Test
-    void asksATlsEnsembleWithTheCertificateOfTheFile() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void asksATlsEnsembleWithTheCertificateOfTheFile(boolean sslQuorum) throws Exception {
         List<Integer> ports = FreePorts.find("127.0.0.1", 9, List.of());
         StringBuilder lines = new StringBuilder(new StoreFiles().writeBoth(directory, "ssl."));
+        lines.append(new StoreFiles().writeBoth(directory, "ssl.quorum."))
+                .append("sslQuorum=" + sslQuorum + "\n");
         for (int i = 0; i < 3; i++) {
             lines.append(
                     "server.%d=127.0.0.1:%d:%d;;%d\n"
@@ -302,12 +308,74 @@ class CheckCommandTest {
             assertThat(check("--wait=60", file)).as(out::toString).isZero();
             assertThat(out.toString()).contains("Zabra, leader");
             assertThat(check("127.0.0.1:" + ports.get(6))).as("without a certificate").isOne();
-            for (ZabraServer server : servers) {
+            assertThat(check("--set=sslQuorum=" + !sslQuorum, file)).as(out::toString).isOne();
+            assertThat(out.toString()).endsWith("--accept=ensemble-tls\n");
+            for (ZabraServer server : servers.subList(0, 2)) {
                 server.close();
                 assertThat(check(file)).as(out::toString).isOne();
             }
+            servers.getLast().close();
+            assertThat(check(file)).as(out::toString).isZero();
+            assertThat(out.toString()).containsOnlyOnce("All servers are stopped");
         } finally {
             servers.forEach(ZabraServer::close);
         }
+    }
+
+    private Path member(String... lines) throws IOException {
+        Files.writeString(directory.resolve("myid"), "1");
+        return config(
+                "dataDir=" + directory,
+                "initLimit=5",
+                "syncLimit=2",
+                "standaloneEnabled=false",
+                String.join("\n", lines));
+    }
+
+    private static String ownLine() throws IOException {
+        return "server.1=127.0.0.1:%d:%d;%d\n"
+                .formatted(FreePorts.find("127.0.0.1", 3, List.of()).toArray());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"zk, pw, 0", "zk, other, 1", "other, pw, 1"})
+    void comparesTheLoginBetweenServersWithItsOwnUsers(String user, String password, int code)
+            throws IOException {
+        Path jaas =
+                Files.writeString(
+                        directory.resolve("jaas.conf"),
+                        "QuorumServer { D required user_zk=pw; }; QuorumLearner { D required username=%s password=%s; };"
+                                .formatted(user, password));
+        Path file =
+                member(
+                        ownLine(),
+                        "java.security.auth.login.config=" + jaas,
+                        "quorum.auth.enableSasl=true",
+                        "quorum.auth.learnerRequireSasl=true");
+        assertThat(check("--offline", file)).as(out::toString).isEqualTo(code);
+        assertThat(check("--offline", "--accept=login-quorum", file)).isZero();
+    }
+
+    @Test
+    void aWildcardOfAnotherServerBlocksUnlessTheFileHasItsHost() throws Exception {
+        String lines = ownLine() + "server.2=0.0.0.0:1:2\nserver.3=zk3:1:2\n";
+        Files.writeString(
+                Files.createDirectory(directory.resolve("version-2"))
+                        .resolve("zoo.cfg.dynamic.100000000"),
+                lines);
+
+        assertThat(check("--offline", member(lines.replace("0.0.0.0", "zk2"))))
+                .as(out::toString)
+                .isZero();
+        assertThat(out.toString()).doesNotContain("members were changed");
+        assertThat(check("--offline", member(lines))).isOne();
+        assertThat(out.toString()).contains("server.2=0.0.0.0:1:2:participant names no host");
+        assertThat(
+                        ServerAddress.of(
+                                ConfigReader.ofThisProcess()
+                                        .read(member(lines), List.of())
+                                        .config()))
+                .extracting(each -> each.sid().getAsLong())
+                .containsExactly(1L, 3L);
     }
 }

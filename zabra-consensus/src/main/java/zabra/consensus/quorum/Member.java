@@ -185,8 +185,18 @@ public record Member(
                 sid, endpoints, role, Optional.of(new PeerAddress(ANY_HOST, port)), secureClient);
     }
 
-    /** The same with other addresses for servers. */
-    public Member withEndpoints(List<Endpoint> others) {
+    /** Replaces a wildcard host, such as 0.0.0.0, by this one. */
+    public Member withRealHost(String host) {
+        return withEndpoints(
+                endpoints.stream()
+                        .map(at ->
+                                at.quorumAddress().isWildcard()
+                                        ? new Endpoint(host, at.quorumPort(), at.electionPort())
+                                        : at)
+                        .toList());
+    }
+
+    private Member withEndpoints(List<Endpoint> others) {
         return new Member(sid, others, role, client, secureClient);
     }
 

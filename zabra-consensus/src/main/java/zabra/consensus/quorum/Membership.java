@@ -80,18 +80,39 @@ public record Membership(long version, SortedMap<Long, Member> members, Quorums 
 
     /**
      * Whether both have the same servers with the same addresses, roles and weights. Versions and
-     * client addresses may differ.
+     * client addresses may differ, and a wildcard matches every host.
      */
     public boolean hasSameMembers(Membership other) {
         if (!members.keySet().equals(other.members.keySet()) || !quorums.equals(other.quorums)) {
             return false;
         }
         for (Member member : members.values()) {
-            if (!member.endpoints().equals(other.members.get(member.sid()).endpoints())) {
+            if (!other.locate(member)
+                    .endpoints()
+                    .equals(locate(other.members.get(member.sid())).endpoints())) {
                 return false;
             }
         }
         return true;
+    }
+
+    /**
+     * Replaces wildcard hosts by those in another list. Many servers call themselves 0.0.0.0, and
+     * the first leader's list becomes everybody's.
+     *
+     * @param except the server that keeps its line, because it listens there; -1 for none
+     */
+    public Membership withHostsOf(Membership known, long except) {
+        SortedMap<Long, Member> located = new TreeMap<>(members);
+        located.replaceAll((sid, member) -> sid == except ? member : known.locate(member));
+        return new Membership(version, located, quorums);
+    }
+
+    private Member locate(Member member) {
+        Member known = members.get(member.sid());
+        return known == null || known.endpoints().getFirst().quorumAddress().isWildcard()
+                ? member
+                : member.withRealHost(known.endpoints().getFirst().host());
     }
 
     /** The same text without the version, as a dynamic configuration file has it. */

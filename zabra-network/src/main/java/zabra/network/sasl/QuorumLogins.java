@@ -3,6 +3,7 @@ package zabra.network.sasl;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import javax.security.sasl.SaslClient;
@@ -28,11 +29,15 @@ public final class QuorumLogins {
     /** How this server logs in to others; null where it does not. */
     private final SaslLogin learner;
 
+    private final Optional<String> ownLoginProblem;
+
     private QuorumLogins(
             QuorumSaslOptions options,
             Supplier<Set<String>> hosts,
             Acceptor acceptor,
-            SaslLogin learner) {
+            SaslLogin learner,
+            Optional<String> ownLoginProblem) {
+        this.ownLoginProblem = ownLoginProblem;
         this.options = options;
         this.hosts = hosts;
         this.acceptor = acceptor;
@@ -53,7 +58,7 @@ public final class QuorumLogins {
                         ? Acceptor.byKerberos(server)
                         : Acceptor.byPasswords(users(options, server), DIGEST);
         if (!options.proves()) {
-            return new QuorumLogins(options, hosts, acceptor, null);
+            return new QuorumLogins(options, hosts, acceptor, null, Optional.empty());
         }
         JaasSection learner = section(options, options.learnerSection());
         if (!learner.isKerberos() && learner.option("username").isEmpty()) {
@@ -65,12 +70,34 @@ public final class QuorumLogins {
                             + " does not say who this server is; expected username=\"NAME\" and"
                             + " password=\"PASSWORD\"");
         }
-        return new QuorumLogins(options, hosts, acceptor, SaslLogin.of(learner, DIGEST));
+        return new QuorumLogins(
+                options, hosts, acceptor, SaslLogin.of(learner, DIGEST), mismatch(learner, server));
+    }
+
+    private static Optional<String> mismatch(JaasSection learner, JaasSection server) {
+        boolean accepted =
+                learner.isKerberos()
+                        ? server.isKerberos()
+                        : learner.option("password")
+                                .equals(server.users().get(learner.option("username")));
+        return accepted
+                ? Optional.empty()
+                : Optional.of(
+                        "Section "
+                                + server.name()
+                                + " of the JAAS file does not accept the login of section "
+                                + learner.name()
+                                + ".");
+    }
+
+    /** Why a server with the same JAAS file would refuse this one; empty if it would not. */
+    public Optional<String> ownLoginProblem() {
+        return ownLoginProblem;
     }
 
     /** The same logins for the servers on these hosts. */
     public QuorumLogins withHosts(Supplier<Set<String>> members) {
-        return new QuorumLogins(options, members, acceptor, learner);
+        return new QuorumLogins(options, members, acceptor, learner, ownLoginProblem);
     }
 
     private static JaasSection section(QuorumSaslOptions options, String name) throws IOException {

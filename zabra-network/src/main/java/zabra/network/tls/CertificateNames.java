@@ -40,6 +40,17 @@ final class CertificateNames {
                                 : Arrays.equals(address, address(given)));
     }
 
+    /** Whether it is for this host, or for one of the host's addresses. May wait for DNS. */
+    static boolean hasHostOrAddress(X509Certificate certificate, String host) {
+        try {
+            return has(certificate, host)
+                    || Arrays.stream(InetAddress.getAllByName(host))
+                            .anyMatch(each -> has(certificate, each.getHostAddress()));
+        } catch (UnknownHostException e) {
+            return false;
+        }
+    }
+
     /** A star stands for some of the first part of a host's name, and for no more. */
     private static boolean covers(String pattern, String host) {
         String wanted = host.toLowerCase(Locale.ROOT);

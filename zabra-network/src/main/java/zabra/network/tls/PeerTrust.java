@@ -5,7 +5,6 @@ import java.net.Socket;
 import java.net.UnknownHostException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Stream;
@@ -80,30 +79,12 @@ final class PeerTrust extends X509ExtendedTrustManager {
             throws CertificateException {
         try {
             jdk.checkServerTrusted(chain, authType, engine);
-            if (names.called()) {
-                checkCalled(chain[0], engine.getPeerHost());
+            if (names.called()
+                    && !CertificateNames.hasHostOrAddress(chain[0], engine.getPeerHost())) {
+                throw new WrongNameException(engine.getPeerHost());
             }
         } catch (CertificateException e) {
             throw new RefusedCertificateException(chain[0], e);
-        }
-    }
-
-    /** A certificate for one of the host's addresses will do, too. */
-    private static void checkCalled(X509Certificate certificate, String host)
-            throws CertificateException {
-        if (!CertificateNames.has(certificate, host)
-                && Arrays.stream(addresses(host))
-                        .noneMatch(
-                                each -> CertificateNames.has(certificate, each.getHostAddress()))) {
-            throw new WrongNameException(host);
-        }
-    }
-
-    private static InetAddress[] addresses(String host) {
-        try {
-            return InetAddress.getAllByName(host);
-        } catch (UnknownHostException e) {
-            return new InetAddress[0];
         }
     }
 

@@ -249,7 +249,7 @@ public final class TlsContext {
         String which =
                 options.keys() + ": the certificate " + own.getSubjectX500Principal().getName();
         for (String host : hosts) {
-            if (!CertificateNames.has(own, host)) {
+            if (!CertificateNames.hasHostOrAddress(own, host)) {
                 faults.add(
                         which
                                 + " is for "

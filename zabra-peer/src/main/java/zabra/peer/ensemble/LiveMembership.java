@@ -1,6 +1,5 @@
 package zabra.peer.ensemble;
 
-import java.util.List;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.quorum.Memberships;
@@ -25,29 +24,7 @@ public final class LiveMembership {
 
     /** The membership has changed. */
     public void change(Memberships now) {
-        Membership all = now.everybody(self);
-        List<Member> reachable = all.members().values().stream().map(this::withRealHost).toList();
-        view = new View(now, Membership.majority(all.version(), reachable));
-    }
-
-    /**
-     * Many servers call themselves 0.0.0.0, and the first leader's list becomes everybody's. This
-     * server's own file then has the better host.
-     */
-    private Member withRealHost(Member member) {
-        Member known = configured.members().get(member.sid());
-        if (known == null || member.sid() == self.sid()) {
-            return member;
-        }
-        String host = known.endpoints().getFirst().host();
-        return member.withEndpoints(
-                member.endpoints().stream()
-                        .map(at ->
-                                at.quorumAddress().isWildcard()
-                                        ? new Member.Endpoint(
-                                                host, at.quorumPort(), at.electionPort())
-                                        : at)
-                        .toList());
+        view = new View(now, now.everybody(self).withHostsOf(configured, self.sid()));
     }
 
     /** This server, as its own configuration describes it. */

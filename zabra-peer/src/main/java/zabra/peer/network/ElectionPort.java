@@ -124,7 +124,10 @@ final class ElectionPort {
      */
     private List<List<PeerAddress>> elsewhere(String host, InitialMessage message) {
         List<PeerAddress> named = message.addresses();
-        List<PeerAddress> ports = named.isEmpty() ? configured(message.sid()) : named;
+        List<PeerAddress> ports =
+                named.isEmpty()
+                        ? connections.listed(message.sid(), Member.Endpoint::electionAddress)
+                        : named;
         return List.of(at(host, ports), named.stream().filter(each -> !each.isWildcard()).toList());
     }
 

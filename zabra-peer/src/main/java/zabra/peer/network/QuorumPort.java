@@ -60,7 +60,7 @@ final class QuorumPort {
 
     /** Makes one attempt to connect to a leader. */
     void dialLeader(long leader) {
-        List<PeerAddress> configured = quorumAddresses(leader);
+        List<PeerAddress> configured = connections.listed(leader, Member.Endpoint::quorumAddress);
         new Attempt(loop(), ports.quorumDialer(), new Dialed(leader))
                 .start(
                         List.of(
@@ -87,13 +87,6 @@ final class QuorumPort {
                 inbox().dialFailed(leader);
             }
         }
-    }
-
-    private List<PeerAddress> quorumAddresses(long leader) {
-        Member member = connections.membership().members().get(leader);
-        return member == null
-                ? List.of()
-                : member.endpoints().stream().map(Member.Endpoint::quorumAddress).toList();
     }
 
     private void dialed(long leader, Wire wire) {

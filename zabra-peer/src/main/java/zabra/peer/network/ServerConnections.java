@@ -89,19 +89,17 @@ public final class ServerConnections implements EnsemblePort {
      * server's own port is left out, because it would lead back here.
      */
     List<PeerAddress> addresses(long of, Function<Member.Endpoint, PeerAddress> port) {
-        Map<Long, Member> members = membership().members();
-        if (!members.containsKey(of)) {
-            return List.of();
-        }
         List<Integer> own =
-                members.get(electionPort.sid()).endpoints().stream()
-                        .map(port)
-                        .map(PeerAddress::port)
-                        .toList();
-        return members.get(of).endpoints().stream()
-                .map(port)
+                listed(electionPort.sid(), port).stream().map(PeerAddress::port).toList();
+        return listed(of, port).stream()
                 .filter(address -> !address.isWildcard() || !own.contains(address.port()))
                 .toList();
+    }
+
+    /** The addresses in a member's line, with wildcards; empty if it is no member. */
+    List<PeerAddress> listed(long of, Function<Member.Endpoint, PeerAddress> port) {
+        Member member = membership().members().get(of);
+        return member == null ? List.of() : member.endpoints().stream().map(port).toList();
     }
 
     Membership membership() {

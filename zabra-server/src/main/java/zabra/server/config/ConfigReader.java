@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.Set;
 import java.util.TreeSet;
 import zabra.server.config.ConfigKey.Applied;
 import zabra.server.config.ConfigKey.Idle;
@@ -21,6 +22,10 @@ import zabra.server.config.ConfigKey.Refused;
  * property, replacing any value from the JVM's command line.
  */
 public final class ConfigReader {
+    /** Our scripts set these properties, and a logback.xml reads them. */
+    private static final Set<String> FOR_LOGBACK =
+            Set.of("zookeeper.log.dir", "zookeeper.log.file");
+
     private final Map<String, String> environment;
     private final Properties properties;
     private final boolean strict;
@@ -131,6 +136,9 @@ public final class ConfigReader {
 
     private void fromProperties(Settings settings, IndexedKeys families) {
         for (String name : new TreeSet<>(properties.stringPropertyNames())) {
+            if (FOR_LOGBACK.contains(name)) {
+                continue;
+            }
             RawSetting given =
                     new RawSetting(name, properties.getProperty(name).trim(), "-D" + name);
             ConfigKey known = KeyCatalog.asProperty(name);
@@ -151,7 +159,13 @@ public final class ConfigReader {
         } else if (isOfFile(OtherSpellings.withoutPrefix(given.name()))) {
             settings.warn(given.origin() + " has no effect: ZooKeeper reads it only from the file");
         } else {
-            settings.warn(given.origin() + " is not a known property" + suggestion(given.name()));
+            String text = given.origin() + " is not a known property" + suggestion(given.name());
+            // Released versions start with such a property.
+            if (ProtectionKeys.resembles(OtherSpellings.withoutPrefix(given.name()))) {
+                settings.warnOfRisk(ConfigRisk.MISSPELT_PROTECTION, text);
+            } else {
+                settings.warn(text);
+            }
         }
     }
 

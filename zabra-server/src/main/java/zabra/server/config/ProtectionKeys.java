@@ -26,7 +26,23 @@ final class ProtectionKeys {
                         .map(key -> key.names().key())
                         .filter(PROTECTING.asMatchPredicate());
         return Stream.concat(keys, Stream.of("authProvider"))
+                .flatMap(ProtectionKeys::spellings)
                 .anyMatch(key -> KeySuggestion.distance(typed, letters(key)) <= typosMax);
+    }
+
+    /**
+     * People leave out the first word of sessionRequireClientSASLAuth and of the keys for logins
+     * between servers.
+     */
+    private static Stream<String> spellings(String key) {
+        return Stream.of(key, key.replaceFirst("^(session|quorum\\.)", ""));
+    }
+
+    /** Whether this invalid value switches a protection off, although it may not mean that. */
+    static boolean isMisspeltSwitch(ConfigKey.Applied<?> key, String value) {
+        return key.fallback() instanceof Boolean
+                && PROTECTING.matcher(key.names().key()).matches()
+                && !value.matches("(?i)(no|off|0|false\\b.*)?");
     }
 
     private static String letters(String name) {

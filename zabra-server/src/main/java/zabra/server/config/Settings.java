@@ -109,7 +109,12 @@ final class Settings {
         Values.Otherwise<T> otherwise = key.values().otherwise();
         String expected = "; expected " + key.values().allowed() + example(key);
         if (otherwise != null && otherwise.text().test(value.value())) {
-            warn(say(key, otherwise.effect() + ", as in ZooKeeper" + expected));
+            String text = say(key, otherwise.effect() + ", as in ZooKeeper" + expected);
+            if (ProtectionKeys.isMisspeltSwitch(key, value.value())) {
+                warnOfRisk(ConfigRisk.MISSPELT_PROTECTION, text);
+            } else {
+                warn(text);
+            }
             return otherwise.value();
         }
         if (otherwise == null && key.names().property() != ConfigKey.Property.NONE) {

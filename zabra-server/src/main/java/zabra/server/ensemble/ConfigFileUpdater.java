@@ -18,6 +18,7 @@ public final class ConfigFileUpdater implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ConfigFileUpdater.class);
 
     private final Path file;
+    private final EnsembleConfig configured;
     private final ConfigUpdate update;
 
     /** A network file system may hang. */
@@ -28,11 +29,13 @@ public final class ConfigFileUpdater implements AutoCloseable {
     private boolean failed;
 
     /**
+     * @param configured with the members in the file, whose hosts replace wildcards
      * @param file {@code zoo.cfg}
      */
-    public ConfigFileUpdater(EnsembleConfig ensemble, Path file) {
+    public ConfigFileUpdater(EnsembleConfig configured, Path file) {
+        this.configured = configured;
         this.file = file;
-        update = new ConfigUpdate(file, ensemble.sid(), ensemble.advertised());
+        update = new ConfigUpdate(file, configured.sid(), configured.advertised());
     }
 
     /** Writes the new members in the background. Any thread. */
@@ -42,7 +45,7 @@ public final class ConfigFileUpdater implements AutoCloseable {
 
     private void write(Membership now) {
         try {
-            if (update.write(now)) {
+            if (update.write(now.withHostsOf(configured.membership(), configured.sid()))) {
                 LOG.info(
                         "{} names the members of version {}",
                         file,

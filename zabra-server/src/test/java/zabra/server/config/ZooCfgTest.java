@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -258,6 +259,8 @@ class ZooCfgTest {
                 "quorum.auth.enableSASL",
                 "authprovider.1",
                 "sessionRequireClientSaslAuth",
+                "requireClientSASLAuth",
+                "auth.enableSasl",
                 "tls.certficate"
             })
     void aMisspeltProtectionStopsTheStart(String key) {
@@ -308,5 +311,18 @@ class ZooCfgTest {
                                 .problems()
                                 .getFirst())
                 .contains("is not a rule");
+    }
+
+    @Test
+    void aMisspeltPropertyOrSwitchStillStartsButIsARisk() {
+        for (ReadConfig reading :
+                List.of(
+                        reading().property("zookeeper.enforce.auth.enable", "true"),
+                        reading("sslQuorum=yes"))) {
+            assertThat(reading.strict().loaded().risks().values())
+                    .containsExactly(ConfigRisk.MISSPELT_PROTECTION);
+        }
+        assertThat(reading("sslQuorum=no", "requireClientAuthScheme=sasl").loaded().risks())
+                .isEmpty();
     }
 }

@@ -151,6 +151,12 @@ final class ConfigCheck {
                             text,
                             "Make sure that the stores have the certificates that this class"
                                     + " supplied, then remove the line.");
+            case MISSPELT_PROTECTION ->
+                    report.unknown(
+                            "config-misspelt-protection",
+                            text,
+                            "The server starts without this protection. Correct the setting, or"
+                                    + " remove it.");
             case NO_MEMBERS -> report.unknown("config-no-members", text, "");
         }
     }

@@ -28,6 +28,10 @@ final class EnsembleCheck {
     private final boolean allMustServe;
     private final boolean running;
     private List<Probed> servers = List.of();
+
+    /** Whether the quorum is lost while some server is stopped. */
+    private boolean fragile;
+
     private CheckReport report = new CheckReport();
 
     /** A server, its reported status, and the report for findings about it. */
@@ -71,7 +75,7 @@ final class EnsembleCheck {
                             found.about(target)));
         }
         servers.forEach(this::describe);
-        List<Probed> serving = servers.stream().filter(one -> one.probe().serves()).toList();
+        List<Probed> serving = servingServers();
         if (serving.isEmpty()) {
             reportNoneServing();
             return;
@@ -95,12 +99,17 @@ final class EnsembleCheck {
                                         "No server tells its members, so the quorum is unknown.",
                                         "Check a zoo.cfg, allow the word conf, or give a login in"
                                                 + " CLIENT_JVMFLAGS."));
-        Optional<Probed> leader = leader(serving);
-        leader.ifPresent(one -> lag(one, serving));
+        leader(serving).ifPresent(one -> lag(one, serving));
         versions(serving);
-        if (report.passed() && leader.isPresent() && serving.size() > 1) {
-            plan(leader.get(), serving);
-        }
+    }
+
+    private List<Probed> servingServers() {
+        return servers.stream().filter(one -> one.probe().serves()).toList();
+    }
+
+    /** The ids of the servers that served at the last {@link #check}. */
+    List<Long> serving() {
+        return servingServers().stream().flatMap(one -> one.sid().stream().boxed()).toList();
     }
 
     /** The versions of the ZooKeeper servers that answered the last {@link #check}. */
@@ -174,7 +183,12 @@ final class EnsembleCheck {
         boolean standalone =
                 configured.isEmpty() && servers.stream().allMatch(one -> one.target().isOwn());
         String text = "No server says that it serves clients.";
-        if (configured.isPresent() || running) {
+        if (isStopped()) {
+            report.warning(
+                    "ensemble-down",
+                    "All servers are stopped.",
+                    "If they should run, find out why they do not.");
+        } else if (configured.isPresent() || running) {
             report.unknown(
                     "ensemble-down",
                     text,
@@ -183,6 +197,13 @@ final class EnsembleCheck {
         } else if (!standalone) {
             report.blocker("ensemble-down", text, "Find out why before you replace any.");
         }
+    }
+
+    /** A timeout or a failed handshake does not show that a server is stopped. */
+    private boolean isStopped() {
+        return !running
+                && configured.filter(all -> all.members().size() == servers.size()).isPresent()
+                && servers.stream().allMatch(one -> one.probe().isPortClosed());
     }
 
     /** Only distinct members count for a quorum. */
@@ -251,7 +272,8 @@ final class EnsembleCheck {
                 needed.add(server.name());
             }
         }
-        if (needed.isEmpty()) {
+        fragile = !needed.isEmpty();
+        if (!fragile) {
             return;
         }
         boolean complete = serving.size() == servers.size();
@@ -369,15 +391,28 @@ final class EnsembleCheck {
         }
     }
 
-    private void plan(Probed leader, List<Probed> serving) {
+    /** Adds the order of replacement, unless the whole report has a problem. */
+    void plan(CheckReport whole) {
+        List<Probed> serving = servingServers();
+        Probed leader =
+                serving.stream()
+                        .filter(one -> one.probe().mode().equals("leader"))
+                        .findFirst()
+                        .orElse(null);
+        if (!whole.passed() || leader == null || serving.size() == 1) {
+            return;
+        }
         String others =
                 serving.stream()
                         .filter(one -> !one.equals(leader))
                         .map(one -> one.name().replaceFirst("^S", "s"))
                         .collect(Collectors.joining(", "));
-        report.ok(
+        whole.ok(
                 "ensemble-plan",
-                "Each server can be replaced while clients go on: first "
+                (fragile
+                                ? "Replace the servers in this order"
+                                : "Each server can be replaced while clients go on")
+                        + ": first "
                         + others
                         + ", and last "
                         + leader.name().replaceFirst("^S", "s")

@@ -45,6 +45,13 @@ public final class Preflight {
         report.about(file).blocker("log-unusable", problem, "");
     }
 
+    /**
+     * Adds a problem of the environment files or the JVM's flags, which only the script can read.
+     */
+    public void addEnvironmentProblem(String problem) {
+        report.about("the environment").blocker("environment-unusable", problem, "");
+    }
+
     /** Checks a zoo.cfg, its data and, unless {@code offline}, the servers that it names. */
     public CheckReport checkConfig(Path file, List<String> overrides, boolean offline) {
         Optional<LoadedConfig> loaded = new ConfigCheck(file, overrides, report).check();
@@ -95,6 +102,11 @@ public final class Preflight {
             servers.check(connector, found);
             if (found.passed() || System.nanoTime() >= deadline) {
                 report.addAll(found);
+                config.flatMap(ServerConfig::ensemble)
+                        .ifPresent(own ->
+                                QuorumTlsCheck.check(
+                                        own, servers.serving(), report.about("the ensemble")));
+                servers.plan(report.about("the ensemble"));
                 return servers.zooKeeperVersions();
             }
             LockSupport.parkNanos(PAUSE_NANOS);

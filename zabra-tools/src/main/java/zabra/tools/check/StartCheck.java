@@ -1,13 +1,18 @@
 package zabra.tools.check;
 
 import java.io.IOException;
+import zabra.consensus.quorum.Member;
+import zabra.consensus.quorum.Membership;
+import zabra.network.sasl.QuorumLogins;
 import zabra.network.sasl.SaslServers;
 import zabra.network.tls.TlsException;
 import zabra.server.StartInputs;
 import zabra.server.config.AuthConfig;
+import zabra.server.config.EnsembleConfig;
 import zabra.server.config.ServerConfig;
 import zabra.server.ports.ServerLogins;
 import zabra.storage.StorageException;
+import zabra.tools.connect.ServerAddress;
 
 /** Runs the first steps of a server's start, and checks that clients can log in. */
 final class StartCheck {
@@ -20,10 +25,18 @@ final class StartCheck {
     /** Returns the configuration with the stored members, or the given one after a failure. */
     static ServerConfig check(ServerConfig config, boolean running, CheckReport report) {
         try {
+            config.dirs().verify();
             StartInputs inputs =
                     StartInputs.check(config, text -> report.warning("start-note", text, ""));
             logins(config.auth(), inputs.logins(), running, report);
-            return inputs.config();
+            return config.withEnsemble(
+                    inputs.config()
+                            .ensemble()
+                            .map(stored ->
+                                    withHosts(
+                                            stored,
+                                            config.ensemble().orElseThrow().membership(),
+                                            report)));
         } catch (IOException | StorageException e) {
             // ConfigCheck has reported the stores.
             if (!(e.getCause() instanceof TlsException)) {
@@ -34,6 +47,26 @@ final class StartCheck {
         }
     }
 
+    /** A server replaces wildcards by the hosts in its file. Reports those that remain. */
+    private static EnsembleConfig withHosts(
+            EnsembleConfig stored, Membership inFile, CheckReport report) {
+        Membership all = stored.membership().withHostsOf(inFile, stored.sid());
+        for (Member member : all.members().values()) {
+            if (member.sid() != stored.sid() && ServerAddress.lacksHost(member, all)) {
+                report.blocker(
+                        "config-wildcard-host",
+                        "The line server."
+                                + member.sid()
+                                + "="
+                                + member
+                                + " names no host, so this server cannot connect to that one.",
+                        "Write the real host into this line, in zoo.cfg or in its"
+                                + " dynamicConfigFile.");
+            }
+        }
+        return stored.withMembership(all);
+    }
+
     private static void logins(
             AuthConfig auth, ServerLogins logins, boolean running, CheckReport report) {
         if (!logins.isVerified()) {
@@ -42,6 +75,14 @@ final class StartCheck {
                     "No Kerberos KDC answers, so the server's key was not checked.",
                     "Check krb5.conf and the network.");
         }
+        logins.servers()
+                .flatMap(QuorumLogins::ownLoginProblem)
+                .ifPresent(problem ->
+                        report.unknown(
+                                "login-quorum",
+                                problem,
+                                "Servers with the same JAAS file refuse this one. Correct the user"
+                                        + " or the password."));
         if (logins.clients().filter(SaslServers::hasUsers).isPresent()) {
             return;
         }

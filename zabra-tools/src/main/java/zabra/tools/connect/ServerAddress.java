@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import zabra.consensus.quorum.Member;
+import zabra.consensus.quorum.Membership;
 import zabra.network.client.ClientPortOptions;
 import zabra.protocol.quorum.PeerAddress;
 import zabra.server.config.EnsembleConfig;
@@ -18,7 +19,7 @@ import zabra.server.config.ServerConfig;
  * @param isOwn whether the checked zoo.cfg belongs to this server
  */
 public record ServerAddress(OptionalLong sid, InetSocketAddress address, boolean isOwn) {
-    /** The servers of a configuration whose client port is known. */
+    /** The servers of a configuration whose client address is known. */
     public static List<ServerAddress> of(ServerConfig config) {
         boolean known = port(config) != ClientPortOptions.NONE;
         if (config.ensemble().isEmpty()) {
@@ -41,7 +42,13 @@ public record ServerAddress(OptionalLong sid, InetSocketAddress address, boolean
         EnsembleConfig ensemble = config.ensemble().get();
         List<ServerAddress> targets = new ArrayList<>();
         for (Member member : ensemble.membership().members().values()) {
-            if (known || member.hasClientAddress()) {
+            boolean located =
+                    member.sid() == ensemble.sid()
+                            || !isUnknown(
+                                    member,
+                                    ensemble.membership(),
+                                    !config.clientPort().isListening());
+            if (located && (known || member.hasClientAddress())) {
                 targets.add(
                         new ServerAddress(
                                 OptionalLong.of(member.sid()),
@@ -50,6 +57,25 @@ public record ServerAddress(OptionalLong sid, InetSocketAddress address, boolean
             }
         }
         return targets;
+    }
+
+    /**
+     * Whether a member's line has a wildcard instead of its host. A wildcard means this machine
+     * only if no line names another one.
+     */
+    public static boolean lacksHost(Member member, Membership all) {
+        return member.endpoints().getFirst().quorumAddress().isWildcard()
+                && all.members().values().stream()
+                        .map(each -> each.endpoints().getFirst().quorumAddress())
+                        .anyMatch(at -> !at.isWildcard() && !at.isLoopback());
+    }
+
+    /**
+     * Whether the client address of a member is unknown. Its wildcard would lead to this machine.
+     */
+    public static boolean isUnknown(Member member, Membership all, boolean tls) {
+        return lacksHost(member, all)
+                && new PeerAddress(address(member, 0, tls).getHostString(), 0).isWildcard();
     }
 
     private static int port(ServerConfig config) {

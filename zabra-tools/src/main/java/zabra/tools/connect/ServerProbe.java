@@ -1,8 +1,10 @@
 package zabra.tools.connect;
 
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -12,6 +14,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import javax.net.ssl.SSLHandshakeException;
 import zabra.client.ClientBuilder;
 import zabra.client.ClientException;
 import zabra.client.ConnectString;
@@ -41,6 +44,8 @@ public final class ServerProbe {
     private final Set<String> refused = new LinkedHashSet<>();
     private String connectError = "";
     private boolean serves = true;
+    private boolean portClosed;
+    private boolean wrongCertificate;
     private Map<String, String> summary = Map.of();
     private Map<String, String> monitor = Map.of();
     private Map<String, String> configured = Map.of();
@@ -78,6 +83,10 @@ public final class ServerProbe {
                 probe.member(conf.substring(conf.indexOf('\n', members + 1) + 1));
             }
         } catch (IOException e) {
+            probe.portClosed = e.getCause() instanceof ConnectException;
+            probe.wrongCertificate =
+                    e instanceof SSLHandshakeException
+                            && e.getCause() instanceof CertificateException;
             probe.connectError = e.getMessage() == null ? e.toString() : e.getMessage();
         }
         return probe;
@@ -167,6 +176,16 @@ public final class ServerProbe {
     /** Why the connection failed; empty if the server answered. */
     public String connectError() {
         return connectError;
+    }
+
+    /** Whether its machine answered that nothing listens at the port. */
+    public boolean isPortClosed() {
+        return portClosed;
+    }
+
+    /** Whether it runs, but this command does not accept its certificate. */
+    public boolean hasWrongCertificate() {
+        return wrongCertificate;
     }
 
     /** Whether it answers and serves clients. */

@@ -81,8 +81,19 @@ public final class ChangeRunner {
             return Optional.of(EnsembleMessages.refusal(e, change));
         }
         return status.canDecide(change.next(), change.newcomer())
-                ? Optional.empty()
+                ? wrongCertificate(change.newcomer().flatMap(one -> status.server(one.sid())))
                 : Optional.of(EnsembleMessages.noQuorum(status, change));
+    }
+
+    private static Optional<String> wrongCertificate(Optional<MemberStatus> newcomer) {
+        return newcomer.filter(MemberStatus::wrongCertificate)
+                .map(server ->
+                        "Server "
+                                + server.sid()
+                                + " runs, but its certificate is not accepted: "
+                                + server.connectError()
+                                + ". Give it a certificate for its host from the ensemble's"
+                                + " authority");
     }
 
     /**
@@ -105,7 +116,7 @@ public final class ChangeRunner {
             Member newcomer = change.newcomer().get();
             Map<Long, Integer> ports = missingClientPorts(change, before);
             change = observerFirst ? addObserver(change, ports) : change.withClientPorts(ports);
-            awaitNewcomer(asked, newcomer);
+            awaitNewcomer(asked, newcomer, before);
         }
         if (change.joining().filter(Member::isParticipant).isPresent()) {
             awaitReachable(change);
@@ -151,7 +162,7 @@ public final class ChangeRunner {
                             + " follows. At present it "
                             + state
                             + ".");
-            lines.addAll(EnsembleMessages.start(change, newcomer.get()));
+            lines.addAll(EnsembleMessages.start(change, newcomer.get(), status));
         } else {
             lines.add("It is possible now.");
         }
@@ -234,7 +245,7 @@ public final class ChangeRunner {
         progress.accept("");
     }
 
-    private void awaitNewcomer(MembershipChange change, Member newcomer)
+    private void awaitNewcomer(MembershipChange change, Member newcomer, EnsembleStatus before)
             throws IOException, InterruptedException {
         String name = "Server " + newcomer.sid();
         boolean told = false;
@@ -246,12 +257,22 @@ public final class ChangeRunner {
                 steps.accept(name + " follows the leader and has all data.");
                 return;
             }
+            Optional<String> refused = wrongCertificate(server);
+            if (refused.isPresent()) {
+                progress.accept("");
+                throw new IOException(refused.get() + ". " + unchanged);
+            }
             String now =
                     server.map(MemberStatus::state).orElse("waits, as all do: there is no leader");
             if (!told && server.filter(MemberStatus::serves).isEmpty()) {
                 told = true;
                 steps.accept(name + " " + now + ".");
-                EnsembleMessages.start(change, newcomer).forEach(steps);
+                if (server.filter(one -> one.mode() == MemberStatus.Mode.SEARCHING).isPresent()) {
+                    steps.accept(
+                            "If that does not change, its log says why: check its certificate, its"
+                                    + " login and its server lines.");
+                }
+                EnsembleMessages.start(change, newcomer, before).forEach(steps);
                 steps.accept("Waiting for it.");
             }
             progress.accept(name + " " + now);

@@ -5,12 +5,18 @@ import java.util.List;
 import java.util.stream.Collectors;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
+import zabra.protocol.quorum.PeerAddress;
+import zabra.tools.connect.ServerAddress;
 
 /** The explanations and warnings that {@code zabra ensemble} prints. */
 final class EnsembleMessages {
     private static final String UNSEEN_LEADER =
             "A server leads, but it does not answer at the address above. Name all servers where"
                     + " clients reach them: --server zk1:2181,zk2:2182,zk3:2183.";
+
+    private static final String UNKNOWN_ADDRESS =
+            "A server line has a wildcard instead of a host, so that server was not asked. Name all"
+                    + " servers: --server zk1:2181,zk2:2181,zk3:2181.";
 
     private EnsembleMessages() {}
 
@@ -37,6 +43,9 @@ final class EnsembleMessages {
 
     /** Says whether the ensemble survives one more failure. */
     static String outlook(EnsembleStatus status) {
+        if (status.hasUnknownAddress()) {
+            return UNKNOWN_ADDRESS;
+        }
         if (status.hasUnseenLeader()) {
             return UNSEEN_LEADER;
         }
@@ -98,7 +107,7 @@ final class EnsembleMessages {
     }
 
     /** The instructions for starting a new server. */
-    static List<String> start(MembershipChange change, Member newcomer) {
+    static List<String> start(MembershipChange change, Member newcomer, EnsembleStatus status) {
         List<String> lines = new ArrayList<>();
         lines.add(
                 "Start server "
@@ -107,15 +116,32 @@ final class EnsembleMessages {
                         + " of its server lines or its dynamicConfigFile line:");
         lines.add("  reconfigEnabled=true");
         for (Member member : change.present().members().values()) {
-            lines.add("  server." + member.sid() + "=" + member);
+            lines.add("  server." + member.sid() + "=" + withHost(member, status));
         }
         lines.add("  server." + newcomer.sid() + "=" + newcomer);
         lines.add("and with " + newcomer.sid() + " in the file myid of its empty dataDir.");
         return lines;
     }
 
+    /** Replaces a wildcard by the host at which the member has answered, or by a placeholder. */
+    private static Member withHost(Member member, EnsembleStatus status) {
+        if (!ServerAddress.lacksHost(member, status.membership())) {
+            return member;
+        }
+        return member.withRealHost(
+                status.server(member.sid())
+                        .filter(server -> server.mode() != MemberStatus.Mode.UNKNOWN)
+                        .map(server -> PeerAddress.parse(server.address()))
+                        .filter(at -> !at.isWildcard() && !at.isLoopback())
+                        .map(PeerAddress::host)
+                        .orElse("HOST-OF-SERVER-" + member.sid()));
+    }
+
     /** Why no quorum would be left. */
     static String noQuorum(EnsembleStatus status, MembershipChange change) {
+        if (status.hasUnknownAddress()) {
+            return UNKNOWN_ADDRESS;
+        }
         if (status.hasUnseenLeader()) {
             return UNSEEN_LEADER;
         }

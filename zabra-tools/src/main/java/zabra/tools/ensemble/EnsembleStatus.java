@@ -60,6 +60,11 @@ public record EnsembleStatus(
         return leader().isPresent() && membership.quorums().containsQuorum(servingVoters());
     }
 
+    boolean hasUnknownAddress() {
+        return servers.values().stream()
+                .anyMatch(server -> server.mode() == MemberStatus.Mode.UNKNOWN);
+    }
+
     /** Whether a server follows a leader that did not answer us. */
     boolean hasUnseenLeader() {
         return leader().isEmpty() && servers.values().stream().anyMatch(MemberStatus::serves);

@@ -9,9 +9,16 @@ package zabra.tools.ensemble;
  * @param behind how many transactions of the leader it lacked
  * @param version its product and build
  * @param connectError why it does not answer; empty if it does
+ * @param wrongCertificate whether it runs, but this command does not accept its certificate
  */
 record MemberStatus(
-        long sid, String address, Mode mode, long behind, String version, String connectError) {
+        long sid,
+        String address,
+        Mode mode,
+        long behind,
+        String version,
+        String connectError,
+        boolean wrongCertificate) {
 
     /** What a server is doing. The names appear in JSON. */
     enum Mode {
@@ -24,7 +31,9 @@ record MemberStatus(
                         + " reconfigEnabled=true"),
         /** It answers, and has no leader. */
         SEARCHING("serves nobody: it has no leader, or still reads its data"),
-        SILENT("does not answer");
+        SILENT("does not answer"),
+        /** Its address is unknown. */
+        UNKNOWN("was not asked");
 
         private final String text;
 

@@ -55,6 +55,9 @@ public final class RemoteEnsemble implements EnsembleAdmin, AutoCloseable {
     /** Which member answers at an address. */
     private final Map<InetSocketAddress, Long> numbers = new HashMap<>();
 
+    /** The members, with the hosts that any server has named for wildcards; null at first. */
+    private Membership located;
+
     private ZabraClient client;
 
     /** The answer from an address, and the id of the server that is expected there. */
@@ -127,11 +130,26 @@ public final class RemoteEnsemble implements EnsembleAdmin, AutoCloseable {
     public EnsembleStatus readStatus(Optional<Member> newcomer)
             throws IOException, InterruptedException {
         Membership membership = membership();
+        Membership before = located == null ? membership : membership.withHostsOf(located, -1);
+        located = before;
+        List<Probed> all = askAll(before, newcomer);
+        for (Probed one : all) {
+            one.probe()
+                    .membership()
+                    .filter(membership::hasSameMembers)
+                    .ifPresent(theirs -> located = located.withHostsOf(theirs, -1));
+        }
+        return status(membership, located.equals(before) ? all : askAll(located, newcomer));
+    }
+
+    private List<Probed> askAll(Membership membership, Optional<Member> newcomer) {
         Map<InetSocketAddress, OptionalLong> targets = new LinkedHashMap<>();
         for (Member member : membership.members().values()) {
-            targets.put(
-                    ServerAddress.address(member, clientPort(), usesTls()),
-                    OptionalLong.of(member.sid()));
+            if (!ServerAddress.isUnknown(member, membership, usesTls())) {
+                targets.put(
+                        ServerAddress.address(member, clientPort(), usesTls()),
+                        OptionalLong.of(member.sid()));
+            }
         }
         addresses.addAll(targets.keySet());
         newcomer.ifPresent(server ->
@@ -143,7 +161,7 @@ public final class RemoteEnsemble implements EnsembleAdmin, AutoCloseable {
         numbers.values().retainAll(membership.members().keySet());
         List<CompletableFuture<Probed>> asked = new ArrayList<>();
         targets.forEach((address, expected) -> asked.add(ask(address, expected)));
-        return status(membership, asked.stream().map(CompletableFuture::join).toList());
+        return asked.stream().map(CompletableFuture::join).toList();
     }
 
     /** Asks on another thread, because a server that is down takes seconds. */
@@ -177,6 +195,14 @@ public final class RemoteEnsemble implements EnsembleAdmin, AutoCloseable {
                 }
             } else if (one.expected().isPresent()) {
                 put(servers, server(one.expected().getAsLong(), one, membership, reached));
+            }
+        }
+        for (Member member : located.members().values()) {
+            if (ServerAddress.isUnknown(member, located, usesTls())) {
+                String why = "the line server." + member.sid() + "=" + member + " names no host";
+                servers.putIfAbsent(
+                        member.sid(),
+                        new MemberStatus(member.sid(), "?", Mode.UNKNOWN, 0, "", why, false));
             }
         }
         long nonMembers =
@@ -215,7 +241,7 @@ public final class RemoteEnsemble implements EnsembleAdmin, AutoCloseable {
 
     private static MemberStatus absent(Probed one, String why) {
         return new MemberStatus(
-                one.expected().getAsLong(), text(one.address()), Mode.SILENT, 0, "", why);
+                one.expected().getAsLong(), text(one.address()), Mode.SILENT, 0, "", why, false);
     }
 
     private MemberStatus server(long sid, Probed one, Membership membership, long reached) {
@@ -234,7 +260,8 @@ public final class RemoteEnsemble implements EnsembleAdmin, AutoCloseable {
                 mode,
                 mode == Mode.ELSEWHERE ? 0 : behind(probe, reached),
                 version(probe),
-                probe.connectError());
+                probe.connectError(),
+                probe.hasWrongCertificate());
     }
 
     /**

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import zabra.client.ConnectString;
 import zabra.tools.connect.ClientSettings;
 import zabra.tools.connect.ServerAddress;
+import zabra.tools.dev.FreePorts;
 
 /** Ensembles as their servers describe them. */
 class EnsembleCheckTest {
@@ -167,10 +168,15 @@ class EnsembleCheckTest {
                                 "sslQuorum=true",
                                 "ssl.quorum.keyStore.location=k.pem",
                                 line));
+        List<Integer> ports = FreePorts.find("127.0.0.1", 6, List.of());
         servers.forEach((sid, server) ->
                 lines.add(
-                        "server.%d=127.0.0.1:288%d:388%d;%s"
-                                .formatted(sid, sid, sid, server.address())));
+                        "server.%d=127.0.0.1:%d:%d;%s"
+                                .formatted(
+                                        sid,
+                                        ports.get(sid - 1),
+                                        ports.get(sid + 2),
+                                        server.address())));
         servers.get(1).is(1, version, "follower", 0x100000005L);
         Files.writeString(directory.resolve("myid"), "1");
 
@@ -234,5 +240,33 @@ class EnsembleCheckTest {
     @Test
     void aStandaloneCopyOfAnEnsembleNeedsNoOthers() throws IOException {
         assertThat(check(servers.get(1).is(1, NEW, "standalone", 5).address())).isZero();
+    }
+
+    @Test
+    void twoVotersCannotBeReplacedWhileClientsGoOn() throws IOException {
+        servers.remove(3).close();
+        servers.forEach((sid, server) ->
+                server.says(
+                        "conf",
+                        "serverId=" + sid + "\nmembership: \nserver.1=a:1:2\nserver.2=b:1:2"));
+        assertThat(check()).isZero();
+        assertThat(out.toString())
+                .contains("Nobody is served", "in this order: first server 1")
+                .doesNotContain("clients go on");
+    }
+
+    @Test
+    void aServerMayCallItselfByAWildcard() throws IOException {
+        servers.get(1)
+                .says(
+                        "conf",
+"""
+serverId=1
+membership:
+server.1=0.0.0.0:1:2
+server.2=b:1:2
+server.3=c:1:2
+""");
+        assertThat(check()).as(out::toString).isZero();
     }
 }

@@ -186,4 +186,20 @@ class ChangeRunnerTest {
                 .containsExactly("[1, 2, 3]", "[1, 2, 4]");
         assertThat(servers.changes.getLast().present()).isEqualTo(observing.membership());
     }
+
+    @Test
+    void aWrongCertificateEndsTheWait() throws Exception {
+        EnsembleStatus wrong =
+                FakeEnsemble.with(
+                        BEFORE,
+                        new MemberStatus(
+                                4, "zk4:2181", Mode.SILENT, 0, "", "no name matches", true));
+        servers.sees(wrong);
+        for (EnsembleStatus first : List.of(BEFORE, wrong)) {
+            assertThatThrownBy(() -> run(addition(), first))
+                    .hasMessageContaining("its certificate is not accepted: no name matches");
+        }
+        assertThat(steps).noneMatch(step -> step.startsWith("Start server"));
+        assertThat(servers.changes).isEmpty();
+    }
 }

@@ -2,7 +2,10 @@ package zabra.tools.ensemble;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import zabra.consensus.quorum.Member;
+import zabra.consensus.quorum.Membership;
 import zabra.tools.ensemble.MemberStatus.Mode;
 
 /** What the next failure means, before and after a change. */
@@ -60,5 +63,26 @@ class EnsembleMessagesTest {
                 .isEqualTo("4 voters survive one failure, not more than 3. 5 survive 2 failures.");
         assertThat(warnings(4, 5)).isEmpty();
         assertThat(warnings(4, 3)).isEmpty();
+    }
+
+    @Test
+    void aNewServerIsNeverToldToConnectToAWildcard() throws Exception {
+        Membership members =
+                Membership.parse(FakeEnsemble.members(3).text().replace("zk2", "0.0.0.0"));
+        MembershipChange change =
+                MembershipChange.of(
+                                ChangeRequest.parse(
+                                        ChangeRequest.Action.ADD, List.of("4=zk4:2888:3888;2181")),
+                                members)
+                        .orElseThrow();
+        Member fourth = change.newcomer().orElseThrow();
+        EnsembleStatus found = FakeEnsemble.healthy(members);
+        EnsembleStatus unknown = FakeEnsemble.with(found, FakeEnsemble.server(2, Mode.UNKNOWN, 0));
+
+        assertThat(EnsembleMessages.start(change, fourth, found))
+                .anyMatch(line -> line.contains("server.2=zk2:"));
+        assertThat(EnsembleMessages.start(change, fourth, unknown))
+                .anyMatch(line -> line.contains("server.2=HOST-OF-SERVER-2:"));
+        assertThat(EnsembleMessages.outlook(unknown)).contains("was not asked");
     }
 }

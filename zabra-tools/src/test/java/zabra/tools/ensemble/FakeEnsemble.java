@@ -57,7 +57,7 @@ final class FakeEnsemble implements EnsembleAdmin {
     static MemberStatus server(long sid, Mode mode, long behind) {
         String connectError = mode == Mode.SILENT ? "connection refused" : "";
         return new MemberStatus(
-                sid, "zk" + sid + ":2181", mode, behind, "Zabra 1a2b3c4", connectError);
+                sid, "zk" + sid + ":2181", mode, behind, "Zabra 1a2b3c4", connectError, false);
     }
 
     static EnsembleStatus with(EnsembleStatus status, MemberStatus server) {
