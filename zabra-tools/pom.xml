@@ -28,5 +28,9 @@
             <artifactId>zabra-bench</artifactId>
             <version>${project.version}</version>
         </dependency>
+        <dependency>
+            <groupId>com.github.davidmoten</groupId>
+            <artifactId>aws-lightweight-client-java</artifactId>
+        </dependency>
     </dependencies>
 </project>

@@ -33,9 +33,9 @@ spec:
       resources:
         requests:
           cpu: 100m
-          memory: 256Mi
+          memory: 1Gi
         limits:
-          memory: 256Mi
+          memory: 1Gi
       securityContext:
         allowPrivilegeEscalation: false
         readOnlyRootFilesystem: true
@@ -82,9 +82,9 @@ spec:
       resources:
         requests:
           cpu: 100m
-          memory: 256Mi
+          memory: 1Gi
         limits:
-          memory: 256Mi
+          memory: 1Gi
       securityContext:
         allowPrivilegeEscalation: false
         readOnlyRootFilesystem: true
@@ -131,9 +131,9 @@ spec:
       resources:
         requests:
           cpu: 100m
-          memory: 256Mi
+          memory: 1Gi
         limits:
-          memory: 256Mi
+          memory: 1Gi
       securityContext:
         allowPrivilegeEscalation: false
         readOnlyRootFilesystem: true

@@ -106,6 +106,16 @@ startupMinutes: 30
 # -- true: no servers; instead, a pod for each voter that holds its volume, for backup and restore.
 maintenance: false
 
+backup:
+  # -- s3://BUCKET/PREFIX: each voter copies its snapshots and committed log there (docs/recovery.md).
+  to: ""
+  # -- A secret with AWS_ENDPOINT_URL, AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY; empty: NAME-backup.
+  secret: ""
+  # -- How far back a restore must be possible.
+  keep: 7d
+  # -- The memory of each backup container. It holds the list of its objects, so a longer "keep" needs more.
+  memory: 384Mi
+
 networkPolicy:
   # -- Only servers talk to servers; clients come from where clientsFrom says.
   enabled: false

@@ -219,6 +219,9 @@ spec:
               mountPath: /tls
               readOnly: true
             {{- end }}
+        {{- if and (include "zabra.backupTo" $top) (eq $component "server") }}
+        {{- include "zabra.backupContainer" $top | nindent 8 }}
+        {{- end }}
       volumes:
         - name: config
           configMap:

@@ -41,12 +41,15 @@ spec:
         - /jre/bin/java
         - "@/zabra"
         - idle
+      {{- if include "zabra.backupTo" $ }}
+      {{- include "zabra.backupEnv" $ | nindent 6 }}
+      {{- end }}
       resources:
         requests:
           cpu: 100m
-          memory: 256Mi
+          memory: {{ $.Values.resources.limits.memory }}
         limits:
-          memory: 256Mi
+          memory: {{ $.Values.resources.limits.memory }}
       securityContext:
         {{- include "zabra.containerSecurity" $ | nindent 8 }}
       volumeMounts:

@@ -34,5 +34,9 @@ spec:
       ports:
         - port: metrics
           protocol: TCP
+        {{- if include "zabra.backupTo" . }}
+        - port: backup-metrics
+          protocol: TCP
+        {{- end }}
     {{- end }}
 {{- end }}

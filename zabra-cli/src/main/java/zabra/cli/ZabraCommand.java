@@ -27,6 +27,12 @@ import zabra.cli.data.StopCommand;
 import zabra.cli.ensemble.EnsembleCommand;
 import zabra.cli.files.LogCommand;
 import zabra.cli.files.SnapshotCommand;
+import zabra.cli.history.DiffCommand;
+import zabra.cli.history.ExportCommand;
+import zabra.cli.history.ImportCommand;
+import zabra.cli.history.RescueCommand;
+import zabra.cli.history.UndoCommand;
+import zabra.cli.history.VerifyCommand;
 import zabra.cli.shell.ShellCommand;
 import zabra.cli.terminal.Failure;
 
@@ -69,7 +75,13 @@ final class ZabraCommand implements Runnable {
         COMMANDS.put("ls", ListCommand.class);
         COMMANDS.put("backup", BackupCommand.class);
         COMMANDS.put("restore", RestoreCommand.class);
+        COMMANDS.put("verify", VerifyCommand.class);
+        COMMANDS.put("rescue", RescueCommand.class);
         COMMANDS.put("log", LogCommand.class);
+        COMMANDS.put("diff", DiffCommand.class);
+        COMMANDS.put("undo", UndoCommand.class);
+        COMMANDS.put("export", ExportCommand.class);
+        COMMANDS.put("import", ImportCommand.class);
         COMMANDS.put("snapshot", SnapshotCommand.class);
         COMMANDS.put("purge", PurgeCommand.class);
         COMMANDS.put("idle", IdleCommand.class);

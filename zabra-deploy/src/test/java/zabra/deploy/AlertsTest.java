@@ -58,10 +58,21 @@ final class AlertsTest {
             })
     void firesWhereItShould(int voters, int observers, String series, String alerts)
             throws Exception {
+        check(
+                RULES + "replicas: " + voters + "\nobservers: {replicas: " + observers + "}\n",
+                series,
+                alerts);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3,", "90, ZabraBackupBehind", "-, ZabraBackupBehind"})
+    void firesIfTheBackupIsOldOrAbsent(String age, String alerts) throws Exception {
+        check(RULES + "replicas: 1\nbackup: {to: 's3://b'}\n", "0 1 0 - 0.3 0 0.1 " + age, alerts);
+    }
+
+    private void check(String values, String series, String alerts) throws Exception {
         Optional<Path> promtool = promtool();
         assumeThat(promtool).as("promtool").isPresent();
-        String values =
-                RULES + "replicas: " + voters + "\nobservers: {replicas: " + observers + "}\n";
         ObjectNode rules = Deploy.YAML.createObjectNode();
         rules.set(
                 "groups",
@@ -92,7 +103,8 @@ final class AlertsTest {
                         "quorum_size",
                         "heap_in_use_ratio",
                         "heap_refuses_growth",
-                        "memory_stored_ratio");
+                        "memory_stored_ratio",
+                        "backup_age_seconds");
         for (String pod : series == null ? new String[0] : series.split(", ", -1)) {
             String[] words = pod.split(" ", -1);
             for (int i = 0; i < words.length - 1; i++) {

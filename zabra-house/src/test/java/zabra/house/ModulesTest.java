@@ -97,6 +97,7 @@ final class ModulesTest {
                                     "zabra.server",
                                     "zabra.client",
                                     "zabra.bench",
+                                    "com.github.davidmoten.aws",
                                     "javax.net.ssl")),
                     Map.entry(
                             "cli",

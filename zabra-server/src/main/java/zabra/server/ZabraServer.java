@@ -102,6 +102,8 @@ public final class ZabraServer implements AutoCloseable {
         config = inputs.config();
         disks = new ServerStorage(config, environment.disks(), events, fatal);
         parts.push(disks::stopSnapshots);
+        events.sessionFile().start(config.dirs().snapshotFiles());
+        parts.push(events.sessionFile());
 
         MemoryLimits memory = PeerLimits.memory(config, environment);
         TreeLock lock = new TreeLock();

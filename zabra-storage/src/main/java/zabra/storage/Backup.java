@@ -186,7 +186,7 @@ public final class Backup {
     }
 
     /** A damaged transaction ends the log, as one does that the server is just writing. */
-    private static void checkEnd(LogHistory history, Disk logs, Disk snapshots) throws IOException {
+    static void checkEnd(LogHistory history, Disk logs, Disk snapshots) throws IOException {
         try {
             history.checkEnd();
         } catch (StorageException damage) {

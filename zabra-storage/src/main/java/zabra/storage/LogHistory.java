@@ -16,7 +16,7 @@ import zabra.protocol.Zxid;
  * that there was something in between.
  */
 final class LogHistory implements Closeable {
-    private static final String ADVICE =
+    static final String ADVICE =
             ". Nothing was changed. If other servers of the ensemble are healthy, move this"
                 + " server's data directory aside (keep myid) and restart: it will copy their data."
                 + " A server on its own needs the file from a backup";
@@ -39,6 +39,8 @@ final class LogHistory implements Closeable {
     private long base;
     private boolean started;
     private String unfinished;
+    private String startFile = "";
+    private long startOffset;
 
     private LogHistory(
             Disk disk, long after, SnapshotZxids states, boolean findsBase, boolean seesBase)
@@ -117,6 +119,12 @@ final class LogHistory implements Closeable {
         }
     }
 
+    /** Skips the records of this file that come before the offset. Call it before {@link #next}. */
+    void startAt(String file, long offset) {
+        startFile = file;
+        startOffset = offset;
+    }
+
     private void findBase() {
         base = Math.max(lastPassed, states.floor(after));
         if (base < 0) {
@@ -136,6 +144,9 @@ final class LogHistory implements Closeable {
         nextFile++;
         if (opened.isUsable()) {
             reader = opened;
+            if (name.equals(startFile)) {
+                opened.skipTo(startOffset);
+            }
             return true;
         }
         opened.close();

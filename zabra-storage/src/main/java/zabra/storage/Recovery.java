@@ -222,7 +222,7 @@ public final class Recovery {
                         + " start");
     }
 
-    private static LoggedTxn decode(LogHistory history, JuteReader jute) {
+    static LoggedTxn decode(LogHistory history, JuteReader jute) {
         try {
             // A znode's data is not copied.
             history.keep();

@@ -4,6 +4,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.ClosedChannelException;
+import java.util.Arrays;
 import java.util.zip.Adler32;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
@@ -173,5 +174,14 @@ public final class SnapshotReader {
         if (input.getInt() != 1 || input.getByte() != SnapshotFormat.END) {
             throw input.damaged("a checksum has a wrong end mark");
         }
+    }
+
+    /** Derives the compression suffix from the first bytes. */
+    public static String extension(byte[] first) {
+        byte[] head = Arrays.copyOf(first, 2);
+        if (Arrays.equals(head, new byte[] {0x1f, (byte) 0x8b})) {
+            return ".gz";
+        }
+        return Arrays.equals(head, new byte[] {(byte) 0x82, 'S'}) ? ".snappy" : "";
     }
 }

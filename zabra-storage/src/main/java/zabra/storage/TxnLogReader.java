@@ -95,6 +95,11 @@ public final class TxnLogReader implements Closeable {
         return marked;
     }
 
+    /** The next record begins at this offset. */
+    void skipTo(long offset) {
+        next = offset;
+    }
+
     /** Moves to the next record; false at the end of the complete ones. */
     public boolean next() throws IOException {
         if (!usable) {

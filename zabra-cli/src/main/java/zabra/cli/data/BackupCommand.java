@@ -5,11 +5,13 @@ import java.io.OutputStream;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.concurrent.Callable;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
+import zabra.cli.client.TlsOption;
 import zabra.cli.terminal.ProgressLine;
 import zabra.json.JsonObject;
 import zabra.protocol.Zxid;
@@ -24,13 +26,18 @@ import zabra.tools.data.TimeoutOutputStream;
             "Writes a backup of a data directory to standard output: a zip archive with a snapshot"
                     + " and the log after it. The server may be running.",
             "",
-            "Everything is checked while it is copied. Keep the archive only if the exit code is 0."
+            "Everything is checked while it is copied. Keep the archive only if the exit code is"
+                    + " 0.",
+            "",
+            "With --to it keeps running, and copies snapshots and committed transactions to a"
+                    + " store."
         },
         mixinStandardHelpOptions = true,
         footer = {
             "",
             "Examples:",
             "  zabra backup zoo.cfg > backup.zip",
+            "  zabra backup zoo.cfg --to s3://backups/zabra --metrics-port 7001",
             "  zabra backup --log=/var/log/zookeeper /var/lib/zookeeper > backup.zip"
         })
 public final class BackupCommand implements Callable<Integer> {
@@ -42,6 +49,11 @@ public final class BackupCommand implements Callable<Integer> {
             names = "--json",
             description = "Print what was backed up as one JSON object, on standard error.")
     private boolean json;
+
+    @ArgGroup(exclusive = false, heading = "%nContinuous backup:%n")
+    private ContinuousOptions continuous;
+
+    @Mixin private TlsOption tls;
 
     @Spec private CommandSpec spec;
 
@@ -57,7 +69,11 @@ public final class BackupCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() throws IOException, InterruptedException {
+        if (continuous != null) {
+            continuous.run(directories.location(), tls, json, spec.commandLine());
+            return 0;
+        }
         PrintWriter err = spec.commandLine().getErr();
 
         ProgressLine progress = ProgressLine.on(err, !json);

@@ -2,8 +2,6 @@ package zabra.cli.ensemble;
 
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,13 +14,13 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import zabra.cli.client.AuthOptions;
 import zabra.cli.client.TlsOption;
 import zabra.cli.terminal.ProgressLine;
 import zabra.cli.terminal.ShutdownHook;
 import zabra.client.ConnectString;
 import zabra.json.JsonObject;
 import zabra.tools.connect.Connector;
-import zabra.tools.connect.Credential;
 import zabra.tools.ensemble.ChangeRequest;
 import zabra.tools.ensemble.ChangeRunner;
 import zabra.tools.ensemble.EnsembleAdmin;
@@ -88,25 +86,7 @@ public final class EnsembleCommand implements Callable<Integer> {
 
     @Mixin private TlsOption tls;
 
-    @Option(
-            names = "--client-configuration",
-            paramLabel = "FILE",
-            description = "A file with properties of ZooKeeper's Java client, for TLS and logins.")
-    private Path properties;
-
-    @Option(
-            names = "--auth",
-            paramLabel = "SCHEME:SECRET",
-            description =
-                    "Who asks, as addauth of the shell: digest:super:PASSWORD. Other users of this"
-                            + " machine can see it in the list of processes.")
-    private final List<String> auth = new ArrayList<>();
-
-    @Option(
-            names = "--auth-file",
-            paramLabel = "FILE",
-            description = "The same from a file, with one SCHEME:SECRET on each line.")
-    private Path authFile;
+    @Mixin private AuthOptions auth;
 
     @Option(
             names = "--dry-run",
@@ -145,9 +125,9 @@ public final class EnsembleCommand implements Callable<Integer> {
         if (dryRun && request.isEmpty()) {
             throw new ParameterException(spec.commandLine(), "--dry-run needs an action");
         }
-        Connector connector = tls.settings(properties).connector();
+        Connector connector = tls.settings(auth.properties()).connector();
         try (RemoteEnsemble live =
-                new RemoteEnsemble(addresses.servers(), connector, credentials())) {
+                new RemoteEnsemble(addresses.servers(), connector, auth.credentials())) {
             EnsembleStatus status = live.readStatus(request.flatMap(ChangeRequest::newcomer));
             Optional<MembershipChange> change =
                     request.isEmpty()
@@ -170,19 +150,6 @@ public final class EnsembleCommand implements Callable<Integer> {
             }
             return show(status);
         }
-    }
-
-    private List<Credential> credentials() throws IOException {
-        List<Credential> all = new ArrayList<>();
-        for (String text : auth) {
-            all.add(Credential.parse(text));
-        }
-        for (String line : authFile == null ? List.<String>of() : Files.readAllLines(authFile)) {
-            if (!line.isBlank()) {
-                all.add(Credential.parse(line.strip()));
-            }
-        }
-        return all;
     }
 
     private void say(String line) {

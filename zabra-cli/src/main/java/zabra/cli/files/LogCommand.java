@@ -5,24 +5,32 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import zabra.cli.terminal.Report;
 import zabra.cli.terminal.TerminalWriter;
 import zabra.protocol.MarshallingException;
+import zabra.tools.backup.ObjectStore;
 import zabra.tools.files.LogTool;
+import zabra.tools.history.FileKind;
 
 /** Prints a transaction log, or writes a better copy of it, in the reference's words. */
 @Command(
         name = "log",
         description = {
-            "Prints the transactions in a file of the log, as ZooKeeper's zkTxnLogToolkit.sh does."
-                    + " The server may run meanwhile.",
+            "Shows who changed what, and when. The server may be running.",
+            "",
+            "It prints one line for each change, also inside a multi. A single log file without"
+                    + " filters is printed as ZooKeeper's zkTxnLogToolkit.sh does.",
             "",
             "The file itself is never changed: with --recover and --chop a copy beside it is"
                     + " written. Stop the server before you put a copy in the place of the file."
@@ -32,22 +40,28 @@ import zabra.tools.files.LogTool;
             "",
             "Examples:",
             "  zabra log /var/lib/zookeeper/version-2/log.1",
-            "  zabra log --json log.1 | jq 'select(.path == \"/config\")'",
+            "  zabra log zoo.cfg --path /app --kind delete --since 1h",
+            "  zabra log zoo.cfg --follow --json",
             "  zabra log --recover log.1      writes log.1.fixed",
             "  zabra log --chop --zxid 0x2a log.1    writes log.1.chopped42"
         })
 public final class LogCommand implements Callable<Integer> {
 
-    @Parameters(paramLabel = "FILE", description = "A file named log.ZXID.")
-    private Path file;
+    @Parameters(
+            paramLabel = "SOURCE",
+            arity = "1..*",
+            description =
+                    "A zoo.cfg, a data directory, a backup, a continuous backup, or log files.")
+    private List<String> places;
+
+    @Mixin private SearchOptions search;
 
     @Option(
             names = {"-d", "--dump"},
             description = "Print all transactions. That is the default.")
     private boolean dump;
 
-    @Option(names = "--json", description = "Print one JSON object a line.")
-    private boolean json;
+    @Mixin private Report report;
 
     @Option(
             names = {"-r", "--recover"},
@@ -72,13 +86,40 @@ public final class LogCommand implements Callable<Integer> {
     @Option(
             names = {"-z", "--zxid"},
             paramLabel = "ZXID",
-            description = "The last transaction to keep, such as 42 or 0x2a.")
+            description = "The transaction to show, or the last one to keep, such as 42 or 0x2a.")
     private String zxid;
 
     @Spec private CommandSpec spec;
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() throws IOException, InterruptedException {
+        if (places.size() == 1 && !search.isUsed() && !isHistory(places.getFirst())) {
+            return readFile(Path.of(places.getFirst()), report.isJson());
+        }
+        if (chop || recover) {
+            throw new ParameterException(
+                    spec.commandLine(), "--chop and --recover take one log file, and no filter");
+        }
+        if (zxid != null) {
+            search.only(parse(zxid));
+        }
+        return search.search(places, report);
+    }
+
+    private static boolean isHistory(String place) throws IOException {
+        if (ObjectStore.isRemote(place) || Files.isDirectory(Path.of(place))) {
+            return true;
+        }
+        Path file = Path.of(place);
+        if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
+            return false;
+        }
+        FileKind kind = FileKind.of(FileKind.head(file));
+        return kind == FileKind.BACKUP
+                || (kind == FileKind.OTHER && place.matches(".*\\.(cfg|conf|properties)"));
+    }
+
+    private int readFile(Path file, boolean json) throws IOException {
         PrintWriter out = spec.commandLine().getOut();
         try (LogTool log = new LogTool(file, out, field -> TerminalWriter.oneLine(out, field))) {
             if (!json) {

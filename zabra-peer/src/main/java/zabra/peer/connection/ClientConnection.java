@@ -441,6 +441,7 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
             abort();
             return;
         }
+        login.ordered(sessionId(), op);
         RequestRecord body = RequestRecord.copyOf(in.array(), in.position(), length);
         // The replica decides again whether a reply is too large.
         int reserved = replyBytes >= ReplySizes.TOO_LARGE ? 0 : (int) replyBytes;

@@ -15,6 +15,7 @@ import zabra.protocol.HeapBytes;
 import zabra.protocol.Id;
 import zabra.protocol.JuteReader;
 import zabra.protocol.MarshallingException;
+import zabra.protocol.OpCode;
 import zabra.tree.acl.AuthProvider;
 import zabra.tree.acl.Authentication;
 
@@ -41,6 +42,7 @@ final class ClientLogin {
     private final Account account;
     private long heapBytes;
     private long charged;
+    private int reportedIdentities = -1;
 
     ClientLogin(ConnectionContext context, LaneState lane, Transport transport) {
         this.context = context;
@@ -65,6 +67,16 @@ final class ClientLogin {
             }
         }
         return required.isEmpty();
+    }
+
+    /** Reports who writes in this session, unless that is already known. */
+    void ordered(long sessionId, OpCode op) {
+        if (reportedIdentities != identities.size()
+                && op != OpCode.CLOSE_SESSION
+                && op != OpCode.SYNC) {
+            reportedIdentities = identities.size();
+            context.events.sessionWrites(sessionId, transport.remoteAddress(), identities);
+        }
     }
 
     /** The memory that the identities take. */

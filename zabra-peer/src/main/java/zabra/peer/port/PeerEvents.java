@@ -1,5 +1,6 @@
 package zabra.peer.port;
 
+import java.util.List;
 import java.util.Set;
 import zabra.consensus.quorum.Memberships;
 import zabra.consensus.zab.Census;
@@ -7,6 +8,7 @@ import zabra.consensus.zab.LostLearner;
 import zabra.peer.ensemble.MemberView;
 import zabra.peer.ensemble.RareBranch;
 import zabra.peer.limits.Limit;
+import zabra.protocol.Id;
 
 /** Receives the reports of a peer, for logs and counters. Any thread; must not block. */
 public interface PeerEvents {
@@ -40,6 +42,9 @@ public interface PeerEvents {
     default void connectionFailed(String remoteAddress, Throwable cause) {}
 
     default void sessionOpened(long sessionId, int timeoutMillis) {}
+
+    /** A connection sends its first write, or the first one with new identities. */
+    default void sessionWrites(long sessionId, String remoteAddress, List<Id> identities) {}
 
     default void sessionRefused(long sessionId, String why) {}
 

@@ -74,7 +74,7 @@ record AuditEntry(
         return names.toString();
     }
 
-    private static String name(Id id) {
+    static String name(Id id) {
         int colon = id.id().indexOf(':');
         return id.scheme().equals(DIGEST) && colon >= 0 ? id.id().substring(0, colon) : id.id();
     }

@@ -78,8 +78,7 @@ public final class ConfigUpdate {
         Path place = file.toRealPath();
         TextFile read = TextFile.read(place);
         String before = read.text();
-        Path members =
-                Path.of(file.toAbsolutePath() + DYNAMIC + Long.toHexString(present.version()));
+        Path members = membersFile(present);
         if (proposed(file, present).isEmpty()) {
             Files.deleteIfExists(Path.of(file.toAbsolutePath() + NEXT));
         }
@@ -98,6 +97,24 @@ public final class ConfigUpdate {
         }
         replace(place, (read.hasMark() ? TextFile.MARK : "") + after, place);
         return true;
+    }
+
+    /** The file that {@link #write} puts these members in. */
+    public Path membersFile(Membership members) {
+        return Path.of(file.toAbsolutePath() + DYNAMIC + Long.toHexString(members.version()));
+    }
+
+    /** Sets the keys that let one voter run as an ensemble, and add others. */
+    public void allowSingleVoter() throws IOException {
+        Path place = file.toRealPath();
+        TextFile read = TextFile.read(place);
+        StringBuilder text = new StringBuilder(read.hasMark() ? TextFile.MARK : "");
+        for (String line : ConfigFile.lines(read.text())) {
+            if (!Set.of("standaloneEnabled", "reconfigEnabled").contains(ConfigFile.key(line))) {
+                text.append(line);
+            }
+        }
+        replace(place, text + "\nstandaloneEnabled=false\nreconfigEnabled=true\n", place);
     }
 
     /**

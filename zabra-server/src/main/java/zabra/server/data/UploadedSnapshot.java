@@ -5,7 +5,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Supplier;
@@ -49,7 +48,7 @@ final class UploadedSnapshot {
             if (head.length == 0) {
                 throw new IOException("the request has no body; send a snapshot file in it");
             }
-            String name = NAME + extension(head);
+            String name = NAME + SnapshotReader.extension(head);
             try (OutputStream out = Files.newOutputStream(directory.resolve(name))) {
                 out.write(head);
                 in.transferTo(out);
@@ -79,14 +78,6 @@ final class UploadedSnapshot {
         DataTree tree = emptyTree.get();
         SnapshotReader.read(disk, name, tree.load(summary.lastZxid()));
         return tree;
-    }
-
-    /** Derives the compression suffix from the first bytes. */
-    private static String extension(byte[] head) {
-        if (Arrays.equals(head, new byte[] {0x1f, (byte) 0x8b})) {
-            return ".gz";
-        }
-        return Arrays.equals(head, new byte[] {(byte) 0x82, 'S'}) ? ".snappy" : "";
     }
 
     private void remove() throws IOException {

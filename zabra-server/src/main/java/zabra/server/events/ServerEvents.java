@@ -1,5 +1,6 @@
 package zabra.server.events;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -21,9 +22,11 @@ import zabra.peer.port.AuditTrail;
 import zabra.peer.port.Clock;
 import zabra.peer.port.PeerEvents;
 import zabra.peer.stats.Distribution;
+import zabra.protocol.Id;
 import zabra.protocol.Printable;
 import zabra.protocol.Zxid;
 import zabra.server.audit.AuditLog;
+import zabra.server.audit.SessionFile;
 import zabra.server.config.MonitorConfig;
 import zabra.tree.acl.EnsembleAuthProvider.Meant;
 
@@ -65,6 +68,7 @@ public final class ServerEvents implements PeerEvents {
     private final RareLine mismatches;
 
     private final AuditLog audit;
+    private final SessionFile sessionFile;
     private final PauseMonitor pauses;
     private volatile LongSupplier syncMillis = () -> 0;
     private volatile Runnable changed = () -> {};
@@ -81,6 +85,7 @@ public final class ServerEvents implements PeerEvents {
 
     /** Starts the audit log and the pause monitor, if enabled. */
     public ServerEvents(Clock clock, MonitorConfig config, MemoryLimits memory) {
+        sessionFile = new SessionFile(clock);
         audit = new AuditLog(config.audits(), memory.auditBytesMax());
         pauses = new PauseMonitor(config.pauses(), StallDetector::collectionMillis);
         pauses.start();
@@ -113,6 +118,15 @@ public final class ServerEvents implements PeerEvents {
     /** The log of who changed what. */
     public AuditLog audit() {
         return audit;
+    }
+
+    public SessionFile sessionFile() {
+        return sessionFile;
+    }
+
+    @Override
+    public void sessionWrites(long sessionId, String remoteAddress, List<Id> identities) {
+        sessionFile.add(sessionId, remoteAddress, identities);
     }
 
     /** Enables ensemble events. Call it before the replica thread runs. */

@@ -92,6 +92,25 @@ public final class ServerProbe {
         return probe;
     }
 
+    /**
+     * The last transaction that a server has applied. Fails unless it serves with a quorum, or
+     * alone.
+     */
+    public static long committedZxid(InetSocketAddress address, Sockets sockets)
+            throws IOException {
+        ServerProbe probe = new ServerProbe(address, sockets);
+        probe.summary = lines(probe.word("srvr"));
+        if (!probe.refused.isEmpty()) {
+            throw new IOException("add srvr to 4lw.commands.whitelist");
+        }
+        if (!probe.serves || probe.mode().equals("read-only")) {
+            throw new IOException("the server has no quorum");
+        }
+        return probe.firstZxid()
+                .orElseThrow(
+                        () -> new IOException("it sent no zxid; if the port needs TLS, try --tls"));
+    }
+
     private String word(String word) throws IOException {
         String answer = FourLetterWord.ask(address, word, TIMEOUT_MILLIS, sockets);
         if (answer.contains(REFUSED)) {

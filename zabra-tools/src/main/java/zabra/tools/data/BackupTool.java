@@ -13,6 +13,7 @@ import zabra.storage.Backup;
 import zabra.storage.DirectoryLock;
 import zabra.storage.Disk;
 import zabra.storage.FileSystemDisk;
+import zabra.storage.StoredHistory;
 
 /** Writes and verifies backups of a server's data directories. The server may be running. */
 public final class BackupTool {
@@ -20,27 +21,9 @@ public final class BackupTool {
 
     public static Backup.Summary write(
             DataLocation location, OutputStream out, Consumer<String> warnings) throws IOException {
-        DataDirs dirs = location.dirs();
-        if (!DataLocation.holds(dirs.logFiles(), "log.")) {
-            checkNothingLogged(location, dirs);
-        }
-        Disk snapshots = new FileSystemDisk(dirs.snapshotFiles(), false);
-        Disk logs = new FileSystemDisk(dirs.logFiles(), false);
-        return Backup.write(snapshots, logs, mayRun(dirs), out, warnings);
-    }
-
-    /** Refuses a directory without a log, because the log may be somewhere else. */
-    private static void checkNothingLogged(DataLocation location, DataDirs dirs)
-            throws IOException {
-        boolean noted = DataLocation.refuseOtherLog(dirs);
-        if (!noted && !location.isLogGiven()) {
-            throw new IOException(
-                    dirs.logFiles()
-                            + " holds no transaction log. Give the server's zoo.cfg instead of the"
-                            + " directory, or its dataLogDir with --log. If the server has no"
-                            + " dataLogDir and has not written anything yet, use --log="
-                            + dirs.data());
-        }
+        StoredHistory files = location.history();
+        return Backup.write(
+                files.snapshotDisk(), files.logDisk(), mayRun(location.dirs()), out, warnings);
     }
 
     /** ZooKeeper takes no lock, so only a directory that Zabra has used can be known to be idle. */
@@ -65,8 +48,15 @@ public final class BackupTool {
 
     /** Restores a backup into a temporary directory, and deletes that again. */
     public static Backup.Summary verify(Path file) throws IOException {
-        Path temporary = Files.createTempDirectory("zabra-check");
         try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
+            return verify(in, Path.of(System.getProperty("java.io.tmpdir")));
+        }
+    }
+
+    /** The same for a stream, with the temporary directory in {@code scratch}. */
+    public static Backup.Summary verify(InputStream in, Path scratch) throws IOException {
+        Path temporary = Files.createTempDirectory(scratch, "zabra-check");
+        try {
             Disk disk = new FileSystemDisk(temporary, false);
             return Backup.restore(in, disk, disk);
         } finally {

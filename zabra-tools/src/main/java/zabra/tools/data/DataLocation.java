@@ -3,13 +3,16 @@ package zabra.tools.data;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import zabra.server.config.ConfigException;
 import zabra.server.config.ConfigReader;
 import zabra.server.config.DataDirs;
+import zabra.server.config.ServerConfig;
 import zabra.storage.DirectoryLock;
 import zabra.storage.FileSystemDisk;
+import zabra.storage.StoredHistory;
 
 /**
  * Finds a server's data directories from the arguments of a command.
@@ -19,7 +22,7 @@ import zabra.storage.FileSystemDisk;
  */
 public record DataLocation(Path place, Path log) {
     /** Whether a configuration says where the files are. */
-    boolean isConfigured() {
+    public boolean isConfigured() {
         return Files.isRegularFile(place);
     }
 
@@ -28,10 +31,8 @@ public record DataLocation(Path place, Path log) {
         return log != null || isConfigured();
     }
 
-    /**
-     * @throws IOException where the configuration is wrong
-     */
-    DataDirs dirs() throws IOException {
+    /** Fails if the configuration is wrong. */
+    public DataDirs dirs() throws IOException {
         DataDirs dirs = find();
         FileSystemDisk.checkReachable(dirs.snapshotFiles());
         FileSystemDisk.checkReachable(dirs.logFiles());
@@ -49,7 +50,7 @@ public record DataLocation(Path place, Path log) {
         try {
             return ConfigReader.ofThisProcess().readDirs(place);
         } catch (ConfigException e) {
-            throw new IOException(place + " is not a valid configuration: " + e.getMessage(), e);
+            throw invalid(e);
         }
     }
 
@@ -89,6 +90,43 @@ public record DataLocation(Path place, Path log) {
         }
         try (Stream<Path> files = Files.list(directory)) {
             return files.anyMatch(file -> file.getFileName().toString().startsWith(prefix));
+        }
+    }
+
+    /** The whole configuration. */
+    public ServerConfig config() throws IOException {
+        try {
+            return ConfigReader.ofThisProcess().read(place, List.of()).config();
+        } catch (ConfigException e) {
+            throw invalid(e);
+        }
+    }
+
+    private IOException invalid(ConfigException e) {
+        return new IOException(place + " is not a valid configuration: " + e.getMessage(), e);
+    }
+
+    /** The snapshots and the log. */
+    public StoredHistory history() throws IOException {
+        DataDirs dirs = dirs();
+        if (!holds(dirs.logFiles(), "log.")) {
+            checkNothingLogged(dirs);
+        }
+        return new StoredHistory(
+                new FileSystemDisk(dirs.snapshotFiles(), false),
+                new FileSystemDisk(dirs.logFiles(), false));
+    }
+
+    /** Refuses a directory without a log, because the log may be somewhere else. */
+    private void checkNothingLogged(DataDirs dirs) throws IOException {
+        boolean noted = refuseOtherLog(dirs);
+        if (!noted && !isLogGiven()) {
+            throw new IOException(
+                    dirs.logFiles()
+                            + " holds no transaction log. Give the server's zoo.cfg instead of the"
+                            + " directory, or its dataLogDir with --log. If the server has no"
+                            + " dataLogDir and has not written anything yet, use --log="
+                            + dirs.data());
         }
     }
 }

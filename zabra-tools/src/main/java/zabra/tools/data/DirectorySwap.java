@@ -15,7 +15,7 @@ import zabra.storage.FileSystemDisk;
  * version-2.replaced} but without {@code version-2}. In the last case no server starts ({@link
  * DataDirs#create}), and the next {@link #begin} restores the old state.
  */
-final class DirectorySwap {
+public final class DirectorySwap {
     private static final String INCOMING = ".restoring";
 
     private final DataDirs dirs;
@@ -105,7 +105,7 @@ final class DirectorySwap {
         new FileSystemDisk(to.getParent(), false).syncDirectory();
     }
 
-    static void delete(Path directory) throws IOException {
+    public static void delete(Path directory) throws IOException {
         if (!Files.exists(directory)) {
             return;
         }

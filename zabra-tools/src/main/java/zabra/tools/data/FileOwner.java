@@ -8,14 +8,14 @@ import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 
 /** Gives files that root has created to the server's user. */
-final class FileOwner {
+public final class FileOwner {
     private FileOwner() {}
 
     /**
      * Gives the file the owner and group of the directory. Only root can; for others it does
      * nothing.
      */
-    static void copy(Path directory, Path file) throws IOException {
+    public static void copy(Path directory, Path file) throws IOException {
         PosixFileAttributeView view =
                 Files.getFileAttributeView(
                         file, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);

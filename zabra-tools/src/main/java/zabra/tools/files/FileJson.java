@@ -10,11 +10,11 @@ import zabra.protocol.Acl;
 import zabra.tools.text.AclLetters;
 
 /** The parts of JSON that transactions and znodes have in common. */
-final class FileJson {
+public final class FileJson {
     private FileJson() {}
 
     /** Adds valid UTF-8 as {@code data}, other bytes as {@code base64}, and nothing for null. */
-    static void data(JsonObject json, byte[] data) {
+    public static void data(JsonObject json, byte[] data) {
         if (data == null) {
             return;
         }
@@ -26,7 +26,7 @@ final class FileJson {
     }
 
     /** As {@code scheme:id:cdrwa}. */
-    static void acl(JsonObject json, List<Acl> acl) {
+    public static void acl(JsonObject json, List<Acl> acl) {
         json.put("acl", acl.stream().map(FileJson::entry));
     }
 

@@ -17,7 +17,7 @@ import zabra.protocol.txn.Txn;
 import zabra.tools.text.Dates;
 
 /** Formats a transaction as ZooKeeper's tool does, or as JSON. */
-final class TxnText {
+public final class TxnText {
     private final Dates dates =
             new Dates(DateTimeFormatter.ofLocalizedDateTime(FormatStyle.SHORT, FormatStyle.LONG));
     private final UnaryOperator<String> shown;
@@ -42,7 +42,7 @@ final class TxnText {
     }
 
     /** ZooKeeper's name of the operation. */
-    private static String name(OpCode op) {
+    public static String name(OpCode op) {
         return switch (op) {
             case CREATE -> "create";
             case CREATE2 -> "create2";
@@ -126,7 +126,8 @@ final class TxnText {
         return fields(json, logged.txn()).toString();
     }
 
-    private static JsonObject fields(JsonObject json, Txn txn) {
+    /** Adds the type and the values of a transaction. */
+    public static JsonObject fields(JsonObject json, Txn txn) {
         json.put("type", name(txn.op()));
         switch (txn) {
             case Txn.Create t -> {

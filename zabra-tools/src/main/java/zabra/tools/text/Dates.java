@@ -11,6 +11,10 @@ public final class Dates {
     public static final Dates STAT =
             new Dates(DateTimeFormatter.ofPattern("EEE MMM dd HH:mm:ss zzz yyyy", Locale.US));
 
+    /** With the offset of the zone, so that a user can give it back as a moment. */
+    public static final Dates ISO =
+            new Dates(DateTimeFormatter.ofPattern("uuuu-MM-dd'T'HH:mm:ss.SSSxxx", Locale.ROOT));
+
     /** Since Java 20 it stands before AM and PM. */
     private static final char NARROW_SPACE = '\u202f';
 

@@ -1,0 +1,66 @@
+{{/* The store of the continuous backup; empty if there is none. Released charts have no value "backup". */}}
+{{- define "zabra.backupTo" -}}
+{{- (.Values.backup | default dict).to | default "" -}}
+{{- end -}}
+
+{{- define "zabra.backupEnv" -}}
+envFrom:
+  - secretRef:
+      name: {{ .Values.backup.secret | default (printf "%s-backup" (include "zabra.fullname" .)) }}
+{{- end -}}
+
+{{/* It has no probes, because an absent store must not make the server's pod unready. */}}
+{{- define "zabra.backupContainer" -}}
+{{- $tls := include "zabra.tlsSecret" . -}}
+- name: backup
+  image: {{ include "zabra.image" . }}
+  imagePullPolicy: {{ .Values.image.pullPolicy }}
+  command:
+    - /jre/bin/java
+    - "@/app/java.args"
+    - -XX:+UseSerialGC
+    - zabra.cli.Main
+  args:
+    - backup
+    - /data
+    - --log=/data
+    - --server=localhost:2181
+    - --name=$(POD_NAME)
+    - --to={{ .Values.backup.to }}
+    - --keep={{ .Values.backup.keep | default "7d" }}
+    {{- if .Values.metrics.enabled }}
+    - --metrics-port=7001
+    {{- end }}
+    {{- if $tls }}
+    - --tls=/tls
+    {{- end }}
+  env:
+    - name: POD_NAME
+      valueFrom:
+        fieldRef:
+          fieldPath: metadata.name
+  {{- include "zabra.backupEnv" . | nindent 2 }}
+  {{- if .Values.metrics.enabled }}
+  ports:
+    - name: backup-metrics
+      containerPort: 7001
+      protocol: TCP
+  {{- end }}
+  resources:
+    requests:
+      cpu: 50m
+      memory: {{ .Values.backup.memory | default "384Mi" }}
+    limits:
+      memory: {{ .Values.backup.memory | default "384Mi" }}
+  securityContext:
+    {{- include "zabra.containerSecurity" . | nindent 4 }}
+  volumeMounts:
+    - name: data
+      mountPath: /data
+      readOnly: true
+    {{- if $tls }}
+    - name: tls
+      mountPath: /tls
+      readOnly: true
+    {{- end }}
+{{- end -}}

@@ -1,0 +1,151 @@
+package zabra.cli.data;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.function.Consumer;
+import picocli.CommandLine;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import zabra.cli.client.TlsOption;
+import zabra.client.ConnectString;
+import zabra.json.JsonObject;
+import zabra.network.http.HttpPortOptions;
+import zabra.protocol.Zxid;
+import zabra.tools.backup.BackupLoop;
+import zabra.tools.backup.ContinuousBackup;
+import zabra.tools.backup.LocalServer;
+import zabra.tools.backup.ObjectStore;
+import zabra.tools.data.DataLocation;
+import zabra.tools.text.Dates;
+import zabra.tools.text.Periods;
+
+/** The options of {@code zabra backup --to}. */
+final class ContinuousOptions {
+    @Option(
+            names = "--to",
+            required = true,
+            paramLabel = "STORE",
+            description =
+                    "Keep copying to this directory or s3://BUCKET/PREFIX. S3 needs"
+                            + " AWS_ENDPOINT_URL, AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.")
+    private String place;
+
+    @Option(
+            names = "--keep",
+            paramLabel = "PERIOD",
+            defaultValue = "7d",
+            description = "How far back a restore must be possible (7d).")
+    private String keep;
+
+    @Option(
+            names = {"-s", "--server"},
+            paramLabel = "HOST:PORT",
+            description =
+                    "The client port of the server that owns the files. Not needed with a zoo.cfg.")
+    private String address;
+
+    @Option(
+            names = "--name",
+            paramLabel = "NAME",
+            description = "The name of this server in the store (server and its myid).")
+    private String name;
+
+    @Option(
+            names = "--metrics-port",
+            paramLabel = "PORT",
+            description = "Serve /metrics with the age of the backup.")
+    private int metricsPort;
+
+    @Option(names = "--once", description = "Copy what is committed now, and exit.")
+    private boolean once;
+
+    @Option(
+            names = "--dry-run",
+            description =
+                    "Check that the server answers and the store can be listed. Change nothing.")
+    private boolean dryRun;
+
+    void run(DataLocation location, TlsOption tls, boolean json, CommandLine command)
+            throws IOException, InterruptedException {
+        Duration period =
+                Periods.parse(keep)
+                        .filter(Duration::isPositive)
+                        .orElseThrow(() ->
+                                new ParameterException(
+                                        command, "--keep must be a period, such as 36h or 7d"));
+        if (name != null && !name.matches("\\w[\\w.-]*")) {
+            throw new ParameterException(command, "--name may have only letters, digits and . _ -");
+        }
+        if (metricsPort < 0 || metricsPort > 65_535) {
+            throw new ParameterException(command, "--metrics-port must be a port number");
+        }
+        LocalServer server =
+                new LocalServer(
+                        location,
+                        address == null ? LocalServer.addressOf(location) : oneAddress(command),
+                        () -> tls.settings(null).sockets());
+        ContinuousBackup.Settings settings =
+                new ContinuousBackup.Settings(
+                        ObjectStore.open(place, System.getenv()),
+                        name == null ? server.name() : name,
+                        period);
+        Consumer<String> notes =
+                note -> {
+                    String time = Dates.ISO.text(System.currentTimeMillis());
+                    command.getOut()
+                            .println(
+                                    json
+                                            ? new JsonObject()
+                                                    .put("time", time)
+                                                    .put("message", note)
+                                                    .toString()
+                                            : time + " " + note);
+                };
+        if (dryRun) {
+            server.files().snapshots();
+            settings.store().list(settings.server());
+            notes.accept(
+                    "The backup would copy up to "
+                            + Zxid.toString(server.committed())
+                            + " into "
+                            + place
+                            + ". Nothing was changed");
+            return;
+        }
+        BackupLoop loop =
+                new BackupLoop(
+                        server,
+                        settings,
+                        InstantSource.system(),
+                        once
+                                ? Runnable::run
+                                : Thread.ofPlatform().name("zabra-upkeep").daemon()::start,
+                        notes);
+        if (once) {
+            notes.accept("The backup has everything up to " + Zxid.toString(loop.copyAll()));
+            return;
+        }
+        try (var _ =
+                metricsPort == 0
+                        ? null
+                        : loop.metrics().serve(new HttpPortOptions(metricsPort, ""))) {
+            loop.run();
+        }
+    }
+
+    private InetSocketAddress oneAddress(CommandLine command) {
+        try {
+            List<InetSocketAddress> servers = ConnectString.parse(address).servers();
+            if (servers.size() > 1) {
+                throw new ParameterException(
+                        command, "--server must name only the server that owns the files");
+            }
+            return servers.getFirst();
+        } catch (IllegalArgumentException e) {
+            throw new ParameterException(command, e.getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,65 @@
+package zabra.cli.history;
+
+import java.io.IOException;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import zabra.cli.terminal.Report;
+import zabra.tools.history.Moment;
+import zabra.tools.history.PastTree;
+import zabra.tools.subtree.Difference;
+import zabra.tools.subtree.PastNodes;
+
+/** Compares a subtree at two moments. */
+@Command(
+        name = "diff",
+        description =
+                "Shows which znodes were added (+), deleted (-) or changed (~) between two"
+                        + " moments.",
+        mixinStandardHelpOptions = true,
+        footer = {"", "Example:", "  zabra diff /app --from zoo.cfg --since 14:05 --until 14:20"})
+public final class DiffCommand implements Callable<Integer> {
+    @Parameters(
+            paramLabel = "PATH",
+            converter = SubtreeConverter.class,
+            description = "The root of the subtree.")
+    private String path;
+
+    @Option(
+            names = "--since",
+            required = true,
+            paramLabel = "MOMENT",
+            converter = MomentConverter.class,
+            description = "The first moment: " + Moment.FORMS + ".")
+    private Moment since;
+
+    @Option(
+            names = "--until",
+            defaultValue = "end",
+            paramLabel = "MOMENT",
+            converter = MomentConverter.class,
+            description = "The second moment (end).")
+    private Moment until;
+
+    @Mixin private SourceOptions source;
+    @Mixin private Report report;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        try (Report out = report) {
+            PastTree before = source.treeAt(since, out);
+            PastTree after = source.treeAt(until, out);
+            if (before.tree().countDescendants(path) < 0
+                    && after.tree().countDescendants(path) < 0) {
+                throw new IOException(path + " exists at neither moment");
+            }
+            Difference.find(
+                    new PastNodes(before, path),
+                    new PastNodes(after, path),
+                    difference -> out.result(difference::json, difference::text));
+            return 0;
+        }
+    }
+}

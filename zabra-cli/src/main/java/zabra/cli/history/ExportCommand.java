@@ -1,0 +1,141 @@
+package zabra.cli.history;
+
+import java.io.BufferedOutputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+import zabra.cli.client.EnsembleOptions;
+import zabra.cli.terminal.Report;
+import zabra.cli.terminal.TerminalWriter;
+import zabra.json.JsonObject;
+import zabra.tools.history.Moment;
+import zabra.tools.subtree.Export;
+
+/** Writes a subtree as text. */
+@Command(
+        name = "export",
+        description = {
+            "Writes a subtree as JSON lines: from a running ensemble, or from files as it was at a"
+                    + " moment.",
+            "",
+            "Only an export from files knows which znodes are containers or have a TTL. The summary"
+                    + " goes to standard error."
+        },
+        mixinStandardHelpOptions = true,
+        footer = {
+            "",
+            "Examples:",
+            "  zabra export /app --server zk1:2181 --output app.jsonl",
+            "  zabra export /app/config --from zoo.cfg --at 10m"
+        })
+public final class ExportCommand implements Callable<Integer> {
+    @Parameters(
+            paramLabel = "PATH",
+            converter = SubtreeConverter.class,
+            description = "The root of the subtree.")
+    private String path;
+
+    @Option(
+            names = "--at",
+            paramLabel = "MOMENT",
+            converter = MomentConverter.class,
+            description = "With --from: " + Moment.FORMS + " (the default).")
+    private Moment at;
+
+    @Option(
+            names = {"-o", "--output"},
+            paramLabel = "FILE",
+            description = "Write a new file instead of standard output.")
+    private Path output;
+
+    @Option(names = "--resume", description = "Continue an interrupted export to --output.")
+    private boolean resume;
+
+    @ArgGroup(exclusive = false)
+    private SourceOptions source;
+
+    @Mixin private EnsembleOptions session;
+    @Mixin private Report report;
+    @Spec private CommandSpec spec;
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        if (at != null && source == null) {
+            throw new ParameterException(spec.commandLine(), "--at needs --from");
+        }
+        if (resume && output == null) {
+            throw new ParameterException(spec.commandLine(), "--resume needs --output");
+        }
+        if (source != null && spec.commandLine().getParseResult().hasMatchedOption("--server")) {
+            throw new ParameterException(spec.commandLine(), "give either --from or --server");
+        }
+        try (Report out = report) {
+            Export.Summary summary =
+                    source == null
+                            ? session.run(client ->
+                                    write(
+                                            Export.ofEnsemble(
+                                                    client,
+                                                    session.servers(),
+                                                    path,
+                                                    out::progress)))
+                            : write(
+                                    Export.ofPast(
+                                            source.treeAt(at == null ? Moment.END : at, out),
+                                            path,
+                                            out::progress));
+            out.note(
+                    out.isJson()
+                            ? new JsonObject()
+                                    .put("znodes", summary.znodes())
+                                    .put("instant", summary.instant())
+                                    .toString()
+                            : text(summary));
+            return 0;
+        }
+    }
+
+    private String text(Export.Summary summary) {
+        return "Znodes exported: "
+                + summary.znodes()
+                + (summary.instant()
+                        ? ". The export is of one instant."
+                        : ". The export is NOT of one instant, because clients changed the"
+                                + " subtree.")
+                + (source == null
+                        ? " Containers and TTL znodes appear as persistent; --from keeps them."
+                        : "");
+    }
+
+    private Export.Summary write(Export export) throws IOException, InterruptedException {
+        if (output != null) {
+            return export.write(output, resume);
+        }
+        if (spec.commandLine().getOut() instanceof TerminalWriter terminal) {
+            return export.write(
+                    new ByteArrayOutputStream() {
+                        @Override
+                        public void write(byte[] line) {
+                            report.close();
+                            terminal.print(new String(line, StandardCharsets.UTF_8));
+                            terminal.flush();
+                        }
+                    });
+        }
+        // System.out would hide a full disk.
+        return export.write(
+                new BufferedOutputStream(new FileOutputStream(FileDescriptor.out), 1 << 16));
+    }
+}

@@ -1,0 +1,83 @@
+package zabra.cli.history;
+
+import java.io.IOException;
+import picocli.CommandLine.Option;
+import zabra.cli.terminal.Report;
+import zabra.json.JsonObject;
+import zabra.tools.subtree.Merge;
+import zabra.tools.subtree.MergeRules;
+import zabra.tools.subtree.Plan;
+import zabra.tools.subtree.Step;
+
+/** The options and the output that undo and import share. */
+final class MergeOptions {
+    private static final int EXAMPLES = 10;
+
+    @Option(names = "--overwrite", description = "Replace data and ACLs that differ.")
+    private boolean overwrite;
+
+    @Option(
+            names = "--delete",
+            description = "Delete znodes that the source does not have, except ephemerals.")
+    private boolean delete;
+
+    @Option(
+            names = "--no-sequences",
+            description =
+                    "Do not raise sequence numbers. New sequential children may then collide with"
+                            + " restored ones.")
+    private boolean noSequences;
+
+    @Option(names = "--dry-run", description = "Show the plan, and change nothing.")
+    private boolean dryRun;
+
+    @Option(
+            names = {"-y", "--yes"},
+            description = "Do not ask.")
+    private boolean yes;
+
+    @Option(
+            names = {"-v", "--verbose"},
+            description = "List every znode of the plan.")
+    private boolean verbose;
+
+    MergeRules rules() {
+        return new MergeRules(overwrite, delete, !noSequences);
+    }
+
+    Plan plan(Merge merge, String servers, Report report) throws IOException, InterruptedException {
+        Plan plan = new Plan(verbose ? Integer.MAX_VALUE : EXAMPLES);
+        merge.plan(plan);
+        report.say("Plan for " + servers + ":");
+        plan.lines().forEach(line -> report.say("  " + line));
+        if (plan.writes()) {
+            report.say(
+                    "A client cannot restore zxids, times and versions. The znodes get new ones,"
+                            + " and TTLs start again.");
+        }
+        return plan;
+    }
+
+    /** Returns the exit code. */
+    int apply(Merge merge, Plan plan, JsonObject json, Report report)
+            throws IOException, InterruptedException {
+        boolean applied = plan.writes() && !dryRun;
+        if (applied) {
+            if (!yes) {
+                report.confirm();
+            }
+            merge.apply();
+        }
+        long kept = plan.count(Step.Action.KEEP_CHANGED);
+        report.result(
+                () -> json.put("plan", plan.json()).put("applied", applied),
+                () ->
+                        (applied ? "Done." : "Nothing was changed.")
+                                + (kept == 0
+                                        ? ""
+                                        : " Znodes that keep other data or another ACL: "
+                                                + kept
+                                                + "."));
+        return 0;
+    }
+}

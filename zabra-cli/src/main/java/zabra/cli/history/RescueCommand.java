@@ -1,0 +1,69 @@
+package zabra.cli.history;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import zabra.cli.terminal.Report;
+import zabra.json.JsonObject;
+import zabra.tools.history.Replay;
+import zabra.tools.recovery.Rescue;
+
+/** Makes the survivor of a lost quorum an ensemble of one. */
+@Command(
+        name = "rescue",
+        description = {
+            "Makes a stopped server the only voter, after the quorum is lost for good.",
+            "",
+            "It shows what may be lost, asks, and saves the old files. Run it on one server only:"
+                    + " the one with the highest zxid."
+        },
+        mixinStandardHelpOptions = true,
+        footer = {"", "Example:", "  zabra rescue zoo.cfg --dry-run"})
+public final class RescueCommand implements Callable<Integer> {
+    @Parameters(paramLabel = "zoo.cfg", description = "The survivor's configuration.")
+    private Path file;
+
+    @Option(names = "--dry-run", description = "Show the plan, and change nothing.")
+    private boolean dryRun;
+
+    @Option(
+            names = {"-y", "--yes"},
+            description = "Do not ask.")
+    private boolean yes;
+
+    @Option(names = "--unverified", description = SourceOptions.UNVERIFIED)
+    private boolean unverified;
+
+    @Mixin private Report report;
+
+    @Override
+    public Integer call() throws IOException {
+        try (Report out = report) {
+            Rescue rescue = new Rescue(file, new Replay(unverified, out::progress, out::warn));
+            rescue.plan().forEach(out::say);
+            rescue.check();
+            JsonObject json =
+                    rescue.start().json().put("removed", rescue.removed()).put("applied", !dryRun);
+            if (dryRun) {
+                out.result(() -> json, () -> "Nothing was changed.");
+                return 0;
+            }
+            if (!yes) {
+                out.confirm();
+            }
+            Path saved = rescue.apply();
+            out.result(
+                    () -> json.put("saved", saved),
+                    () ->
+                            "Done. The old files are in "
+                                    + saved
+                                    + ". Start this server. Then add servers with empty disks:"
+                                    + " zabra ensemble add.");
+            return 0;
+        }
+    }
+}

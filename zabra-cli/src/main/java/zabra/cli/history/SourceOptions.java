@@ -1,0 +1,49 @@
+package zabra.cli.history;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import picocli.CommandLine.Option;
+import zabra.cli.terminal.Report;
+import zabra.tools.history.Moment;
+import zabra.tools.history.PastTree;
+import zabra.tools.history.Replay;
+import zabra.tools.history.Source;
+
+/** The options that name the files of a history. */
+public final class SourceOptions {
+    /** What a source may be. */
+    public static final String FORMS =
+            "A zoo.cfg, a data directory, a backup, a snapshot, or a continuous backup (a directory"
+                    + " or s3://BUCKET/PREFIX).";
+
+    /** The help of {@code --unverified}. */
+    public static final String UNVERIFIED =
+            "Accept a tree that may be inexact, if the files give no exact one.";
+
+    @Option(names = "--from", required = true, paramLabel = "SOURCE", description = FORMS)
+    private String place;
+
+    @Option(
+            names = "--log",
+            paramLabel = "DATALOGDIR",
+            description = "The dataLogDir, if the source is a dataDir.")
+    private Path log;
+
+    @Option(names = "--unverified", description = UNVERIFIED)
+    private boolean unverified;
+
+    /** Where a zip archive is unpacked. */
+    public static Path scratch() {
+        return Path.of(System.getProperty("java.io.tmpdir"));
+    }
+
+    /** Builds the tree, and says which transaction the moment means. */
+    PastTree treeAt(Moment moment, Report report) throws IOException {
+        try (Source source = Source.open(place, log, scratch())) {
+            PastTree past =
+                    source.treeAt(moment, new Replay(unverified, report::progress, report::warn));
+            report.note("The moment " + moment + " is " + past + ".");
+            return past;
+        }
+    }
+}

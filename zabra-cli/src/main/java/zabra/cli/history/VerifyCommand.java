@@ -1,0 +1,47 @@
+package zabra.cli.history;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import zabra.cli.terminal.Report;
+import zabra.tools.history.Source;
+import zabra.tools.history.Verification;
+
+/** Checks that a backup can be restored. */
+@Command(
+        name = "verify",
+        description = {
+            "Checks a backup or a data directory, and says which moments it covers.",
+            "",
+            "It reads every snapshot and the log, builds the last tree, and compares its digest."
+                    + " The exit code is 0 only if nothing is damaged or missing."
+        },
+        mixinStandardHelpOptions = true,
+        footer = {"", "Example:", "  zabra verify s3://backups/zabra"})
+public final class VerifyCommand implements Callable<Integer> {
+    @Parameters(paramLabel = "SOURCE", description = SourceOptions.FORMS)
+    private String place;
+
+    @Option(
+            names = "--log",
+            paramLabel = "DATALOGDIR",
+            description = "The dataLogDir, if the source is a dataDir.")
+    private Path log;
+
+    @Mixin private Report report;
+
+    @Override
+    public Integer call() throws IOException {
+        try (Report out = report;
+                Source source = Source.open(place, log, SourceOptions.scratch())) {
+            List<Verification> results = Verification.of(source, out::progress);
+            results.forEach(result -> out.result(result::json, result::text));
+            return results.stream().allMatch(Verification::isGood) ? 0 : 1;
+        }
+    }
+}

@@ -1,0 +1,258 @@
+package zabra.interop.manual;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.InputStream;
+import java.net.URI;
+import java.net.URLConnection;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import zabra.client.Operation;
+import zabra.client.SessionState;
+import zabra.client.ZabraClient;
+import zabra.interop.server.Await;
+import zabra.interop.server.Digests;
+import zabra.interop.server.OwnPorts;
+import zabra.interop.server.ServerKind;
+import zabra.interop.server.ServerOptions;
+import zabra.network.http.HttpClient;
+import zabra.protocol.Zxid;
+
+/** Types the commands of recovery.md. */
+final class RecoveryPageTest extends ThreeServers {
+    private static final String SUPER_USER =
+            "DigestAuthenticationProvider.superDigest=super:"
+                    + Digests.of(ServerOptions.SUPER_AUTH)
+                    + "\n";
+
+    private String variables = "";
+    private boolean zooKeeper;
+
+    private void run(int... sids) throws Exception {
+        for (int sid : sids) {
+            if (zooKeeper) {
+                spawn(sid, ServerKind.REFERENCE);
+            } else {
+                start(sid);
+            }
+        }
+        for (int sid : sids) {
+            names(sid);
+        }
+    }
+
+    private void begin() throws Exception {
+        run(1, 2, 3);
+        try (ZabraClient client = client(1)) {
+            client.create("/app", null).await();
+            set(
+                    "MOMENT",
+                    Zxid.toString(
+                            client.create("/app/config", "good".getBytes(UTF_8))
+                                    .await()
+                                    .stat()
+                                    .czxid()));
+        }
+        set("SERVER", address(1));
+        set("OTHER_SERVER", address(2));
+    }
+
+    private void set(String name, Object value) {
+        variables += name + "='" + value + "'\n";
+    }
+
+    private String type(int sid, String label) throws Exception {
+        return shell.type(
+                place(sid), variables + "exec <<<yes\n" + Shell.commands("recovery.md").get(label));
+    }
+
+    private static String find(String pattern, String text) {
+        return Pattern.compile(pattern)
+                .matcher(text)
+                .results()
+                .findFirst()
+                .orElseThrow(() -> new AssertionError(text))
+                .group(1);
+    }
+
+    private List<String> names(int sid) throws InterruptedException {
+        try (ZabraClient client = client(sid)) {
+            return client.children("/").await().names();
+        }
+    }
+
+    @Test
+    void undoesAndCopies() throws Exception {
+        undoAndCopy();
+    }
+
+    private void undoAndCopy() throws Exception {
+        begin();
+        try (ZabraClient client = client(1)) {
+            client.multi(
+                            List.of(
+                                    new Operation.Delete("/app/config", -1),
+                                    new Operation.Delete("/app", -1)))
+                    .await();
+            set("ZXID", find("(0x\\w+) delete", type(1, "find")));
+            assertThat(
+                            shell.type(
+                                    place(1),
+                                    variables + "! " + Shell.commands("recovery.md").get("undo")))
+                    .contains("nothing was changed");
+            assertThat(client.exists("/app").await()).isEmpty();
+            type(1, "undo");
+            client.set("/app/config", "bad".getBytes(UTF_8), -1).await();
+            assertThat(type(1, "change")).contains("data 'good' -> 'bad'", "\"data\":\"good\"");
+            type(1, "copy");
+            client.sync("/").await();
+            assertThat(client.get("/copy/config").await().data()).asString(UTF_8).isEqualTo("good");
+        }
+    }
+
+    @Test
+    void restoresAMomentAndExpiresRunningClients() throws Exception {
+        restoreAMoment();
+    }
+
+    private void restoreAMoment() throws Exception {
+        begin();
+        try (ZabraClient old = client(1)) {
+            old.create("/later", null).await();
+            String preview = type(1, "preview");
+            set("ZXID", find("--until (\\w+)", preview));
+            set("EPOCH", find("--epoch (\\d+)", preview));
+            stopAll();
+            for (int sid = 1; sid <= 3; sid++) {
+                type(sid, "rewind");
+            }
+            run(1, 2, 3);
+            Await.until(
+                    "the session has expired", TIMEOUT, () -> old.state() == SessionState.EXPIRED);
+        }
+        for (int sid = 1; sid <= 3; sid++) {
+            assertThat(names(sid)).containsExactlyInAnyOrder("zookeeper", "app");
+        }
+    }
+
+    @Test
+    void rescuesASurvivorThatKeepsItsDataAndGrowsAgain() throws Exception {
+        rescueAndGrow();
+    }
+
+    private void rescueAndGrow() throws Exception {
+
+        configure(1, SUPER_USER + "4lw.commands.whitelist=*\n" + line(1) + line(2) + line(3));
+        begin();
+        stopAll();
+        run(2, 3);
+        create(2, "/lost");
+        assertThat(shell.type(place(1), "! zabra rescue zoo.cfg --yes"))
+                .contains("server 2 still runs");
+        stopAll();
+        assertThat(type(1, "rescue")).contains("is lost", "saved-1");
+        // The old members return first, and elect their own leader.
+        run(2, 3);
+        run(1);
+        create(1, "/after");
+        stopAll();
+        loseDisk(2);
+        configure(2, SUPER_USER + "4lw.commands.whitelist=*\n" + line(1) + line(2));
+        run(1, 2);
+        shell.type(
+                home,
+                "zabra ensemble add '"
+                        + line(2).strip()
+                        + "' --timeout 60 -s "
+                        + address(1)
+                        + " --auth digest:"
+                        + ServerOptions.SUPER_AUTH);
+        assertThat(names(2)).containsExactlyInAnyOrder("zookeeper", "app", "after");
+    }
+
+    @Test
+    void restoresLostDisksFromAContinuousBackup() throws Exception {
+        restoreLostDisks();
+    }
+
+    private void restoreLostDisks() throws Exception {
+        begin();
+        int port = OwnPorts.next();
+        set("STORE", Files.createDirectory(home.resolve("store")));
+        set("PORT", port);
+        spawn(
+                1,
+                List.of(
+                        "bash",
+                        "-c",
+                        variables + "exec " + Shell.commands("recovery.md").get("backup")));
+        Await.until(
+                "the first backup",
+                TIMEOUT,
+                () ->
+                        HttpClient.plain()
+                                .get("127.0.0.1", port, "/metrics")
+                                .orElseThrow()
+                                .text()
+                                .matches("(?s).*\nbackup_age_seconds \\d.*"));
+        assertThat(type(1, "verify")).contains("is good");
+        stopAll();
+        for (int sid = 1; sid <= 3; sid++) {
+            loseDisk(sid);
+            type(sid, "restore");
+        }
+        run(1, 2, 3);
+        assertThat(names(3)).containsExactlyInAnyOrder("zookeeper", "app");
+    }
+
+    @Test
+    void restoresASnapshotOfTheAdminServer() throws Exception {
+        int port = OwnPorts.next();
+        configure(1, SUPER_USER + line(1) + line(2) + line(3));
+        Path config = place(1).resolve("zoo.cfg");
+        Files.writeString(
+                config,
+                Files.readString(config)
+                        .replace(
+                                "admin.enableServer=false",
+                                "admin.serverAddress=127.0.0.1\nadmin.serverPort=" + port));
+        begin();
+        URLConnection request =
+                URI.create("http://127.0.0.1:" + port + "/commands/snapshot")
+                        .toURL()
+                        .openConnection();
+        request.setRequestProperty("Authorization", "digest " + ServerOptions.SUPER_AUTH);
+        try (InputStream in = request.getInputStream()) {
+            Files.copy(in, home.resolve("snapshot"));
+        }
+        create(1, "/later");
+        stopAll();
+        shell.type(place(1), "! head -c 300 ../snapshot | zabra restore --replace zoo.cfg");
+        assertThat(place(1).resolve("data/saved-1")).doesNotExist();
+        for (int sid = 1; sid <= 2; sid++) {
+            shell.type(place(sid), "zabra restore --replace zoo.cfg < ../snapshot");
+        }
+        run(1, 2);
+        assertThat(names(2)).containsExactlyInAnyOrder("zookeeper", "app");
+    }
+
+    @Tag("soak")
+    @ParameterizedTest
+    @ValueSource(strings = {"undo", "moment", "rescue", "disks"})
+    void worksOnZooKeeper(String incident) throws Exception {
+        zooKeeper = true;
+        switch (incident) {
+            case "undo" -> undoAndCopy();
+            case "moment" -> restoreAMoment();
+            case "rescue" -> rescueAndGrow();
+            default -> restoreLostDisks();
+        }
+    }
+}

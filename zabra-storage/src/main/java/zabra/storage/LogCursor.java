@@ -1,0 +1,103 @@
+package zabra.storage;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.OutputStream;
+import zabra.protocol.JuteReader;
+import zabra.protocol.txn.LoggedTxn;
+
+/** Reads transactions in order, from all log files. One thread. */
+public final class LogCursor implements Closeable {
+    /**
+     * Identifies a transaction, so that a later cursor can continue after it.
+     *
+     * @param file the log file; empty if it is unknown
+     * @param offset where the record begins in that file
+     */
+    public record Bookmark(long zxid, long checksum, String file, long offset) {
+        /** The same transaction, to be searched in other files. */
+        public Bookmark withoutPosition() {
+            return new Bookmark(zxid, checksum, "", 0);
+        }
+    }
+
+    private static final int TIME_IN_PAYLOAD = 20;
+
+    private final StoredHistory files;
+    private final LogHistory history;
+
+    LogCursor(StoredHistory files, LogHistory history) {
+        this.files = files;
+        this.history = history;
+    }
+
+    boolean find(Bookmark bookmark) throws IOException {
+        history.startAt(bookmark.file(), bookmark.offset());
+        try {
+            return next() && bookmark().withoutPosition().equals(bookmark.withoutPosition());
+        } catch (StorageException e) {
+            return false;
+        }
+    }
+
+    /**
+     * Moves to the next transaction. Returns false if there is none.
+     *
+     * @throws StorageException if damage or a gap comes first
+     */
+    public boolean next() throws IOException {
+        try {
+            return history.next();
+        } catch (StorageException e) {
+            throw withoutAdvice(e);
+        }
+    }
+
+    /** Fails if {@link #next} has returned false because of a damaged record. */
+    public void checkEnd() throws IOException {
+        try {
+            Backup.checkEnd(history, files.logDisk(), files.snapshotDisk());
+        } catch (StorageException e) {
+            throw withoutAdvice(e);
+        }
+    }
+
+    /** The advice is for a server that cannot start. */
+    private static StorageException withoutAdvice(StorageException e) {
+        return new StorageException(e.kind(), e.getMessage().replace(LogHistory.ADVICE, ""), e);
+    }
+
+    public long zxid() {
+        return history.zxid();
+    }
+
+    public long timeMillis() {
+        return LogFormat.getLong(history.array(), history.offset() + TIME_IN_PAYLOAD);
+    }
+
+    /** The caller may keep the result. */
+    public LoggedTxn txn() {
+        return Recovery.decode(history, new JuteReader());
+    }
+
+    /** Writes the record as it is in the file. */
+    public void copyTo(OutputStream out) throws IOException {
+        out.write(
+                history.array(),
+                history.offset() - LogFormat.PREFIX_LENGTH,
+                history.length() + LogFormat.FRAME_LENGTH);
+    }
+
+    public Bookmark bookmark() {
+        return new Bookmark(
+                zxid(),
+                LogFormat.getLong(history.array(), history.offset() - LogFormat.PREFIX_LENGTH),
+                history.fileName(),
+                history.recordEnd() - history.length() - LogFormat.FRAME_LENGTH);
+    }
+
+    @Override
+    public void close() throws IOException {
+        history.close();
+    }
+}

@@ -1,0 +1,122 @@
+package zabra.tools.backup;
+
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import zabra.protocol.Zxid;
+import zabra.storage.StoredHistory;
+
+/**
+ * Asks a server what is committed, copies that, and reports failures and recoveries. One thread.
+ */
+public final class BackupLoop {
+    /** The server whose files are copied. It may be absent at first. */
+    public interface Server {
+        /** The last transaction that it has applied. Fails if it does not serve. */
+        long committed() throws IOException;
+
+        StoredHistory files() throws IOException;
+    }
+
+    private static final Duration INTERVAL = Duration.ofSeconds(4);
+
+    private final Server server;
+    private final ContinuousBackup.Settings settings;
+    private final InstantSource clock;
+    private final Executor background;
+    private final Consumer<String> notes;
+    private final BackupMetrics metrics;
+    private ContinuousBackup backup;
+    private long awaited = Long.MAX_VALUE;
+    private Instant awaitedSince;
+    private String lastNote = "";
+
+    public BackupLoop(
+            Server server,
+            ContinuousBackup.Settings settings,
+            InstantSource clock,
+            Executor background,
+            Consumer<String> notes) {
+        this.server = server;
+        this.settings = settings;
+        this.clock = clock;
+        this.background = background;
+        this.notes = notes;
+        metrics = new BackupMetrics(clock);
+    }
+
+    public BackupMetrics metrics() {
+        return metrics;
+    }
+
+    /** Copies once, and returns the last transaction in the store. */
+    public long copy() throws IOException {
+        Instant now = clock.instant();
+        long committed = server.committed();
+        if (backup == null) {
+            backup = new ContinuousBackup(server.files(), settings, background, notes);
+        }
+        long stored = backup.copy(committed, now);
+        // A new leader reports the start of its epoch, which is not a transaction.
+        if (stored >= committed || Zxid.counter(committed) == 0) {
+            metrics.completeAt(now);
+            awaited = Long.MAX_VALUE;
+            return stored;
+        }
+        // A follower can apply a transaction before it has logged it.
+        if (awaited != Long.MAX_VALUE) {
+            if (stored < awaited) {
+                throw new IOException(
+                        "the server has applied "
+                                + Zxid.toString(awaited)
+                                + ", but the log in its directory ends at "
+                                + Zxid.toString(stored));
+            }
+            metrics.completeAt(awaitedSince);
+        }
+        awaited = committed;
+        awaitedSince = now;
+        return stored;
+    }
+
+    /** Copies everything that is committed now, or fails. */
+    public long copyAll() throws IOException, InterruptedException {
+        long stored = copy();
+        if (awaited == Long.MAX_VALUE) {
+            return stored;
+        }
+        Thread.sleep(INTERVAL);
+        return copy();
+    }
+
+    /** Copies until the thread is interrupted. No failure ends it. */
+    public void run() throws InterruptedException {
+        while (true) {
+            long start = System.nanoTime();
+            attempt();
+            Thread.sleep(INTERVAL.minusNanos(System.nanoTime() - start));
+        }
+    }
+
+    void attempt() {
+        String note = "The backup is up to date";
+        try {
+            copy();
+        } catch (IOException | RuntimeException e) {
+            metrics.failed();
+            note =
+                    "The backup falls behind, and tries again: "
+                            + (e instanceof FileSystemException || e.getMessage() == null
+                                    ? e.toString()
+                                    : e.getMessage());
+        }
+        if (!note.equals(lastNote)) {
+            notes.accept(note);
+        }
+        lastNote = note;
+    }
+}

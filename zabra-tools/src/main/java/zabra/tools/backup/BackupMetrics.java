@@ -1,0 +1,73 @@
+package zabra.tools.backup;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import zabra.network.http.HttpAnswer;
+import zabra.network.http.HttpLimits;
+import zabra.network.http.HttpPortOptions;
+import zabra.network.http.HttpServer;
+import zabra.server.prometheus.PrometheusReport;
+
+/** Says how old a continuous backup is. One thread writes, and any thread reads. */
+public final class BackupMetrics {
+    private final InstantSource clock;
+    private final AtomicLong failures = new AtomicLong();
+    private volatile Instant complete = Instant.EPOCH;
+
+    public BackupMetrics(InstantSource clock) {
+        this.clock = clock;
+    }
+
+    /** The store has everything that the server had applied at this time. */
+    void completeAt(Instant time) {
+        complete = time;
+    }
+
+    void failed() {
+        failures.incrementAndGet();
+    }
+
+    /** In the text format of Prometheus. Before the first success, the age is infinite. */
+    String text() {
+        Instant time = complete;
+        return
+"""
+# HELP backup_age_seconds The store has all transactions that are older than this.
+# TYPE backup_age_seconds gauge
+backup_age_seconds %s
+# HELP backup_failures_total Attempts to copy that have failed.
+# TYPE backup_failures_total counter
+backup_failures_total %s
+"""
+                .formatted(
+                        time.equals(Instant.EPOCH)
+                                ? "+Inf"
+                                : Double.toString(
+                                        Duration.between(time, clock.instant()).toMillis()
+                                                / 1000.0),
+                        failures.get());
+    }
+
+    /** Serves {@code /metrics} until the result is closed. */
+    public HttpServer serve(HttpPortOptions port) throws IOException {
+        HttpServer server = new HttpServer(HttpLimits.DEFAULT);
+        try {
+            server.start(
+                    "--metrics-port",
+                    port,
+                    Optional.empty(),
+                    Map.of(
+                            "/metrics",
+                            _ -> new HttpAnswer(200, PrometheusReport.CONTENT_TYPE, text())));
+            return server;
+        } catch (IOException e) {
+            server.close();
+            throw e;
+        }
+    }
+}

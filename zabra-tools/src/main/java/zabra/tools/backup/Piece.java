@@ -1,0 +1,81 @@
+package zabra.tools.backup;
+
+import java.io.IOException;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.zip.CRC32C;
+import zabra.storage.StorageException;
+
+/**
+ * One object of a continuous backup. Its key has all these values, so a listing is the whole index.
+ *
+ * @param file {@code log}, or the name of a snapshot file
+ * @param from the zxid before the first transaction, or the offset in the snapshot
+ * @param to the last zxid, or the length of the snapshot
+ * @param timeMillis the time of the last transaction, or when the upload of the snapshot began
+ * @param checksum CRC-32C of the object
+ */
+record Piece(String series, String file, long from, long to, long timeMillis, long checksum) {
+    static final String LOG = "log";
+
+    /**
+     * The length of each piece of a snapshot but the last. A piece of the log ends soon after it.
+     */
+    static final int BYTES = 8 << 20;
+
+    private static final Pattern KEY =
+            Pattern.compile(
+                    "(?:("
+                            + Series.NAME
+                            + ")/)?v1_(log|snapshot\\.[0-9a-f]{1,16}(?:\\.gz|\\.snappy)?)_([0-9a-f]{16})_([0-9a-f]{16})_(\\d{1,18})_([0-9a-f]{8})");
+
+    /** Empty for an object that is not part of a backup. */
+    static Optional<Piece> parse(String key) {
+        Matcher parts = KEY.matcher(key);
+        return parts.matches()
+                ? Optional.of(
+                        new Piece(
+                                Objects.requireNonNullElse(parts.group(1), ""),
+                                parts.group(2).intern(),
+                                hex(parts.group(3)),
+                                hex(parts.group(4)),
+                                Long.parseLong(parts.group(5)),
+                                hex(parts.group(6))))
+                : Optional.empty();
+    }
+
+    private static long hex(String digits) {
+        return Long.parseUnsignedLong(digits, 16);
+    }
+
+    static long checksumOf(byte[] bytes) {
+        CRC32C crc = new CRC32C();
+        crc.update(bytes);
+        return crc.getValue();
+    }
+
+    String key() {
+        return (series.isEmpty() ? "" : series + "/")
+                + "v1_%s_%016x_%016x_%s_%08x".formatted(file, from, to, timeMillis, checksum);
+    }
+
+    boolean isLog() {
+        return file.equals(LOG);
+    }
+
+    /** The last transaction of a log, or the zxid of a snapshot. */
+    long zxid() {
+        return isLog() ? to : hex(file.split("\\.", -1)[1]);
+    }
+
+    /** Downloads the object, and checks it. */
+    byte[] read(ObjectStore store) throws IOException {
+        byte[] bytes = store.get(key());
+        if (checksumOf(bytes) != checksum) {
+            throw new StorageException(store.describe(key()) + ": the checksum is wrong");
+        }
+        return bytes;
+    }
+}

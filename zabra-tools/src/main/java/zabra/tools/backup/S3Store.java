@@ -1,0 +1,142 @@
+package zabra.tools.backup;
+
+import com.github.davidmoten.aws.lw.client.Client;
+import com.github.davidmoten.aws.lw.client.Credentials;
+import com.github.davidmoten.aws.lw.client.HttpMethod;
+import com.github.davidmoten.aws.lw.client.Request;
+import com.github.davidmoten.aws.lw.client.xml.XmlElement;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Keeps objects in an S3 bucket. It connects only to the endpoint that the user names. */
+final class S3Store implements ObjectStore {
+    private static final Pattern ADDRESS = Pattern.compile("s3://([\\w.-]+)((?:/[\\w.-]+)*)/?");
+
+    private final Client client;
+    private final String bucket;
+    private final String folder;
+
+    S3Store(String address, Map<String, String> environment) throws IOException {
+        Matcher parts = ADDRESS.matcher(address);
+        if (!parts.matches()) {
+            throw new IOException(
+                    address + ": expected s3://BUCKET/PREFIX, with letters, digits and . _ - only");
+        }
+        bucket = parts.group(1);
+        folder = (parts.group(2) + "/").substring(1);
+        String endpoint = required(environment, "AWS_ENDPOINT_URL");
+        if (!endpoint.matches("https?://[^/]+/?")) {
+            throw new IOException(
+                    "AWS_ENDPOINT_URL must have the form https://HOST or https://HOST:PORT");
+        }
+        String key = required(environment, "AWS_ACCESS_KEY_ID");
+        String secret = required(environment, "AWS_SECRET_ACCESS_KEY");
+        String token = environment.getOrDefault("AWS_SESSION_TOKEN", "");
+        client =
+                Client.s3()
+                        .region(environment.getOrDefault("AWS_REGION", "us-east-1"))
+                        .credentials(
+                                token.isEmpty()
+                                        ? Credentials.of(key, secret)
+                                        : Credentials.of(key, secret, token))
+                        .baseUrlFactory(
+                                (_, _) -> endpoint.endsWith("/") ? endpoint : endpoint + "/")
+                        .connectTimeout(5, TimeUnit.SECONDS)
+                        .readTimeout(30, TimeUnit.SECONDS)
+                        .retryMaxAttempts(3)
+                        .build();
+    }
+
+    private static String required(Map<String, String> environment, String name)
+            throws IOException {
+        String value = environment.getOrDefault(name, "").strip();
+        if (value.isEmpty()) {
+            throw new IOException("S3 needs the environment variable " + name);
+        }
+        return value;
+    }
+
+    @Override
+    public List<String> list(String prefix) throws IOException {
+        return call(
+                "",
+                () -> {
+                    List<String> keys = new ArrayList<>();
+                    String token = null;
+                    do {
+                        Request request =
+                                client.path(bucket)
+                                        .query("list-type", "2")
+                                        .query("max-keys", "1000")
+                                        .query("prefix", folder + prefix);
+                        XmlElement page =
+                                (token == null
+                                                ? request
+                                                : request.query("continuation-token", token))
+                                        .responseAsXml();
+                        page.childrenWithName("Contents")
+                                .forEach(object ->
+                                        keys.add(object.content("Key").substring(folder.length())));
+                        token =
+                                page.content("IsTruncated").equals("true")
+                                        ? page.content("NextContinuationToken")
+                                        : null;
+                    } while (token != null);
+                    return keys;
+                });
+    }
+
+    @Override
+    public void put(String key, byte[] bytes) throws IOException {
+        call(
+                key,
+                () ->
+                        object(key)
+                                .method(HttpMethod.PUT)
+                                .header("Content-Type", "application/octet-stream")
+                                .requestBody(bytes)
+                                .responseAsBytes());
+    }
+
+    @Override
+    public byte[] get(String key) throws IOException {
+        return call(key, () -> object(key).responseAsBytes());
+    }
+
+    @Override
+    public void delete(String key) throws IOException {
+        call(key, () -> object(key).method(HttpMethod.DELETE).responseAsBytes());
+    }
+
+    private Request object(String key) {
+        return client.path((bucket + "/" + folder + key).split("/", -1));
+    }
+
+    /** The library reports all failures with unchecked exceptions. */
+    private <T> T call(String key, Supplier<T> request) throws IOException {
+        try {
+            return request.get();
+        } catch (RuntimeException e) {
+            String reason = e.getCause() == null ? e.getMessage() : e.getCause().toString();
+            throw new IOException(
+                    describe(key)
+                            + ": "
+                            + String.valueOf(reason)
+                                    .replaceFirst(
+                                            "(?s)<.*<Code>(.*)</Code>.*<Message>(.*)</Message>.*",
+                                            "$1: $2"),
+                    e);
+        }
+    }
+
+    @Override
+    public String describe(String key) {
+        return "s3://" + bucket + "/" + folder + key;
+    }
+}

@@ -1,0 +1,80 @@
+package zabra.tools.backup;
+
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.time.Instant;
+import java.util.Optional;
+import zabra.protocol.snapshot.EmptyVisitor;
+import zabra.storage.DiskFile;
+import zabra.storage.SnapshotReader;
+import zabra.storage.StorageException;
+import zabra.storage.StoredHistory;
+import zabra.storage.StoredHistory.DataFile;
+
+/** Copies a server's snapshots into a store. */
+record SnapshotUpload(StoredHistory files, ObjectStore store) {
+    /**
+     * Copies the newest intact snapshot whose zxid is above {@code after} and at most {@code upTo}.
+     *
+     * @return one of its pieces; empty if there is no such snapshot
+     */
+    Optional<Piece> newest(String series, long after, long upTo, Instant now) throws IOException {
+        for (DataFile snapshot : files.snapshots()) {
+            if (snapshot.zxid() > after && snapshot.zxid() <= upTo) {
+                try (DiskFile file = files.snapshotDisk().openForRead(snapshot.name())) {
+                    long size = file.size();
+                    // ZooKeeper writes a snapshot under its final name.
+                    if (isIntact(snapshot) && file.size() == size) {
+                        return Optional.of(upload(series, snapshot.name(), file, size, now));
+                    }
+                }
+            }
+        }
+        return Optional.empty();
+    }
+
+    private boolean isIntact(DataFile snapshot) throws IOException {
+        try {
+            SnapshotReader.read(files.snapshotDisk(), snapshot.name(), new EmptyVisitor());
+            return true;
+        } catch (StorageException e) {
+            return false;
+        }
+    }
+
+    private Piece upload(String series, String name, DiskFile file, long size, Instant now)
+            throws IOException {
+        Piece piece = null;
+        for (long from = 0; from < size; from += Piece.BYTES) {
+            byte[] bytes = read(file, from, size);
+            piece =
+                    new Piece(
+                            series, name, from, size, now.toEpochMilli(), Piece.checksumOf(bytes));
+            store.put(piece.key(), bytes);
+        }
+        return piece;
+    }
+
+    /** Whether the server still has the snapshot that this piece came from. */
+    boolean hasOriginal(Piece piece) throws IOException {
+        try (DiskFile file = files.snapshotDisk().openForRead(piece.file())) {
+            return file.size() == piece.to()
+                    && Piece.checksumOf(read(file, piece.from(), piece.to())) == piece.checksum();
+        } catch (NoSuchFileException e) {
+            return false;
+        }
+    }
+
+    private static byte[] read(DiskFile file, long from, long size) throws IOException {
+        byte[] bytes = new byte[(int) Math.min(Piece.BYTES, size - from)];
+        for (int done = 0; done < bytes.length; ) {
+            int count = file.read(from + done, bytes, done, bytes.length - done);
+            if (count < 0) {
+                throw new EOFException("the snapshot became shorter while it was copied");
+            }
+            done += count;
+        }
+        return bytes;
+    }
+}

@@ -1,0 +1,130 @@
+package zabra.tools.history;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import zabra.json.JsonObject;
+import zabra.protocol.OpCode;
+import zabra.protocol.Printable;
+import zabra.protocol.Zxid;
+import zabra.protocol.txn.LoggedTxn;
+import zabra.protocol.txn.Txn;
+import zabra.server.audit.SessionRecord;
+import zabra.tools.files.TxnText;
+import zabra.tools.text.Dates;
+
+/**
+ * One effect of a transaction. A multi has several, and so has the end of a session with
+ * ephemerals.
+ *
+ * @param path empty if the change concerns no znode
+ * @param part the transaction, or the part of it that made the change
+ */
+public record Change(LoggedTxn txn, Kind kind, String path, Txn part) {
+    /** What happened. */
+    public enum Kind {
+        CREATE,
+        DELETE,
+        SET,
+        ACL,
+        RECONFIG,
+        OPEN,
+        CLOSE,
+        ERROR
+    }
+
+    static List<Change> of(LoggedTxn txn) {
+        List<Change> changes = new ArrayList<>();
+        add(txn, txn.txn(), changes);
+        return changes;
+    }
+
+    private static void add(LoggedTxn txn, Txn part, List<Change> changes) {
+        switch (part) {
+            case Txn.SetData t ->
+                    changes.add(
+                            new Change(
+                                    txn,
+                                    t.op() == OpCode.RECONFIG ? Kind.RECONFIG : Kind.SET,
+                                    t.path(),
+                                    t));
+            case Txn.WithData t -> changes.add(new Change(txn, Kind.CREATE, t.path(), t));
+            case Txn.Delete t -> changes.add(new Change(txn, Kind.DELETE, t.path(), t));
+            case Txn.SetAcl t -> changes.add(new Change(txn, Kind.ACL, t.path(), t));
+            case Txn.CreateSession t -> changes.add(new Change(txn, Kind.OPEN, "", t));
+            case Txn.CloseSession t -> {
+                changes.add(new Change(txn, Kind.CLOSE, "", t));
+                if (t.paths() != null) {
+                    t.paths()
+                            .forEach(
+                                    path -> add(txn, new Txn.Delete(OpCode.DELETE, path), changes));
+                }
+            }
+            case Txn.Multi t when !t.isFailed() ->
+                    t.parts().forEach(each -> add(txn, each, changes));
+            case Txn.Multi _, Txn.Failed _ -> changes.add(new Change(txn, Kind.ERROR, "", part));
+            case Txn.Check _ -> {}
+        }
+    }
+
+    /** One line. {@code clients} are the known connections of the session. */
+    public String text(List<SessionRecord> clients) {
+        String detail =
+                switch (part) {
+                    case Txn.WithData t ->
+                            t.data() == null ? " (null)" : " (" + t.data().length() + " bytes)";
+                    case Txn.Delete _ when txn.txn() instanceof Txn.CloseSession ->
+                            " (its session ended)";
+                    default -> "";
+                };
+        return Printable.line(
+                Dates.ISO.text(txn.timeMillis())
+                        + " "
+                        + Zxid.toString(txn.zxid())
+                        + " "
+                        + (kindName() + " " + path).strip()
+                        + detail
+                        + " by "
+                        + who(clients));
+    }
+
+    private String who(List<SessionRecord> clients) {
+        if (txn.sessionId() == 0) {
+            return "the server";
+        }
+        String session = "session " + Zxid.toString(txn.sessionId());
+        if (clients.isEmpty()) {
+            return session + " of server " + server();
+        }
+        return session
+                + " from "
+                + clients.stream()
+                        .map(client ->
+                                client.address()
+                                        + (client.identities().isEmpty()
+                                                ? ""
+                                                : " as "
+                                                        + String.join(
+                                                                " and ", client.identities())))
+                        .distinct()
+                        .collect(Collectors.joining(", "));
+    }
+
+    /** The first byte of a session id names the server that opened it. */
+    private long server() {
+        return txn.sessionId() >>> 56;
+    }
+
+    private String kindName() {
+        return kind.name().toLowerCase(Locale.ROOT);
+    }
+
+    public JsonObject json(List<SessionRecord> clients) {
+        JsonObject json = TxnText.fields(Point.of(txn).json().put("kind", kindName()), part);
+        return json.put("transaction", TxnText.name(txn.txn().op()))
+                .put("session", Zxid.toString(txn.sessionId()))
+                .put("server", server())
+                .put("clients", clients.stream().map(SessionRecord::json).toList());
+    }
+}

@@ -1,0 +1,34 @@
+package zabra.tools.history;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import zabra.storage.SnapshotReader;
+
+/** What a file is, by its first bytes. */
+public enum FileKind {
+    LOG,
+    SNAPSHOT,
+    BACKUP,
+    OTHER;
+
+    /** The number of bytes that decide. */
+    public static final int HEAD_LENGTH = 4;
+
+    public static FileKind of(byte[] head) {
+        return switch (new String(head, StandardCharsets.ISO_8859_1)) {
+            case "ZKLG" -> LOG;
+            case "ZKSN" -> SNAPSHOT;
+            case "PK\3\4" -> BACKUP;
+            default -> SnapshotReader.extension(head).isEmpty() ? OTHER : SNAPSHOT;
+        };
+    }
+
+    public static byte[] head(Path file) throws IOException {
+        try (InputStream in = Files.newInputStream(file)) {
+            return in.readNBytes(HEAD_LENGTH);
+        }
+    }
+}

@@ -1,0 +1,27 @@
+package zabra.tools.history;
+
+import java.util.List;
+import java.util.Set;
+import zabra.tools.text.TreeOrder;
+
+/**
+ * Selects changes. All conditions must hold. An empty list or set selects everything.
+ *
+ * @param paths subtrees
+ * @param since the first moment, inclusive
+ * @param until the last moment, inclusive
+ */
+public record LogFilter(
+        List<String> paths,
+        Moment since,
+        Moment until,
+        Set<Long> sessions,
+        Set<Change.Kind> kinds) {
+    boolean matches(Change change) {
+        return (kinds.isEmpty() || kinds.contains(change.kind()))
+                && (sessions.isEmpty() || sessions.contains(change.txn().sessionId()))
+                && (paths.isEmpty()
+                        || paths.stream()
+                                .anyMatch(path -> TreeOrder.contains(path, change.path())));
+    }
+}

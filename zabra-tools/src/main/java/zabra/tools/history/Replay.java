@@ -1,0 +1,180 @@
+package zabra.tools.history;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import zabra.protocol.Zxid;
+import zabra.protocol.snapshot.DelegatingVisitor;
+import zabra.protocol.snapshot.StateVisitor;
+import zabra.protocol.snapshot.ZnodeRecord;
+import zabra.protocol.txn.LoggedTxn;
+import zabra.protocol.txn.TxnCodec;
+import zabra.storage.LogCursor;
+import zabra.storage.SnapshotReader;
+import zabra.storage.StorageException;
+import zabra.storage.StoredHistory.DataFile;
+import zabra.tree.DataTree;
+import zabra.tree.TreeListener;
+
+/**
+ * Builds the tree of a past transaction from a snapshot and the log.
+ *
+ * <p>ZooKeeper's snapshots are fuzzy: they can contain changes that came after the zxid in their
+ * name. Such a snapshot is useless for a moment before those changes, so an older one is tried.
+ *
+ * @param unverified whether to accept a tree that may be inexact, if there is no better one
+ */
+public record Replay(boolean unverified, Consumer<String> progress, Consumer<String> warnings) {
+    private static final int PROGRESS_TXNS = 100_000;
+
+    /**
+     * Without a limit, a wrong digest would replay the log from each of perhaps thousands of
+     * snapshots.
+     */
+    private static final int ATTEMPTS_MAX = 10;
+
+    /** Fails with a {@link StorageException} if no snapshot leads to the point. */
+    PastTree load(History history, Point point) throws IOException {
+        List<String> reasons = new ArrayList<>();
+        DataFile doubtful = null;
+        for (DataFile snapshot : history.files().snapshots()) {
+            if (snapshot.zxid() > point.zxid() || reasons.size() == ATTEMPTS_MAX) {
+                continue;
+            }
+            try {
+                Attempt attempt = new Attempt(history, snapshot, point);
+                attempt.run(progress);
+                Optional<String> doubt = attempt.doubt();
+                if (doubt.isEmpty()) {
+                    return attempt.result();
+                }
+                reasons.add(snapshot.name() + " " + doubt.get());
+                doubtful = doubtful == null ? snapshot : doubtful;
+            } catch (StorageException e) {
+                warnings.accept(e.getMessage());
+                reasons.add(e.getMessage());
+            }
+        }
+        if (unverified && doubtful != null) {
+            warnings.accept("the tree may be inexact: " + reasons.getFirst());
+            Attempt attempt = new Attempt(history, doubtful, point);
+            attempt.run(progress);
+            return attempt.result();
+        }
+        throw new StorageException(
+                reasons.isEmpty()
+                        ? history.range()
+                        : history.name()
+                                + ": "
+                                + reasons.getFirst()
+                                + (doubtful == null
+                                        ? ""
+                                        : ". --unverified accepts a tree that may be inexact"));
+    }
+
+    /** One snapshot, and the log after it. */
+    private static final class Attempt {
+        private final DataTree tree = new DataTree(PastTree.OPTIONS);
+        private final History history;
+        private final DataFile snapshot;
+        private final Point point;
+        private OptionalLong digest = OptionalLong.empty();
+        private long newestChange;
+        private boolean namesItsEnd;
+
+        Attempt(History history, DataFile snapshot, Point point) {
+            this.history = history;
+            this.snapshot = snapshot;
+            this.point = point;
+        }
+
+        void run(Consumer<String> progress) throws IOException {
+            progress.accept("Reading " + snapshot.name());
+            readSnapshot();
+            long count = 0;
+            try (LogCursor cursor = history.files().after(snapshot.zxid())) {
+                while (tree.lastZxid() < point.zxid() && cursor.next()) {
+                    apply(cursor.txn());
+                    if (++count % PROGRESS_TXNS == 0) {
+                        progress.accept("Applied " + count + " transactions");
+                    }
+                }
+            }
+            if (tree.lastZxid() != point.zxid()) {
+                throw new StorageException(
+                        "the log after " + snapshot.name() + " does not lead to " + point);
+            }
+        }
+
+        private void readSnapshot() throws IOException {
+            StateVisitor visitor =
+                    new DelegatingVisitor(tree.load(snapshot.zxid())) {
+                        @Override
+                        public void znode(ZnodeRecord znode) {
+                            long changed = Math.max(znode.mzxid, znode.pzxid);
+                            // Servers change their own znodes without transactions.
+                            if (changed > newestChange && !znode.path().startsWith("/zookeeper/")) {
+                                newestChange = changed;
+                            }
+                            super.znode(znode);
+                        }
+                    };
+            SnapshotReader.Summary summary =
+                    SnapshotReader.read(history.files().snapshotDisk(), snapshot.name(), visitor);
+            newestChange =
+                    Math.max(newestChange, Math.max(summary.lastZxid(), summary.digestZxid()));
+            namesItsEnd = summary.hasLastZxid() || summary.digestZxid() > 0;
+            if (summary.digestZxid() > 0
+                    && summary.digestZxid() == snapshot.zxid()
+                    && summary.digestVersion() == TxnCodec.DIGEST_VERSION) {
+                digest = OptionalLong.of(summary.digest());
+            }
+        }
+
+        private void apply(LoggedTxn txn) {
+            long before = tree.digest();
+            tree.apply(txn, TreeListener.NONE);
+            if (txn.hasDigest()) {
+                digest = OptionalLong.of(txn.digest());
+            } else if (tree.digest() != before) {
+                digest = OptionalLong.empty();
+            }
+        }
+
+        /** Why the tree may differ from the one that the server had. */
+        Optional<String> doubt() throws IOException {
+            if (newestChange > point.zxid()) {
+                return Optional.of("contains later changes, up to " + Zxid.toString(newestChange));
+            }
+            if (digest.isPresent()) {
+                return isVerified()
+                        ? Optional.empty()
+                        : Optional.of("and the log give a tree with a wrong digest");
+            }
+            return namesItsEnd || wasFinished()
+                    ? Optional.empty()
+                    : Optional.of("has no digest, and may contain later changes");
+        }
+
+        /**
+         * A server finishes a snapshot before it begins the next one, and the first one before it
+         * serves.
+         */
+        private boolean wasFinished() throws IOException {
+            return Zxid.counter(snapshot.zxid()) == 0
+                    || history.snapshotZxids().floor(point.zxid()) > snapshot.zxid()
+                    || history.find(Moment.END).orElseThrow().zxid() == point.zxid();
+        }
+
+        private boolean isVerified() {
+            return digest.equals(OptionalLong.of(tree.digest()));
+        }
+
+        PastTree result() {
+            return new PastTree(tree, point, history.name(), isVerified());
+        }
+    }
+}

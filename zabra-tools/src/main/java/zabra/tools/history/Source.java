@@ -1,0 +1,222 @@
+package zabra.tools.history;
+
+import java.io.BufferedInputStream;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import zabra.protocol.Zxid;
+import zabra.storage.Backup;
+import zabra.storage.Disk;
+import zabra.storage.FileSystemDisk;
+import zabra.storage.SnapshotReader;
+import zabra.storage.StorageException;
+import zabra.storage.StoredHistory;
+import zabra.tools.backup.ObjectStore;
+import zabra.tools.backup.Series;
+import zabra.tools.data.DataLocation;
+import zabra.tools.data.DirectorySwap;
+
+/**
+ * Opens what a user names as the place of a history: a zoo.cfg, a directory, a backup, a snapshot
+ * or log files.
+ */
+public final class Source implements Closeable {
+    private final List<History> histories = new ArrayList<>();
+    private final Path scratch;
+    private Path unpacked;
+    private Path directory;
+
+    private interface Opener {
+        void open(Source source) throws IOException;
+    }
+
+    private Source(Path scratch) {
+        this.scratch = scratch;
+    }
+
+    /**
+     * Opens a path, or an {@code s3://} address.
+     *
+     * @param log the dataLogDir; null if it was not given
+     * @param scratch where a zip archive may be unpacked
+     */
+    public static Source open(String place, Path log, Path scratch) throws IOException {
+        return opened(scratch, source -> source.add(place, log));
+    }
+
+    /** Opens log files of one directory. */
+    public static Source ofLogs(List<Path> files) throws IOException {
+        return opened(
+                null,
+                source ->
+                        source.histories.add(
+                                new History(files.getFirst().toString(), SingleFiles.logs(files))));
+    }
+
+    /** Opens a zip archive or a snapshot from standard input. */
+    public static Source read(InputStream in, Path scratch) throws IOException {
+        return opened(scratch, source -> source.unpack("standard input", in));
+    }
+
+    private static Source opened(Path scratch, Opener opener) throws IOException {
+        Source source = new Source(scratch);
+        try {
+            opener.open(source);
+            return source;
+        } catch (IOException | RuntimeException e) {
+            source.close();
+            throw e;
+        }
+    }
+
+    private void add(String place, Path log) throws IOException {
+        if (ObjectStore.isRemote(place)) {
+            addSeries(place);
+            return;
+        }
+        Path path = Path.of(place);
+        if (Files.isDirectory(path)) {
+            addDirectory(path, log);
+            return;
+        }
+        byte[] head = FileKind.head(path);
+        switch (FileKind.of(head)) {
+            case LOG -> histories.add(new History(place, SingleFiles.logs(List.of(path))));
+            case SNAPSHOT ->
+                    histories.add(
+                            new History(
+                                    place,
+                                    SingleFiles.snapshot(path, SnapshotReader.extension(head))));
+            case BACKUP -> {
+                try (InputStream in = Files.newInputStream(path)) {
+                    unpack(place, in);
+                }
+            }
+            case OTHER -> addServer(new DataLocation(path, log));
+        }
+    }
+
+    private void addDirectory(Path path, Path log) throws IOException {
+        Path absolute = path.toAbsolutePath().normalize();
+        if (Files.isDirectory(path.resolve("version-2"))) {
+            addServer(new DataLocation(path, log));
+        } else if (absolute.endsWith("version-2")) {
+            addServer(new DataLocation(absolute.getParent(), log));
+        } else if (log == null && DataLocation.holds(path, "log.")) {
+            Disk disk = new FileSystemDisk(path, false);
+            addFiles(path, new StoredHistory(disk, disk));
+        } else {
+            addSeries(path.toString());
+        }
+    }
+
+    private void addServer(DataLocation location) throws IOException {
+        addFiles(location.dirs().snapshotFiles(), location.history());
+    }
+
+    private void addFiles(Path path, StoredHistory files) throws IOException {
+        if (files.isUnfinishedCopy()) {
+            throw new IOException(
+                    path + ": this server has not finished copying its data. Use another server");
+        }
+        directory = path;
+        histories.add(new History(path.toString(), files));
+    }
+
+    private void addSeries(String place) throws IOException {
+        ObjectStore store = ObjectStore.open(place, System.getenv());
+        for (Series series : Series.restorable(store)) {
+            histories.add(new History(store.describe(series.name()), series.history(store)));
+        }
+        if (histories.isEmpty()) {
+            throw new IOException(place + " holds neither a server's data nor a continuous backup");
+        }
+    }
+
+    private void unpack(String name, InputStream stream) throws IOException {
+        InputStream in = new BufferedInputStream(stream);
+        in.mark(FileKind.HEAD_LENGTH);
+        byte[] head = in.readNBytes(FileKind.HEAD_LENGTH);
+        in.reset();
+        unpacked = Files.createTempDirectory(scratch, "zabra-unpacked");
+        if (FileKind.of(head) == FileKind.SNAPSHOT) {
+            Path file = unpacked.resolve("snapshot");
+            Files.copy(in, file);
+            histories.add(
+                    new History(name, SingleFiles.snapshot(file, SnapshotReader.extension(head))));
+        } else {
+            Disk disk = new FileSystemDisk(unpacked, false);
+            Backup.restore(in, disk, disk);
+            in.transferTo(OutputStream.nullOutputStream());
+            histories.add(new History(name, new StoredHistory(disk, disk)));
+        }
+    }
+
+    /** The one that reaches furthest comes first. Only a continuous backup has more than one. */
+    List<History> histories() {
+        return histories;
+    }
+
+    /** The snapshot directory, if the source is a server's data. */
+    public Optional<Path> directory() {
+        return Optional.ofNullable(directory);
+    }
+
+    /** Builds the tree of a moment, or says which moments are covered. */
+    public PastTree treeAt(Moment moment, Replay replay) throws IOException {
+        List<String> reasons = new ArrayList<>();
+        // The end of another series would silently be an earlier moment.
+        for (History history : moment.equals(Moment.END) ? histories.subList(0, 1) : histories) {
+            try {
+                Optional<Point> point = history.find(moment);
+                if (point.isPresent()) {
+                    return replay.load(history, point.get());
+                }
+                reasons.add(history.range());
+            } catch (StorageException e) {
+                reasons.add(e.getMessage());
+            }
+        }
+        throw new IOException(
+                "the files do not have the moment " + moment + ": " + String.join("; ", reasons));
+    }
+
+    /** The newest epoch that the files show. */
+    public long epoch() throws IOException {
+        History history = histories.getFirst();
+        StoredHistory files = history.files();
+        AtomicLong zxid =
+                new AtomicLong(
+                        Stream.concat(files.snapshots().stream(), files.logs().stream())
+                                .mapToLong(StoredHistory.DataFile::zxid)
+                                .max()
+                                .orElse(0));
+        try {
+            history.walk(
+                    history.startFor(_ -> true),
+                    txn -> {
+                        zxid.accumulateAndGet(txn.zxid(), Math::max);
+                        return true;
+                    },
+                    _ -> {});
+        } catch (StorageException e) {
+            // A damaged end must not prevent the restore of an earlier moment.
+        }
+        return Math.max(Zxid.epoch(zxid.get()), files.acceptedEpoch());
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (unpacked != null) {
+            DirectorySwap.delete(unpacked);
+        }
+    }
+}

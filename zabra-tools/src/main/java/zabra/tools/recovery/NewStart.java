@@ -1,0 +1,96 @@
+package zabra.tools.recovery;
+
+import java.io.IOException;
+import java.util.Set;
+import java.util.TreeSet;
+import zabra.json.JsonObject;
+import zabra.protocol.ErrorCode;
+import zabra.protocol.Zxid;
+import zabra.protocol.snapshot.EmptyVisitor;
+import zabra.protocol.txn.LoggedTxn;
+import zabra.protocol.txn.Txn;
+import zabra.storage.Disk;
+import zabra.storage.EpochFiles;
+import zabra.storage.SnapshotReader;
+import zabra.storage.Snapshots;
+import zabra.tools.history.PastTree;
+import zabra.tree.DataTree;
+import zabra.tree.TreeListener;
+
+/**
+ * A past tree without its sessions, under a zxid above all old ones. Servers with this state tell
+ * old clients that their sessions have expired.
+ *
+ * @param sessions how many sessions were closed
+ * @param ephemerals how many znodes ended with them
+ */
+public record NewStart(PastTree past, long zxid, int sessions, int ephemerals) {
+    private static final long EPOCH_STEP = 1000;
+    private static final long EPOCH_MAX = 1L << 30;
+
+    /**
+     * Leaves room for elections that the files do not show. Servers whose files differ by a few
+     * epochs nearly always get the same result.
+     */
+    public static long epochAfter(long epoch) {
+        return (epoch / EPOCH_STEP + 2) * EPOCH_STEP;
+    }
+
+    /** Changes the tree. The same tree and epoch give the same result on every server. */
+    static NewStart of(PastTree past, long epoch) throws IOException {
+        if (past.point().zxid() == 0) {
+            throw new IOException(past.source() + " holds an empty database at that moment");
+        }
+        if (epoch > EPOCH_MAX) {
+            throw new IOException("the epoch must be at most " + EPOCH_MAX);
+        }
+        DataTree tree = past.tree();
+        // Servers compare only zxids. So different trees must not get the same one.
+        long hash = (past.point().zxid() * 31 + tree.digest()) * 0x9E3779B97F4A7C15L;
+        long zxid = Zxid.of(epoch, 1 + (hash >>> 36));
+        NewStart start = new NewStart(past, zxid, tree.sessions().size(), tree.ephemeralCount());
+        Set<Long> owners = new TreeSet<>(tree.sessions().keySet());
+        tree.forEachEphemeralOwner((owner, _) -> owners.add(owner));
+        for (long owner : owners) {
+            tree.apply(
+                    new LoggedTxn(owner, 0, zxid, 0, new Txn.CloseSession(null)),
+                    TreeListener.NONE);
+        }
+        // This sets the zxid if there was no session.
+        tree.apply(new LoggedTxn(0, 0, zxid, 0, Txn.Failed.of(ErrorCode.OK)), TreeListener.NONE);
+        tree.forgetEnsemble();
+        return start;
+    }
+
+    /** Writes the state into empty directories, and reads it back. */
+    void write(Disk snapshots, Disk logs) throws IOException {
+        Snapshots files = new Snapshots(snapshots, logs, Snapshots.Compression.NONE);
+        files.write(past.tree().image());
+        SnapshotReader.read(snapshots, files.fileName(zxid), new EmptyVisitor());
+        new EpochFiles(snapshots).load(zxid);
+    }
+
+    public String text() {
+        return "Znodes: "
+                + past.tree().znodeCount()
+                + ". Sessions that expire: "
+                + sessions
+                + ". Ephemerals that end with them: "
+                + ephemerals
+                + ". New zxid: "
+                + Zxid.toString(zxid)
+                + ".";
+    }
+
+    public JsonObject json() {
+        return new JsonObject()
+                .put("moment", past.point().json())
+                .put("source", past.source())
+                .put("verified", past.verified())
+                .put("lastZxid", Zxid.toString(zxid))
+                .put("epoch", Zxid.epoch(zxid))
+                .put("znodes", past.tree().znodeCount())
+                .put("sessions", sessions)
+                .put("ephemerals", ephemerals);
+    }
+}

@@ -1,0 +1,109 @@
+package zabra.tools.subtree;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import zabra.client.ZabraClient;
+import zabra.protocol.Paths;
+
+/**
+ * Writes an export into an ensemble. The plan reads the whole file, so a damaged one changes
+ * nothing.
+ */
+public final class Import implements Merge {
+    private final ZabraClient client;
+    private final Path file;
+    private final String target;
+    private final MergeRules rules;
+    private final Consumer<String> progress;
+    private final ShownSteps shown = new ShownSteps();
+    private final List<String> notes = new ArrayList<>();
+
+    /** {@code target} is the new path of the root; null to keep it. */
+    public Import(
+            ZabraClient client,
+            Path file,
+            String target,
+            MergeRules rules,
+            Consumer<String> progress) {
+        this.client = client;
+        this.file = file;
+        this.target = target;
+        this.rules = rules;
+        this.progress = progress;
+    }
+
+    @Override
+    public void plan(Plan plan) throws IOException, InterruptedException {
+        try (ExportReader reader = new ExportReader(file)) {
+            steps(
+                    reader,
+                    step -> {
+                        plan.visit(step);
+                        shown.add(step);
+                    },
+                    progress);
+            if (!reader.isInstant()) {
+                notes.add(
+                        "The export is not of one instant: clients changed the subtree while it was"
+                                + " read.");
+            }
+            if (reader.header().containsKey("servers")) {
+                notes.add(
+                        "The export was read through a client, so containers and TTL znodes become"
+                                + " persistent.");
+            }
+        }
+    }
+
+    /** What the user should know about the export. Known after the plan. */
+    public List<String> notes() {
+        return notes;
+    }
+
+    @Override
+    public void apply() throws IOException, InterruptedException {
+        try (ExportReader reader = new ExportReader(file)) {
+            StepWriter writer = new StepWriter(client, progress);
+            steps(
+                    reader,
+                    step -> {
+                        shown.check(step);
+                        writer.visit(step);
+                    },
+                    _ -> {});
+            writer.finish();
+        }
+    }
+
+    private void steps(ExportReader reader, Step.Visitor visitor, Consumer<String> report)
+            throws IOException, InterruptedException {
+        String root = target == null ? reader.root() : target;
+        Nodes live = new LiveNodes(client, root, "");
+        if (!root.equals(Paths.ROOT) && client.exists(Paths.parent(root)).await().isEmpty()) {
+            throw new IOException(Paths.parent(root) + " does not exist. Create it first");
+        }
+        Nodes wanted =
+                () -> {
+                    Node node = reader.next();
+                    return node == null ? null : node.at(moved(node.path(), reader.root(), root));
+                };
+        Planner.plan(wanted.reporting("Checked", report), live, rules, visitor);
+    }
+
+    private static String moved(String path, String from, String to) throws IOException {
+        String moved =
+                path.equals(from)
+                        ? to
+                        : Paths.child(
+                                to,
+                                path.substring(from.equals(Paths.ROOT) ? 1 : from.length() + 1));
+        if (Node.isSystem(moved)) {
+            throw new IOException(
+                    path + " would become " + moved + ", which belongs to the servers");
+        }
+        return moved;
+    }
+}

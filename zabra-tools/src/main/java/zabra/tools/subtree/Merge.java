@@ -1,0 +1,14 @@
+package zabra.tools.subtree;
+
+import java.io.IOException;
+
+/**
+ * Brings a subtree into a running ensemble: first the plan, then the writes. After a failure, a new
+ * merge continues the work.
+ */
+public interface Merge {
+    /** Compares the source with the ensemble, and changes nothing. */
+    void plan(Plan plan) throws IOException, InterruptedException;
+
+    void apply() throws IOException, InterruptedException;
+}

@@ -1,0 +1,69 @@
+package zabra.tools.subtree;
+
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import zabra.json.JsonObject;
+import zabra.tools.subtree.Step.Action;
+
+/** Sums up steps for a user. */
+public final class Plan implements Step.Visitor {
+    private final int examplesMax;
+    private final Map<Action, Long> counts = new EnumMap<>(Action.class);
+    private final Map<Action, List<String>> examples = new EnumMap<>(Action.class);
+    private long raised;
+
+    /** Lists this many znodes for each action. */
+    public Plan(int examplesMax) {
+        this.examplesMax = examplesMax;
+    }
+
+    @Override
+    public void visit(Step step) {
+        raised += step.amount();
+        if (counts.merge(step.action(), 1L, Long::sum) <= examplesMax) {
+            examples.computeIfAbsent(step.action(), _ -> new ArrayList<>()).add(step.path());
+        }
+    }
+
+    public long count(Action action) {
+        return counts.getOrDefault(action, 0L);
+    }
+
+    public boolean writes() {
+        return counts.keySet().stream().anyMatch(Action::writes);
+    }
+
+    public List<String> lines() {
+        List<String> lines = new ArrayList<>();
+        counts.forEach((action, count) -> {
+            lines.add(
+                    action.text()
+                            + ": "
+                            + count
+                            + (action == Action.RAISE_SEQUENCE
+                                    ? " (by creating and deleting a child "
+                                            + raised
+                                            + " times; see --no-sequences)"
+                                    : ""));
+            examples.get(action).forEach(example -> lines.add("  " + example));
+            if (count > examplesMax) {
+                lines.add("  and " + (count - examplesMax) + " more (see --verbose)");
+            }
+        });
+        return lines;
+    }
+
+    public JsonObject json() {
+        JsonObject json = new JsonObject();
+        for (Action action : Action.values()) {
+            json.put(
+                    action.key(),
+                    new JsonObject()
+                            .put("count", count(action))
+                            .put("paths", examples.getOrDefault(action, List.of())));
+        }
+        return json;
+    }
+}

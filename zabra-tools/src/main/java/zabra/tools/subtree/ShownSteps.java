@@ -1,0 +1,40 @@
+package zabra.tools.subtree;
+
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.stream.LongStream;
+
+/**
+ * Remembers which znodes a plan overwrites or deletes, and in which revision. It keeps eight bytes
+ * for each.
+ */
+final class ShownSteps {
+    private final LongStream.Builder added = LongStream.builder();
+    private long[] sorted;
+
+    void add(Step step) {
+        if (step.action().destroys()) {
+            added.add(hash(step));
+        }
+    }
+
+    /** Fails if the step would destroy something that the plan has not shown. */
+    void check(Step step) throws IOException {
+        if (sorted == null) {
+            sorted = added.build().sorted().toArray();
+        }
+        if (step.action().destroys() && Arrays.binarySearch(sorted, hash(step)) < 0) {
+            throw new IOException(
+                    "stopped, because "
+                            + step.path()
+                            + " has changed since the plan was made. Run the command again");
+        }
+    }
+
+    /** New children do not matter: they have their own steps. */
+    private static long hash(Step step) {
+        Node.Revision live = step.live().revision();
+        return new Node.Revision(live.mzxid(), 0, live.version(), live.aversion())
+                .hash(0, step.path());
+    }
+}

@@ -1,0 +1,161 @@
+package zabra.tools.subtree;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Consumer;
+import zabra.client.ClientException;
+import zabra.client.CreateMode;
+import zabra.client.MultiException;
+import zabra.client.Operation;
+import zabra.client.Reply;
+import zabra.client.ZabraClient;
+import zabra.protocol.Acl;
+import zabra.protocol.HeapBytes;
+import zabra.protocol.JuteWriter;
+import zabra.protocol.Paths;
+
+/**
+ * Makes steps in an ensemble, many in each multi. A step fails if the version of its znode has
+ * changed since it was planned.
+ */
+final class StepWriter implements Step.Visitor {
+    private static final int OPERATIONS_MAX = 1000;
+
+    /** Far below the default of {@code jute.maxbuffer}. */
+    private static final int BYTES_MAX = 256 << 10;
+
+    private static final int OPERATION_BYTES = 64;
+
+    private final ZabraClient client;
+    private final Consumer<String> progress;
+    private List<Operation> batch = new ArrayList<>();
+    private List<Operation> sent = List.of();
+    private Reply<?> reply;
+    private long bytes;
+    private long written;
+
+    StepWriter(ZabraClient client, Consumer<String> progress) {
+        this.client = client;
+        this.progress = progress;
+    }
+
+    @Override
+    public void visit(Step step) throws IOException, InterruptedException {
+        Node wanted = step.wanted();
+        String path = step.path();
+        switch (step.action()) {
+            case CREATE ->
+                    add(
+                            size(wanted),
+                            new Operation.Create(path, wanted.bytes(), mode(wanted), wanted.acl()));
+            case SET_DATA ->
+                    add(
+                            size(wanted),
+                            new Operation.SetData(
+                                    path, wanted.bytes(), step.live().revision().version()));
+            case DELETE -> add(0, new Operation.Delete(path, step.live().revision().version()));
+            case SET_ACL -> {
+                // A multi cannot set an ACL.
+                finish();
+                sent = List.of(new Operation.Check(path, ZabraClient.ANY_VERSION));
+                reply = client.setAcl(path, wanted.acl(), step.live().revision().aversion());
+            }
+            case RAISE_SEQUENCE -> {
+                // Each create raises the number. No reader sees a child that the same multi
+                // deletes.
+                String child = Paths.child(path, "zabra-sequence");
+                for (long i = 0; i < step.amount(); i++) {
+                    add(
+                            0,
+                            new Operation.Create(child, null, CreateMode.PERSISTENT, Acl.OPEN),
+                            new Operation.Delete(child, 0));
+                }
+            }
+            case KEEP_CHANGED, KEEP_ADDED, KEEP_EPHEMERAL, SKIP_EPHEMERAL -> {}
+        }
+    }
+
+    private static CreateMode mode(Node node) {
+        return switch (node.kind()) {
+            case PERSISTENT -> CreateMode.PERSISTENT;
+            case CONTAINER -> CreateMode.CONTAINER;
+            case TTL -> CreateMode.withTtl(Duration.ofMillis(node.ttlMillis()));
+            case EPHEMERAL ->
+                    throw new IllegalStateException(
+                            "planned to create the ephemeral " + node.path());
+        };
+    }
+
+    private static long size(Node node) {
+        return (node.data() == null ? 0 : node.data().length()) + HeapBytes.ofAcl(node.acl());
+    }
+
+    private void add(long contentBytes, Operation... together)
+            throws IOException, InterruptedException {
+        long more =
+                contentBytes
+                        + (long) together.length
+                                * (OPERATION_BYTES + JuteWriter.utf8Length(together[0].path()));
+        if (batch.size() >= OPERATIONS_MAX || bytes + more > BYTES_MAX) {
+            send();
+        }
+        Collections.addAll(batch, together);
+        bytes += more;
+    }
+
+    private void send() throws IOException, InterruptedException {
+        await();
+        if (!batch.isEmpty()) {
+            sent = batch;
+            reply = client.multi(sent);
+            batch = new ArrayList<>();
+            bytes = 0;
+        }
+    }
+
+    /** Returns when all steps are made. */
+    void finish() throws IOException, InterruptedException {
+        send();
+        await();
+    }
+
+    private void await() throws IOException, InterruptedException {
+        if (reply == null) {
+            return;
+        }
+        try {
+            reply.await();
+        } catch (ClientException e) {
+            String path = sent.get(e instanceof MultiException multi ? multi.index() : 0).path();
+            throw new IOException(
+                    "stopped at "
+                            + path
+                            + " after "
+                            + (e.isUncertain() ? "at least " : "")
+                            + written
+                            + " writes: "
+                            + reason(e)
+                            + ". Run the command again to continue",
+                    e);
+        }
+        reply = null;
+        written += sent.size();
+        progress.accept("Made " + written + " writes");
+    }
+
+    private static String reason(ClientException e) {
+        return switch (e.code()) {
+            case NOAUTH ->
+                    "an ACL forbids the write. Use --auth-file with the owner or the super user";
+            case NODEEXISTS, NONODE, BADVERSION, NOTEMPTY ->
+                    "another client has changed the subtree";
+            case UNIMPLEMENTED ->
+                    "the servers do not support this kind of znode. TTL znodes need"
+                            + " extendedTypesEnabled=true";
+            default -> e.getMessage();
+        };
+    }
+}

@@ -1,0 +1,231 @@
+package zabra.tools.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static zabra.tools.history.ScriptedServer.treeAt;
+import static zabra.tools.history.ScriptedServer.verifies;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import zabra.storage.StoredHistory;
+import zabra.tools.history.ScriptedServer;
+import zabra.tools.history.Source;
+
+final class ContinuousBackupTest implements BackupLoop.Server {
+    private static final long EPOCH_1 = 1L << 32;
+
+    @TempDir Path home;
+    private Path place;
+    private ObjectStore store;
+    private ScriptedServer server;
+    private BackupLoop loop;
+    private long committed;
+    private Instant now = Instant.ofEpochSecond(1000);
+
+    @BeforeEach
+    void threeTransactionsAreCopied() throws IOException {
+        place = Files.createDirectory(home.resolve("store"));
+        store = new DirectoryStore(place);
+        server = new ScriptedServer(home.resolve("data"), 0);
+        server.commit(1, 3);
+        restart();
+        copy(3);
+    }
+
+    @Override
+    public long committed() {
+        return committed;
+    }
+
+    @Override
+    public StoredHistory files() {
+        return server.files();
+    }
+
+    private void restart() {
+        loop =
+                new BackupLoop(
+                        this,
+                        new ContinuousBackup.Settings(store, "one", Duration.ofDays(1)),
+                        () -> now,
+                        Runnable::run,
+                        _ -> {});
+    }
+
+    private void copy(long zxid) {
+        committed = zxid;
+        now = now.plusSeconds(4);
+        loop.attempt();
+    }
+
+    private List<Series> series() throws IOException {
+        return Series.ofServer(store, "one");
+    }
+
+    private List<String> logged() throws IOException {
+        List<String> paths = new ArrayList<>();
+        try (Source source = Source.open(place.toString(), null, null)) {
+            assertThat(ScriptedServer.search(source, paths, new ArrayList<>()).search()).isTrue();
+        }
+        return paths;
+    }
+
+    private void assertGoodUpTo(long zxid, int seriesCount) throws IOException {
+        assertThat(treeAt(place, "end").point().zxid()).isEqualTo(zxid);
+        assertThat(verifies(place)).isTrue();
+        assertThat(series()).hasSize(seriesCount);
+        assertThat(loop.metrics().text()).contains("backup_age_seconds 0.0");
+    }
+
+    @Test
+    void aTruncatedProposalIsNeverCopied() throws IOException {
+        server.propose(4, 5);
+        copy(3);
+        Files.delete(server.file("log.4"));
+        copy(EPOCH_1);
+        server.commit(EPOCH_1 + 1, EPOCH_1 + 2);
+        copy(EPOCH_1 + 1);
+        assertThat(logged()).containsExactly("/1", "/2", "/3", "/100000001");
+        assertGoodUpTo(EPOCH_1 + 1, 1);
+    }
+
+    @Test
+    void aProposalBeforeAReceivedSnapshotIsNeverCopied() throws IOException {
+        server.propose(4, 5);
+        server.commit(EPOCH_1 + 1, EPOCH_1 + 2);
+        server.snapshot();
+        Files.delete(server.file("log.100000001"));
+        copy(EPOCH_1 + 2);
+        assertThat(logged()).containsExactly("/1", "/2", "/3");
+        assertGoodUpTo(EPOCH_1 + 2, 2);
+        assertThat(treeAt(place, "0x2").verified()).isTrue();
+    }
+
+    @Test
+    void catchesUpAfterAnAbsentStoreAndARestart() throws IOException {
+        Files.move(place, home.resolve("away"));
+        server.commit(4, 6);
+        copy(4);
+        copy(5);
+        assertThat(loop.metrics().text())
+                .contains("backup_age_seconds 8.0", "backup_failures_total 2");
+        Files.move(home.resolve("away"), place);
+        copy(5);
+        assertGoodUpTo(5, 1);
+        restart();
+        assertThat(loop.metrics().text()).contains("backup_age_seconds +Inf");
+        copy(6);
+        assertGoodUpTo(6, 1);
+    }
+
+    @Test
+    void beginsANewSeriesAfterAPurge() throws IOException {
+        server.commit(4, new byte[Piece.BYTES + 100]);
+        server.snapshot();
+        server.commit(5, 6);
+        for (String name : List.of("snapshot.0", "log.1", "log.4")) {
+            Files.delete(server.file(name));
+        }
+        copy(6);
+        assertGoodUpTo(6, 2);
+        assertThat(series().getLast().snapshots().getFirst()).hasSize(2);
+    }
+
+    @Test
+    void aLogThatStaysBehindTheServerIsAFailure() {
+        copy(7);
+        copy(7);
+        assertThat(loop.metrics().text())
+                .contains("backup_age_seconds 8.0", "backup_failures_total 1");
+    }
+
+    @Test
+    void twoWritersOfOneSeriesDoNoHarm() throws IOException {
+        BackupLoop first = loop;
+        server.commit(4, 6);
+        restart();
+        copy(5);
+        loop = first;
+        copy(6);
+        assertThat(logged()).containsExactly("/1", "/2", "/3", "/4", "/5", "/6");
+        assertGoodUpTo(6, 1);
+    }
+
+    @Test
+    void everyDamagedObjectIsFound() throws IOException {
+        server.commit(4, 5);
+        copy(5);
+        assertThat(store.list("")).hasSize(3);
+        for (String key : store.list("")) {
+            byte[] whole = store.get(key);
+            store.put(key, Arrays.copyOf(whole, 16));
+            assertThat(verifies(place)).as(key).isFalse();
+            assertThatThrownBy(() -> treeAt(place, "end"))
+                    .hasMessageContaining("checksum is wrong");
+            store.put(key, whole);
+        }
+    }
+
+    @Test
+    void aLostObjectIsFoundAndANewSeriesBegins() throws IOException {
+        server.commit(EPOCH_1 + 1, EPOCH_1 + 1);
+        copy(EPOCH_1 + 1);
+        store.delete(series().getFirst().log().getFirst().key());
+        assertThatThrownBy(() -> treeAt(place, "end")).hasMessageContaining("is missing");
+        now = now.plus(Duration.ofHours(1));
+        copy(committed);
+        copy(committed);
+        assertThat(treeAt(place, "end").verified()).isTrue();
+    }
+
+    @Test
+    void retentionKeepsEveryMomentOfItsPeriod() throws IOException {
+        for (long zxid = 4; zxid <= 12; zxid++) {
+            now = now.plus(Duration.ofHours(10));
+            server.commit(zxid, zxid);
+            server.snapshot();
+            copy(zxid);
+        }
+        assertGoodUpTo(12, 1);
+        assertThat(logged()).containsExactly("/8", "/9", "/a", "/b", "/c");
+        assertThat(treeAt(place, "0x8").verified()).isTrue();
+    }
+
+    @Test
+    void aServerThatLostItsDataDoesNotReplaceItsBackup() throws IOException {
+        server = new ScriptedServer(home.resolve("empty"), 500_000);
+        server.commit(1, 2);
+        restart();
+        copy(2);
+        now = now.plus(Duration.ofDays(3));
+        copy(2);
+        assertThatThrownBy(() -> treeAt(place, "end")).hasMessageContaining("different histories");
+        assertThat(treeAt(place.resolve(series().getFirst().name()), "end").point().zxid())
+                .isEqualTo(3);
+
+        server.commit(3, 9);
+        copy(9);
+        assertThatThrownBy(() -> treeAt(place, "end")).hasMessageContaining("different histories");
+    }
+
+    @Test
+    void anotherHistoryWithTheSameZxidsGetsItsOwnSeries() throws IOException {
+        server = new ScriptedServer(home.resolve("other"), 500_000);
+        server.commit(1, 5);
+        restart();
+        copy(5);
+        assertGoodUpTo(5, 2);
+        now = now.plus(Duration.ofDays(2));
+        copy(5);
+        assertGoodUpTo(5, 1);
+    }
+}

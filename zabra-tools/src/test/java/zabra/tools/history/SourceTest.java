@@ -1,0 +1,116 @@
+package zabra.tools.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static zabra.tools.history.ScriptedServer.treeAt;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+final class SourceTest {
+    @TempDir Path data;
+    private ScriptedServer server;
+
+    @BeforeEach
+    void nineTransactions() throws IOException {
+        server = new ScriptedServer(data, 0);
+        server.commit(1, 3);
+        server.commit(4, 6);
+        server.snapshot();
+        server.commit(7, 9);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "end, 9",
+        "0x4, 4",
+        "0x6, 6",
+        "before:0x7, 6",
+        "before:0x1, 0",
+        "00:00:03.5, 3",
+        "00:00:04, 4",
+        "00:00:09, 9"
+    })
+    void findsTheTransactionOfAMoment(String moment, int zxid) throws IOException {
+        PastTree past = treeAt(data, moment);
+        assertThat(past.point().zxid()).isEqualTo(zxid);
+        assertThat(past.tree().znodeCount()).isEqualTo(4 + zxid);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0x5", "0xa", "before:0xa", "00:00:02", "00:00:10"})
+    void refusesAMomentOutsideTheFilesWithTheirRange(String moment) throws IOException {
+        Files.delete(server.file("snapshot.0"));
+        assertThatThrownBy(() -> treeAt(data, moment))
+                .hasMessageContainingAll("covers 0x7 (", "to 0x9 (");
+    }
+
+    @Test
+    void aGapHidesOnlyItsOwnMoments() throws IOException {
+        Files.delete(server.file("log.4"));
+        assertThatThrownBy(() -> treeAt(data, "00:00:05"))
+                .hasMessageContainingAll("do not have the moment", "up to 0x3, and after 0x6");
+        assertThat(treeAt(data, "0x3").verified()).isTrue();
+        assertThat(treeAt(data, "00:00:08").verified()).isTrue();
+        assertThat(ScriptedServer.verifies(data)).isFalse();
+    }
+
+    @Test
+    void aDamagedLogDoesNotPassForAShortOne() throws IOException {
+        ScriptedServer.damage(server.file("log.7"), 150);
+        assertThatThrownBy(() -> treeAt(data, "end")).hasMessageContaining("can be read up to 0x7");
+        assertThat(treeAt(data, "0x7").verified()).isTrue();
+        try (Source source = Source.open(data.toString(), null, null)) {
+            assertThat(ScriptedServer.search(source, new ArrayList<>(), new ArrayList<>()).search())
+                    .isFalse();
+        }
+    }
+
+    @Test
+    void aSnapshotWithLaterChangesIsNotUsed() throws IOException {
+        Files.move(server.file("snapshot.6"), server.file("snapshot.4"));
+        assertThat(treeAt(data, "0x5").tree().countDescendants("/6")).isNegative();
+        Files.delete(server.file("snapshot.0"));
+        assertThatThrownBy(() -> treeAt(data, "0x5"))
+                .hasMessageContaining("later changes, up to 0x6");
+        assertThat(treeAt(data, "0x6").verified()).isTrue();
+    }
+
+    @Test
+    void aWrongDigestIsRefusedUnlessTheUserAcceptsIt() throws IOException {
+        server.propose(10, 10);
+        assertThatThrownBy(() -> treeAt(data, "end")).hasMessageContaining("wrong digest");
+        try (Source source = Source.open(data.toString(), null, null)) {
+            assertThat(source.treeAt(Moment.END, new Replay(true, _ -> {}, _ -> {})).verified())
+                    .isFalse();
+        }
+    }
+
+    @Test
+    void followsNewFilesAndTruncations() throws IOException {
+        List<String> paths = new ArrayList<>();
+        List<String> warnings = new ArrayList<>();
+        try (Source source = Source.open(data.toString(), null, null)) {
+            LogSearch search = ScriptedServer.search(source, paths, warnings);
+            search.search();
+            server.propose(10, 10);
+            search.poll();
+            Files.delete(server.file("log.a"));
+            server.commit(0x1_0000_0001L, 0x1_0000_0001L);
+            for (int i = 0; i < 3; i++) {
+                search.poll();
+            }
+        }
+        assertThat(paths).hasSize(11).endsWith("/9", "/a", "/100000001");
+        assertThat(warnings).singleElement().asString().contains("removed transaction 0xa");
+    }
+}
