@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 /** Which states a server may have. */
 class ChecksTest {
-    private final Checks checks = new Checks(null, List.of());
+    private final Checks checks = new Checks(null, List.of(), false);
 
     @Test
     void aStateMayHoldWhatItsSenderTruncatedMeanwhile() {
