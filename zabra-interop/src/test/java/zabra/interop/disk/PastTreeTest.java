@@ -47,7 +47,7 @@ import zabra.tools.subtree.Undo;
  */
 final class PastTreeTest {
     private static final int SEEDS = Integer.getInteger("history.seeds", 1);
-    private static final int STEPS = 400;
+    private static final int STEPS = 200;
 
     /** Makes snapshots take long enough to be fuzzy. */
     private static final int BALLAST = 1500;

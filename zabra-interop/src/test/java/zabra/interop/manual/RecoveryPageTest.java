@@ -213,6 +213,7 @@ final class RecoveryPageTest extends ThreeServers {
     }
 
     @Test
+    @Tag("soak")
     void restoresASnapshotOfTheAdminServer() throws Exception {
         int port = OwnPorts.next();
         configure(1, SUPER_USER + line(1) + line(2) + line(3));
