@@ -102,13 +102,10 @@ public final class ZabraServer implements AutoCloseable {
         config = inputs.config();
         disks = new ServerStorage(config, environment.disks(), events, fatal);
         parts.push(disks::stopSnapshots);
-        events.sessionFile().start(config.dirs().snapshotFiles());
-        parts.push(events.sessionFile());
 
         MemoryLimits memory = PeerLimits.memory(config, environment);
         TreeLock lock = new TreeLock();
         if (config.ensemble().isPresent()) {
-
             member =
                     new EnsembleMember(
                             config,
@@ -268,6 +265,8 @@ public final class ZabraServer implements AutoCloseable {
         if (closed) {
             return;
         }
+        events.sessionFile().start(config.dirs().snapshotFiles());
+        parts.push(events.sessionFile());
         ServerBeans beans = new ServerBeans(status, config);
         parts.push(beans);
         ReplicaThread replica = new ReplicaThread(peer.replica(), fatal);
