@@ -64,6 +64,12 @@ final class SimulateCommand implements Callable<Integer> {
             description = "let servers lose their disks, and check that the others keep their data")
     private boolean loseDisks;
 
+    @Option(
+            names = "--damage-files",
+            description =
+                    "flip bits in logs and snapshots, so that servers must copy the leader's state")
+    private boolean damageFiles;
+
     @Option(names = "--trace", description = "print everything that happens")
     private boolean trace;
 
@@ -106,7 +112,8 @@ final class SimulateCommand implements Callable<Integer> {
                 SimulationOptions.of(each)
                         .withServers(servers)
                         .withFaultyMillis(millis)
-                        .withLostDisks(loseDisks);
+                        .withLostDisks(loseDisks)
+                        .withDamagedFiles(damageFiles);
         return trace ? options.withTrace(out::println) : options;
     }
 }

@@ -2,7 +2,6 @@ package zabra.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
-
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -28,8 +27,8 @@ final class AlertsTest {
 
     /**
      * The series are names of pods with the values of is_serving, is_leader, quorum_size,
-     * heap_in_use_ratio, heap_refuses_growth and, since 0.2, memory_stored_ratio; {@code -} for a
-     * series that is not there.
+     * heap_in_use_ratio, heap_refuses_growth and, since 0.2, memory_stored_ratio, damaged_files,
+     * set_aside_files and damage_unrepaired; {@code -} for a series that is not there.
      */
     @ParameterizedTest
     @CsvSource(
@@ -39,6 +38,9 @@ final class AlertsTest {
                 "1 | 0 | 0 0 0 - 0.3 0 | ZabraNoLeader ZabraServerNotServing",
                 "1 | 0 | | ZabraNoLeader",
                 "1 | 0 | 0 1 0 - 0.8 0 0.5 |",
+                "1 | 0 | 0 1 0 - 0.3 0 0.5 - 0 0 0 |",
+                "1 | 0 | 0 1 0 - 0.3 0 0.5 - 0 2 0 | ZabraDamagedFiles",
+                "1 | 0 | 0 1 0 - 0.3 0 0.5 - 1 0 1 | ZabraDamagedFiles ZabraDamageNotRepaired",
                 "1 | 0 | 0 1 0 - 0.6 0 0.9 | ZabraHeapNearlyFull",
                 "1 | 1 | 0 1 1 1 0.3 0, observer-0 1 0 1 0.3 0 |",
                 "3 | 0 | 0 1 0 3 0.3 0, 1 1 1 3 0.3 0, 2 1 0 3 0.3 0 |",
@@ -104,7 +106,10 @@ final class AlertsTest {
                         "heap_in_use_ratio",
                         "heap_refuses_growth",
                         "memory_stored_ratio",
-                        "backup_age_seconds");
+                        "backup_age_seconds",
+                        "damaged_files",
+                        "set_aside_files",
+                        "damage_unrepaired");
         for (String pod : series == null ? new String[0] : series.split(", ", -1)) {
             String[] words = pod.split(" ", -1);
             for (int i = 0; i < words.length - 1; i++) {

@@ -272,6 +272,8 @@ public final class ZabraServer implements AutoCloseable {
         ReplicaThread replica = new ReplicaThread(peer.replica(), fatal);
         disks.start(peer.replica());
         parts.push(disks::stopJournal);
+        disks.scrubber().start(peer);
+        parts.push(disks.scrubber());
         events.watchDisk(disks.journal()::syncMillis);
         if (member == null) {
             peer.replica().execute(peer.replica()::closeOrphans);

@@ -59,7 +59,7 @@ public final class Simulation {
         if (membership != null) {
             trace.line("simulation", membership.text().replace('\n', ' '));
         }
-        boolean changes = membership != null && shape.oneIn(4);
+        boolean changes = membership != null && shape.oneIn(4) && !options.damagesFiles();
         int spare = changes ? shape.between(1, 3) : 0;
         List<Member> candidates = new ArrayList<>();
         List<String> names = new ArrayList<>();
@@ -146,6 +146,13 @@ public final class Simulation {
         if (options.losesDisks() && machines.size() > 1) {
             diskLoss.run(nemesis, options.faultyMillis(), this::runFor);
             return;
+        }
+        if (options.damagesFiles() && machines.size() > 1) {
+            FileDamage.run(
+                    new Dice(options.seed()).named("damage"),
+                    machines,
+                    options.faultyMillis(),
+                    this::runUntil);
         }
         runUntil(options.faultyMillis());
         trace.line("simulation", "heals");

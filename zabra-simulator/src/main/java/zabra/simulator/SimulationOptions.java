@@ -10,6 +10,7 @@ import zabra.simulator.machine.Tampering;
  * @param servers how many; 0: as the seed says
  * @param faultyMillis how long faults happen, in virtual time; then all is healed
  * @param losesDisks whether some servers of an ensemble lose their disks during that time
+ * @param damagesFiles whether their files are damaged instead; the members then never change
  * @param tampering stands between the servers and their world
  * @param trace gets every line of the trace; null for nobody
  */
@@ -18,33 +19,45 @@ public record SimulationOptions(
         int servers,
         long faultyMillis,
         boolean losesDisks,
+        boolean damagesFiles,
         Tampering tampering,
         Consumer<String> trace) {
     public static final long FAULTY_MILLIS_DEFAULT = 30_000;
 
     /** Of a seed, with the defaults of all else. */
     public static SimulationOptions of(long seed) {
-        return new SimulationOptions(seed, 0, FAULTY_MILLIS_DEFAULT, false, Tampering.NONE, null);
+        return new SimulationOptions(
+                seed, 0, FAULTY_MILLIS_DEFAULT, false, false, Tampering.NONE, null);
     }
 
     public SimulationOptions withServers(int count) {
-        return new SimulationOptions(seed, count, faultyMillis, losesDisks, tampering, trace);
+        return new SimulationOptions(
+                seed, count, faultyMillis, losesDisks, damagesFiles, tampering, trace);
     }
 
     public SimulationOptions withFaultyMillis(long millis) {
-        return new SimulationOptions(seed, servers, millis, losesDisks, tampering, trace);
+        return new SimulationOptions(
+                seed, servers, millis, losesDisks, damagesFiles, tampering, trace);
     }
 
     public SimulationOptions withLostDisks(boolean loses) {
-        return new SimulationOptions(seed, servers, faultyMillis, loses, tampering, trace);
+        return new SimulationOptions(
+                seed, servers, faultyMillis, loses, damagesFiles, tampering, trace);
+    }
+
+    public SimulationOptions withDamagedFiles(boolean damages) {
+        return new SimulationOptions(
+                seed, servers, faultyMillis, losesDisks, damages, tampering, trace);
     }
 
     public SimulationOptions withTampering(Tampering planted) {
-        return new SimulationOptions(seed, servers, faultyMillis, losesDisks, planted, trace);
+        return new SimulationOptions(
+                seed, servers, faultyMillis, losesDisks, damagesFiles, planted, trace);
     }
 
     public SimulationOptions withTrace(Consumer<String> sink) {
-        return new SimulationOptions(seed, servers, faultyMillis, losesDisks, tampering, sink);
+        return new SimulationOptions(
+                seed, servers, faultyMillis, losesDisks, damagesFiles, tampering, sink);
     }
 
     /** The command that does this again. */
@@ -52,6 +65,7 @@ public record SimulationOptions(
         return "bin/zabra simulate --seed "
                 + seed
                 + (losesDisks ? " --lose-disks" : "")
+                + (damagesFiles ? " --damage-files" : "")
                 + (servers == 0 ? "" : " --servers " + servers)
                 + (faultyMillis == FAULTY_MILLIS_DEFAULT ? "" : " --millis " + faultyMillis);
     }

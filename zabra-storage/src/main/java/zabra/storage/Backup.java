@@ -69,6 +69,7 @@ public final class Backup {
     public static Summary write(
             Disk snapshots, Disk logs, boolean running, OutputStream out, Consumer<String> warnings)
             throws IOException {
+        DamagedData.refuseUnfinished(snapshots);
         if (UnfinishedCopy.isBegun(snapshots)) {
             throw new StorageException(
                     StorageException.Kind.MISSING,

@@ -66,7 +66,7 @@ public final class HistoryLocator {
             return history.zxid() == durable && bytes <= bytesMax ? history.base() : -1;
         } catch (StorageException e) {
             if (e.kind() == StorageException.Kind.DAMAGED) {
-                damaged.accept(e.getMessage());
+                damaged.accept(e.problem());
             }
             // Something is damaged or missing: a snapshot brings the learner what it needs.
             return -1;

@@ -1,5 +1,6 @@
 package zabra.storage;
 
+import static zabra.storage.StorageException.ADVICE;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -16,10 +17,6 @@ import zabra.protocol.Zxid;
  * that there was something in between.
  */
 final class LogHistory implements Closeable {
-    static final String ADVICE =
-            ". Nothing was changed. If other servers of the ensemble are healthy, move this"
-                + " server's data directory aside (keep myid) and restart: it will copy their data."
-                + " A server on its own needs the file from a backup";
 
     private final Disk disk;
     private final List<StorageNames.Named> files;
@@ -232,7 +229,7 @@ final class LogHistory implements Closeable {
         return text.toString();
     }
 
-    private static void refuseDamage(TxnLogReader end, LogTail tail) {
+    static void refuseDamage(TxnLogReader end, LogTail tail) {
         if (tail.kind() == LogTail.Kind.DAMAGED) {
             throw new StorageException(
                     end.describe() + ": offset " + end.end() + ": " + tail.reason() + ADVICE);

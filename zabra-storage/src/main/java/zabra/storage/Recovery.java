@@ -85,6 +85,7 @@ public final class Recovery {
         checkPlaces();
         removeLeftovers(snapshots);
         removeLeftovers(logs);
+        DamagedData.refuseUnfinished(snapshots);
         StateInstallation.complete(snapshots, logs);
         Recovered recovered = read(target, isInitializeAllowed());
         removeInitialize();

@@ -56,8 +56,7 @@ final class SnapshotSearch {
                         + snapshots.describe("")
                         + " can be read; the newest one: "
                         + newest.getMessage()
-                        + ". Restore one from a backup, or move this server's data directory"
-                        + " aside (keep myid) and let it copy the data of a healthy ensemble",
+                        + StorageException.ADVICE,
                 newest);
     }
 
@@ -79,9 +78,8 @@ final class SnapshotSearch {
                         + newest.reason().getMessage()
                         + "), and the older ones and the log only reach "
                         + Zxid.toString(lastZxid)
-                        + ": transactions would be lost. Restore the snapshot from a backup, or"
-                        + " move this server's data directory aside (keep myid) and let it copy the"
-                        + " data of a healthy ensemble",
+                        + ": transactions would be lost"
+                        + StorageException.ADVICE,
                 newest.reason());
     }
 

@@ -63,6 +63,9 @@ public final class Snapshots {
 
     private volatile boolean copying;
 
+    /** Gets a line when the damaged files are set aside; null if there are none. */
+    private volatile Consumer<String> repair;
+
     /** Snapshots with the image's digest inside. */
     public Snapshots(Disk snapshots, Disk logs, Compression compression) {
         this(snapshots, logs, compression, true);
@@ -113,7 +116,7 @@ public final class Snapshots {
             long size = writeTemporary(image, temporary, digests);
             lock.lock();
             try {
-                if (shown == generation.get()) {
+                if (shown == generation.get() && repair == null) {
                     snapshots.rename(temporary, name);
                     snapshots.syncDirectory();
                     done = true;
@@ -156,12 +159,22 @@ public final class Snapshots {
             write(empty);
         }
         UnfinishedCopy.finish(snapshots);
+        DamagedData.finish(snapshots);
         copying = false;
     }
 
     /** Until {@link #admit}, an installed state is an {@link UnfinishedCopy}. */
     public void expectCopy() {
         copying = true;
+    }
+
+    /**
+     * Like {@link #expectCopy}, for {@link DamagedData}. Until a state is installed, no snapshot is
+     * written and nothing is purged.
+     */
+    public void expectRepair(Consumer<String> warnings) {
+        expectCopy();
+        repair = warnings;
     }
 
     /**
@@ -174,6 +187,16 @@ public final class Snapshots {
     public void install(StateImage image, boolean exact, BeforeRemoval before) throws IOException {
         lock.lock();
         try {
+            if (repair != null) {
+                String prefix = DamagedData.setAside(snapshots, logs);
+                repair.accept(
+                        "The leader's state replaces the damaged data. The old snapshots and logs"
+                                + " are now named "
+                                + prefix
+                                + "*. Check the disk. If the ensemble lacks no data, delete these"
+                                + " files");
+                repair = null;
+            }
             before.run();
             if (copying) {
                 UnfinishedCopy.begin(snapshots);
@@ -244,7 +267,7 @@ public final class Snapshots {
         }
         lock.lock();
         try {
-            return purgeTo(retain, damaged);
+            return repair == null ? purgeTo(retain, damaged) : 0;
         } finally {
             lock.unlock();
         }
@@ -253,6 +276,16 @@ public final class Snapshots {
     /** As {@link #purge(int, Consumer)}, for who does not ask for damage. */
     public int purge(int retain) throws IOException {
         return purge(retain, _ -> {});
+    }
+
+    /** A file has decayed. The next purge reads the snapshots again before it relies on them. */
+    public void distrustVerified() {
+        lock.lock();
+        try {
+            verified.clear();
+        } finally {
+            lock.unlock();
+        }
     }
 
     /** Keeps files from being purged until it is closed; once. */

@@ -18,6 +18,12 @@ public final class StorageException extends RuntimeException {
         MISSING
     }
 
+    /** Ends the message about a damaged log or snapshot. */
+    static final String ADVICE =
+            ". Nothing was changed. If other servers of the ensemble are healthy, move this"
+                + " server's data directory aside (keep myid) and restart: it will copy their data."
+                + " A server on its own needs the file from a backup";
+
     private final Kind kind;
 
     public StorageException(String message) {
@@ -39,5 +45,10 @@ public final class StorageException extends RuntimeException {
 
     public Kind kind() {
         return kind;
+    }
+
+    /** The message without the advice to replace the data by hand. */
+    public String problem() {
+        return getMessage().replace(ADVICE, "");
     }
 }

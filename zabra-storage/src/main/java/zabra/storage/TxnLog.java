@@ -213,6 +213,25 @@ public final class TxnLog implements Closeable {
         }
     }
 
+    /**
+     * Closes the open file, and creates the next one at once. Recovery from a snapshot of {@code
+     * last} or later then opens no older file, even if nothing is appended.
+     *
+     * @param last the last transaction of the history
+     */
+    public void rollAfter(long last) throws IOException {
+        rest();
+        if (!disk.exists(StorageNames.log(last + 1))) {
+            try {
+                openFile(last + 1);
+                closeFile();
+            } catch (IOException | RuntimeException | Error e) {
+                failure = e;
+                throw e;
+            }
+        }
+    }
+
     /** At rest: the history was changed and ends at {@code zxid} now; appends continue there. */
     public void continueAfter(long zxid) {
         if (file != null) {

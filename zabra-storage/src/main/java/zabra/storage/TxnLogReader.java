@@ -58,9 +58,8 @@ public final class TxnLogReader implements Closeable {
                 throw new StorageException(
                         disk.describe(name)
                                 + ": offset 0: this is not a transaction log (its first bytes are"
-                                + " damaged): restore the file from a backup, or empty this"
-                                + " server's data directory and let it copy the data from a healthy"
-                                + " ensemble");
+                                + " damaged)"
+                                + StorageException.ADVICE);
             }
             usable = whole;
             marked = whole && LogFormat.getLong(buffer, 8) == LogFormat.DBID;

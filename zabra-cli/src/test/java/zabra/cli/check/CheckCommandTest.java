@@ -378,4 +378,20 @@ class CheckCommandTest {
                 .extracting(each -> each.sid().getAsLong())
                 .containsExactly(1L, 3L);
     }
+
+    @Test
+    void saysWhetherADamagedMemberWouldCopyTheLeadersData() throws Exception {
+        server(directory).close();
+        Files.writeString(directory.resolve("version-2/log.1"), "damaged");
+        Files.writeString(directory.resolve("version-2/acceptedEpoch"), "1");
+        Files.writeString(directory.resolve("version-2/currentEpoch"), "1");
+
+        assertThat(check("--offline", member(ownLine(), "server.2=b:1:2"))).isOne();
+        assertThat(out.toString())
+                .contains("Nothing was changed")
+                .doesNotContain("Zabra starts, but");
+        assertThat(check("--offline", member(ownLine(), "server.2=b:1:2", "server.3=c:1:2")))
+                .isOne();
+        assertThat(out.toString()).contains("Zabra starts, but it does not vote");
+    }
 }

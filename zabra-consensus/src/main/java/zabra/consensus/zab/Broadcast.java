@@ -74,6 +74,10 @@ final class Broadcast {
      * same event.
      */
     void add(LearnerState learner) {
+        if (learner.lastZxid() < 0) {
+            // It has lost the proposals that it had acknowledged, and will vote without them.
+            acks.forget(learner.sid());
+        }
         learners.add(learner);
     }
 

@@ -487,10 +487,13 @@ final class JoiningLeader implements Phase {
 
     /** UPTODATE came: a quorum has the leader's history. */
     private void serve() {
-        if (!member.roster().observes() && !history.isVoting()) {
+        if (!history.isVoting()) {
             proposals.confirm();
             history.admit();
-            member.look("copied the state of leader " + leader + ": this server may vote now");
+            member.look(
+                    "copied the state of leader "
+                            + leader
+                            + (member.roster().observes() ? "" : ": this server may vote now"));
             return;
         }
         stage = LearningStage.OVER;

@@ -100,7 +100,7 @@ final class Looking implements Phase {
         long epoch = member.voting().election().vote().peerEpoch();
         if (elected == member.options().sid()) {
             member.lead(callers.take());
-        } else if (history.hasData() && epoch < history.currentEpoch()) {
+        } else if ((history.hasData() || !history.isVoting()) && epoch < history.currentEpoch()) {
             // A quorum has accepted the current epoch of this server, and seems to have forgotten
             // it. If this server connected, the leader would move to a higher epoch and hide that.
             member.refusals().refuseEpoch(elected, epoch);

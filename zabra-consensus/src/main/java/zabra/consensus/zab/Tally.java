@@ -69,6 +69,14 @@ final class Tally {
         return position > quorum && advance();
     }
 
+    /** That server has lost what it had reached. What a quorum had reached before, it still has. */
+    void forget(long sid) {
+        int index = Arrays.binarySearch(voters, sid);
+        if (index >= 0) {
+            positions[index] = Math.min(positions[index], quorum);
+        }
+    }
+
     private boolean advance() {
         long furthest = quorum;
         for (long candidate : positions) {

@@ -7,8 +7,10 @@ import static zabra.consensus.zab.Recorder.z;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import zabra.consensus.zab.Recorder.RecordedLink;
+import zabra.protocol.quorum.LearnerInfo;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.PeerState;
+import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.quorum.QuorumMessage.Ack;
 import zabra.protocol.quorum.QuorumMessage.AckEpoch;
 import zabra.protocol.quorum.QuorumMessage.PingReply;
@@ -430,5 +432,25 @@ final class LeadingTest {
         leader.asked();
         leader.zab.onClosed(first);
         assertThat(leader.asked()).containsExactly("role LOOKING", "resigned", "left");
+    }
+
+    @Test
+    void forgetsTheAcknowledgementOfAServerThatHasLostItsLog() {
+        establish(true);
+        leader.connect(2, 1, true).says(new AckEpoch(z(1, 2), 1), new Ack(z(2, 0)));
+        leader.asked();
+        propose();
+        first.says(new Ack(z(2, 1)));
+        leader.zab.onClosed(first);
+        RecordedLink again = leader.new RecordedLink();
+        leader.zab.onAccepted(again);
+        again.says(
+                new QuorumMessage.ObserverInfo(2, LearnerInfo.withRanges(1, 0)),
+                new AckEpoch(-1, AckEpoch.ALREADY_ACCEPTED));
+        assertThat(leader.asked()).anyMatch(line -> line.contains("NEWLEADER"));
+
+        leader.zab.durable(z(2, 1));
+
+        assertThat(leader.asked()).doesNotContain("deliver 0x200000001");
     }
 }

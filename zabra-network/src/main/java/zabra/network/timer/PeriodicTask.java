@@ -32,6 +32,13 @@ public final class PeriodicTask implements AutoCloseable {
                 () -> run(task), pause.toNanos(), pause.toNanos(), TimeUnit.NANOSECONDS);
     }
 
+    /** Runs a task once, after the one that is running. It does nothing after {@link #close}. */
+    public synchronized void runSoon(Runnable task) {
+        if (!timer.isShutdown()) {
+            timer.execute(() -> run(task));
+        }
+    }
+
     private void run(Runnable task) {
         try {
             task.run();
@@ -46,7 +53,7 @@ public final class PeriodicTask implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
         timer.shutdownNow();
     }
 }

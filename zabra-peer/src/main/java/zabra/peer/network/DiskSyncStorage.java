@@ -29,6 +29,7 @@ public final class DiskSyncStorage implements SyncStorage {
     private final LongSupplier durable;
     private final Supplier<DataTree> trees;
     private final int znodeBytesMax;
+    private volatile Runnable damaged = () -> {};
 
     /**
      * @param files of the same disks; files that are being read must not be purged
@@ -69,14 +70,20 @@ public final class DiskSyncStorage implements SyncStorage {
 
     @Override
     public long locate(long zxid) throws IOException {
-        return locator.locate(
-                zxid,
-                durable.getAsLong(),
-                damage ->
-                        LOG.warn(
-                                "The transaction log is damaged, so a learner gets a snapshot"
-                                        + " instead. Check the disk. {}",
-                                damage));
+        return locator.locate(zxid, durable.getAsLong(), this::reportDamage);
+    }
+
+    private void reportDamage(String damage) {
+        LOG.warn(
+                "The transaction log is damaged, so a learner gets a snapshot instead. Check the"
+                        + " disk. {}",
+                damage);
+        damaged.run();
+    }
+
+    /** Sets what runs when the search for a learner's history meets a damaged log. */
+    public void whenDamaged(Runnable action) {
+        damaged = action;
     }
 
     @Override

@@ -147,6 +147,7 @@ public final class Replica implements ReplicaInbox {
         member = alone ? null : new ZabAdapter(this, parts, ensemble);
         consensus = alone ? new Alone(tree.lastZxid(), new Execution()) : member.zab();
         requests = new RequestProcessor(parts, options, consensus, member, clients);
+        requests.setAwaitsCopy(!alone && ensemble.state().lastLogged() < 0);
         restoration = alone ? new SnapshotRestore(this, (Alone) consensus, requests, parts) : null;
         if (!alone) {
             member.connect(requests, parts);

@@ -69,6 +69,9 @@ final class RequestProcessor {
     /** When clients may read though there is no quorum. */
     private long readOnlyAtMillis = Long.MAX_VALUE;
 
+    /** A server that must copy its data first has nothing to show in read-only mode. */
+    private boolean awaitsCopy;
+
     /** Changed by the replica thread, read by any. */
     private volatile ServingMode mode;
 
@@ -209,7 +212,7 @@ final class RequestProcessor {
 
     /** There is no leader any more. After a while clients may read, if this is allowed. */
     void lookForLeader() {
-        if (clients.readOnly()) {
+        if (clients.readOnly() && !awaitsCopy) {
             readOnlyAtMillis =
                     nowMillis + Math.max(READ_ONLY_AFTER_MILLIS_MIN, options.tickMillis());
         }
@@ -538,5 +541,9 @@ final class RequestProcessor {
         });
         orphans.sort(null);
         orphans.forEach(this::closeSession);
+    }
+
+    void setAwaitsCopy(boolean awaits) {
+        awaitsCopy = awaits;
     }
 }

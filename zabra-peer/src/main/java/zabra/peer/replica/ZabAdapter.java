@@ -95,6 +95,7 @@ public final class ZabAdapter implements EnsembleEffects, LeaderLink {
         this.sid = options.sid();
         this.localSessions = ensemble.clients().localSessions();
         this.inForce = options.membership();
+
         this.zab = new Zab(options, ensemble.state(), this);
         this.input = new LeaderInput(zab, memory);
     }
@@ -189,7 +190,11 @@ public final class ZabAdapter implements EnsembleEffects, LeaderLink {
                 requests.lookForLeader();
                 zab.onReloaded();
             }
-            case DurableStep.Admit _ -> zab.onAdmitted();
+            case DurableStep.Admit _ -> {
+                requests.setAwaitsCopy(false);
+                requests.lookForLeader();
+                zab.onAdmitted();
+            }
             case DurableStep.Belongs _ -> {
                 // Nothing waits for it.
             }

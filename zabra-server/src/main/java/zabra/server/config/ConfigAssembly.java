@@ -166,7 +166,9 @@ final class ConfigAssembly {
                         settings.get(AppliedKeys.FORCE_SYNC)),
                 new RecoveryOptions(settings.get(AppliedKeys.TRUST_EMPTY), autocreate(member)),
                 settings.get(AppliedKeys.COMPRESSION),
-                settings.get(AppliedKeys.FSYNC_WARNING));
+                settings.get(AppliedKeys.FSYNC_WARNING),
+                new ScrubConfig(
+                        settings.get(OwnKeys.SCRUB_INTERVAL), settings.get(OwnKeys.SCRUB_RATE)));
     }
 
     /** A single server has no others to ask. */

@@ -1,5 +1,6 @@
 package zabra.server.config;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -75,6 +76,14 @@ final class OwnKeys {
                     "memory.identityBytes",
                     Values.whole(MemoryLimits.SMALL_BYTES, Integer.MAX_VALUE, "(bytes)"),
                     MemoryConfig.DEFAULT.identityBytesMax());
+
+    static final Applied<Duration> SCRUB_INTERVAL =
+            key("scrub.interval", Values.interval("").orNothing(), ScrubConfig.DEFAULT.interval());
+    static final Applied<Long> SCRUB_RATE =
+            key(
+                    "scrub.bytesPerSecond",
+                    Values.wholeLong(64L << 10, Long.MAX_VALUE, "(bytes)"),
+                    ScrubConfig.DEFAULT.bytesPerSecond());
 
     /** All keys declared here. */
     static List<Applied<?>> all() {

@@ -13,6 +13,7 @@ import zabra.storage.TxnLogOptions;
  * @param recovery what recovery may assume
  * @param compression how snapshots are packed
  * @param fsyncWarningMillis a longer sync is logged and counted
+ * @param scrub how files are checked in the background
  */
 public record StorageConfig(
         int snapCount,
@@ -20,7 +21,8 @@ public record StorageConfig(
         TxnLogOptions log,
         RecoveryOptions recovery,
         Snapshots.Compression compression,
-        long fsyncWarningMillis) {
+        long fsyncWarningMillis,
+        ScrubConfig scrub) {
     public static final StorageConfig DEFAULT =
             new StorageConfig(
                     100_000,
@@ -29,4 +31,22 @@ public record StorageConfig(
                     RecoveryOptions.DEFAULT,
                     Snapshots.Compression.NONE,
                     1000);
+
+    /** With the default check in the background. */
+    public StorageConfig(
+            int snapCount,
+            long snapSizeBytesMax,
+            TxnLogOptions log,
+            RecoveryOptions recovery,
+            Snapshots.Compression compression,
+            long fsyncWarningMillis) {
+        this(
+                snapCount,
+                snapSizeBytesMax,
+                log,
+                recovery,
+                compression,
+                fsyncWarningMillis,
+                ScrubConfig.DEFAULT);
+    }
 }

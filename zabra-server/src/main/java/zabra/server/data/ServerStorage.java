@@ -14,6 +14,7 @@ import zabra.peer.durable.DurableStep;
 import zabra.peer.durable.DurableSteps;
 import zabra.peer.durable.RecoveredMembership;
 import zabra.peer.durable.RecoveredState;
+import zabra.peer.durable.Repair;
 import zabra.peer.durable.StepResult;
 import zabra.peer.exchange.TreeLock;
 import zabra.peer.network.DiskSyncStorage;
@@ -31,6 +32,7 @@ import zabra.server.run.ParallelRecovery;
 import zabra.server.run.ServerExit;
 import zabra.server.run.SnapshotThread;
 import zabra.server.run.StartException;
+import zabra.storage.DamagedData;
 import zabra.storage.Disk;
 import zabra.storage.EpochFiles;
 import zabra.storage.MembershipFiles;
@@ -55,12 +57,18 @@ public final class ServerStorage {
     private final Snapshots files;
     private final EpochFiles epochs;
     private final MembershipFiles memberships;
-    private final DataTree tree;
+    private DataTree tree;
     private final ChunkLayout chunks;
     private final long seed;
     private final Recovery.Recovered recovered;
     private final JournalThread journal;
     private final SnapshotThread snapshots;
+    private final Scrubber scrubber;
+
+    /** Whether the server has started without its damaged data. */
+    private boolean damaged;
+
+    private volatile boolean awaitsCopy;
     private boolean writing;
     private boolean journalStopped;
 
@@ -91,22 +99,18 @@ public final class ServerStorage {
         Path data = config.dirs().data();
         Disk home = Files.isWritable(data) ? disk(data) : snapshotDisk;
         ReplacedData replaced = new ReplacedData(snapshotDisk, logDisk, home, LOG::warn);
-        UnfinishedCopy.discard(
-                snapshotDisk,
-                logDisk,
-                () -> replaced.save("The file \"copying\" marks the data as incomplete"));
+
         Recovery recovery =
                 new Recovery(
                         snapshotDisk,
                         logDisk,
                         disk(config.dirs().log()),
                         config.storage().recovery());
-        RecoveredState state = new RecoveredState(tree, digests);
-        recovered = recover(recovery, state);
-        durable.set(recovered.lastZxid());
-        events.countDigestMismatches(state.mismatches());
-        stats.snapshotsDamaged(state.damagedSnapshots());
         files = new Snapshots(snapshotDisk, logDisk, config.storage().compression(), digests);
+        recovered = recoverOrAwaitRepair(recovery, replaced, events);
+        durable.set(recovered.lastZxid());
+        awaitsCopy = recovered.lastZxid() < 0;
+        countSetAside();
         TxnLog log = new TxnLog(logDisk, config.storage().log());
         journal =
                 new JournalThread(
@@ -130,6 +134,53 @@ public final class ServerStorage {
                         config.purge().interval().toMillis(),
                         stats,
                         fatal);
+        scrubber = new Scrubber(config.storage().scrub(), this, files, snapshotDisk, logDisk);
+    }
+
+    private Recovery.Recovered recoverOrAwaitRepair(
+            Recovery recovery, ReplacedData replaced, ServerEvents events) throws IOException {
+        try {
+            UnfinishedCopy.discard(
+                    snapshotDisk,
+                    logDisk,
+                    () -> replaced.save("The file \"copying\" marks the data as incomplete"));
+            RecoveredState state = new RecoveredState(tree, config.tree().tree().digest());
+            Recovery.Recovered found = recover(recovery, state);
+            events.countDigestMismatches(state.mismatches());
+            stats.snapshotsDamaged(state.damagedSnapshots());
+            return found;
+        } catch (StorageException e) {
+            if (!isRepairable(e, config, snapshotDisk)) {
+                throw e;
+            }
+            LOG.error(
+                    "The data of this server is damaged: {}. The server does not vote or serve"
+                        + " until it has copied the state of a leader. Without a leader it leaves"
+                        + " its snapshots and logs as they are. Check the disk",
+                    e.problem());
+            damaged = true;
+            tree = emptyTree();
+            files.expectRepair(LOG::warn);
+            stats.damage().setUnrepaired(true);
+            return Repair.NO_DATA;
+        }
+    }
+
+    /** Whether a server starts after this failure of its recovery, and copies a leader's state. */
+    public static boolean isRepairable(
+            StorageException failure, ServerConfig config, Disk snapshots) throws IOException {
+        Optional<EnsembleConfig> member = config.ensemble();
+        return member.isPresent()
+                && Repair.isPossible(
+                        failure, snapshots, member.get().membership(), member.get().sid());
+    }
+
+    void countSetAside() {
+        try {
+            stats.damage().countSetAside(DamagedData.files(snapshotDisk, logDisk).size());
+        } catch (IOException e) {
+            LOG.warn("The data directory cannot be listed: {}", e.toString());
+        }
     }
 
     private Disk disk(Path directory) throws IOException {
@@ -194,7 +245,7 @@ public final class ServerStorage {
             if (recovered.snapshotZxid() < 0) {
                 writeFirst(emptyTree());
             }
-        } else if (!member.observer()) {
+        } else if (!member.observer() && !damaged) {
             files.expectCopy();
             LOG.warn(
                     "No data: this server does not vote until it has copied the state of the"
@@ -215,7 +266,7 @@ public final class ServerStorage {
                 tree.lastZxid(),
                 Math.max(found.accepted(), epoch),
                 found.current(),
-                member.mayBegin(),
+                member.mayBegin() && !damaged,
                 proposed);
     }
 
@@ -224,8 +275,10 @@ public final class ServerStorage {
      * from a ZooKeeper has it beside the configuration.
      */
     private Optional<Membership> proposed(EnsembleConfig member) throws IOException {
+        // A damaged log may have the change.
+        long logged = damaged ? Long.MAX_VALUE : recovered.lastZxid();
         return memberships.read().isPresent() || member.update().isEmpty()
-                ? RecoveredMembership.proposed(memberships, recovered.lastZxid())
+                ? RecoveredMembership.proposed(memberships, logged)
                 : ConfigUpdate.proposed(member.update().get(), member.membership());
     }
 
@@ -259,15 +312,31 @@ public final class ServerStorage {
      */
     public DiskSyncStorage syncStorage(double historyShare, TreeLock treeLock) {
         int znodeBytesMax = config.tree().prepare().txnBytesMax();
-        return new DiskSyncStorage(
-                snapshotDisk,
-                logDisk,
-                files,
-                historyShare,
-                () -> treeLock.read(tree::snapshotBytes),
-                durable::get,
-                this::emptyTree,
-                znodeBytesMax);
+        DiskSyncStorage storage =
+                new DiskSyncStorage(
+                        snapshotDisk,
+                        logDisk,
+                        files,
+                        historyShare,
+                        () -> treeLock.read(tree::snapshotBytes),
+                        durable::get,
+                        this::emptyTree,
+                        znodeBytesMax);
+        storage.whenDamaged(scrubber::request);
+        return storage;
+    }
+
+    public Scrubber scrubber() {
+        return scrubber;
+    }
+
+    long durableZxid() {
+        return durable.get();
+    }
+
+    /** Whether the server has started without data, and has not copied all of a leader's yet. */
+    boolean awaitsCopy() {
+        return awaitsCopy;
     }
 
     public DiskStats stats() {
@@ -316,10 +385,20 @@ public final class ServerStorage {
         switch (step) {
             case DurableStep.Truncate(long zxid, _) when outcome.done() -> durable.set(zxid);
             case DurableStep.Install(long zxid, _, _, _) -> durable.set(zxid);
-            case DurableStep.Admit _ -> durable.compareAndSet(-1, 0);
+            case DurableStep.Admit _ -> admitted();
             default -> {
                 // The history is what it was.
             }
         }
+    }
+
+    private void admitted() {
+        durable.compareAndSet(-1, 0);
+        if (damaged) {
+            countSetAside();
+            stats.damage().setUnrepaired(false);
+            LOG.warn("The damaged data is replaced: this server has copied the leader's state");
+        }
+        awaitsCopy = false;
     }
 }

@@ -162,6 +162,10 @@ final class ServerMetrics {
         counts.forEach((name, count) -> all.add(new Metric.Count(name, count.get())));
         all.add(new Metric.Count("unrecoverable_error_count", 0));
         all.add(new Metric.Count("damaged_snapshots_count", disks.damagedSnapshots()));
+        all.add(new Metric.Count("scrub_passes_count", disks.damage().passes()));
+        all.add(new Metric.Gauge("damaged_files", disks.damage().damagedFiles()));
+        all.add(new Metric.Gauge("set_aside_files", disks.damage().setAsideFiles()));
+        all.add(new Metric.Gauge("damage_unrepaired", disks.damage().isUnrepaired() ? 1 : 0));
         all.add(new Metric.Decimal("connection_drop_probability", throttle().dropProbability()));
         all.add(Metric.Summary.of("connection_token_deficit", throttle().deficits()));
         requestsTo(all);

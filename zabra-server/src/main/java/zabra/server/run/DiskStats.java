@@ -19,6 +19,11 @@ public final class DiskStats {
     private volatile long lastSyncMillis = -1;
     private final LongAdder failedSnapshots = new LongAdder();
     private final LongAdder damagedSnapshots = new LongAdder();
+    private final DamageStats damage = new DamageStats();
+
+    public DamageStats damage() {
+        return damage;
+    }
 
     /** Syncs of the transaction log. */
     public Durations syncs() {

@@ -51,6 +51,9 @@ public final class JournalThread implements Journal {
         /** Runs after the batch's transactions; null for none. */
         private DurableStep step;
 
+        /** The same for work of other threads than the replica. */
+        private Task task;
+
         void add(Proposal txn) {
             if (count == txns.length) {
                 txns = Arrays.copyOf(txns, count * 2);
@@ -58,6 +61,15 @@ public final class JournalThread implements Journal {
             txns[count++] = txn;
             heapBytes += txn.heapBytes();
         }
+    }
+
+    /**
+     * Work on the journal thread, while all appended transactions are durable. A failure ends the
+     * server.
+     */
+    @FunctionalInterface
+    public interface Task {
+        void run(TxnLog log) throws IOException;
     }
 
     private static final Batch STOP = new Batch();
@@ -139,6 +151,13 @@ public final class JournalThread implements Journal {
         return millisSince(syncingSince);
     }
 
+    /** Runs the task between two batches. Any thread. */
+    public void execute(Task task) {
+        Batch batch = new Batch();
+        batch.task = task;
+        queue.add(batch);
+    }
+
     private static long millisSince(long since) {
         return since == 0 ? 0 : (System.nanoTime() - since) / 1_000_000;
     }
@@ -205,6 +224,9 @@ public final class JournalThread implements Journal {
                     if (batch.step != null) {
                         settle();
                         performed.accept(batch.step, steps.perform(batch.step));
+                    } else if (batch.task != null) {
+                        settle();
+                        batch.task.run(log);
                     }
                 }
                 taken.clear();

@@ -171,9 +171,27 @@ public final class Checks {
         ledger.log.putAll(before);
         ledger.log.putAll(log);
         ledger.shown = base;
+        ledger.damaged = false;
         ledger.durable = last;
         ledger.acceptedEpoch = accepted;
         ledger.currentEpoch = current;
+        all.forEach(check -> check.changed(ledger));
+    }
+
+    /** A server has started without its damaged data. It must still know its epochs. */
+    public void damaged(String server, long accepted, long current) {
+        Ledger ledger = ledger(server);
+        ledger.damaged = true;
+        ledger.log.clear();
+        ledger.shown = 0;
+        ledger.durable = 0;
+        epochs(server, accepted, current);
+    }
+
+    /** That server votes again, so all rules hold for it. */
+    public void admitted(String server) {
+        Ledger ledger = ledger(server);
+        ledger.damaged = false;
         all.forEach(check -> check.changed(ledger));
     }
 

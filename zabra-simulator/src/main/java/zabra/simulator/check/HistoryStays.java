@@ -52,6 +52,9 @@ final class HistoryStays implements Check {
 
     private void look(long zxid) {
         for (SortedSet<Long> quorum : electorate.quorums()) {
+            if (quorum.stream().anyMatch(sid -> ledgers.get("s" + sid).damaged)) {
+                continue;
+            }
             Ledger preferred = null;
             for (long sid : quorum) {
                 Ledger each = ledgers.get("s" + sid);

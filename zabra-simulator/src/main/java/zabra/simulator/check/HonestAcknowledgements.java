@@ -24,13 +24,15 @@ final class HonestAcknowledgements implements Check {
     @Override
     public void sent(Ledger from, String to, String connection, QuorumMessage message) {
         switch (message) {
+            case QuorumMessage.FollowerInfo _ when from.damaged ->
+                    throw broken(from, "offers to vote with damaged data");
             case QuorumMessage.LeaderInfo info -> offered.put(connection, info.epoch());
             case QuorumMessage.AckEpoch(_, int current) -> {
                 long epoch = offered.getOrDefault(connection, -1L);
                 // Servers without a vote follow the leader of an older epoch than they promised,
                 // too.
                 boolean countsNowhere =
-                        !electorate.hasAlwaysVoted(from.sid())
+                        (from.damaged || !electorate.hasAlwaysVoted(from.sid()))
                                 && current == QuorumMessage.AckEpoch.ALREADY_ACCEPTED
                                 && from.acceptedEpoch() > epoch;
                 if (from.acceptedEpoch() != epoch && !countsNowhere) {

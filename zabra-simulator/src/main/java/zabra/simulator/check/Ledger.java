@@ -16,6 +16,10 @@ public final class Ledger {
     long shown;
     long durable;
     long durableBeforeCut;
+
+    /** Whether the server has started with damaged data, and does not vote yet. */
+    boolean damaged;
+
     long acceptedEpoch = -1;
     long currentEpoch = -1;
 

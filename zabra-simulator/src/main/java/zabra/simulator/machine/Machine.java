@@ -6,6 +6,9 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import zabra.peer.durable.Repair;
 import zabra.peer.replica.ZabAdapter;
 import zabra.simulator.check.Checks;
 import zabra.simulator.check.Violation;
@@ -29,6 +32,9 @@ import zabra.tree.TreeOptions;
 
 /** A machine: a disk, and now and then a server process on it. */
 public final class Machine {
+    /** The rest of a log is often unused. */
+    private static final long DAMAGE_OFFSET_MAX = 2_000;
+
     private final MachineOptions.Place place;
     private final String name;
     private final VirtualTime time;
@@ -48,6 +54,7 @@ public final class Machine {
     private long hangsUntilMicros;
     private boolean calm;
     private boolean stopping;
+    private boolean damaged;
 
     public Machine(
             MachineOptions.Place place,
@@ -201,6 +208,54 @@ public final class Machine {
         crash();
         trace.line(name, "loses its disk");
         disk = new SimulatedDisk(name);
+    }
+
+    /**
+     * Flips a bit in each file whose name has this prefix. It undoes that unless the next start has
+     * to copy a leader's state. The machine must be down.
+     */
+    public void damage(String prefix) {
+        try {
+            Map<String, Long> places = new TreeMap<>();
+            for (String file : disk.list()) {
+                if (file.startsWith(prefix) && disk.size(file) > 0) {
+                    places.put(
+                            file,
+                            dice.between(0L, Math.min(disk.size(file), DAMAGE_OFFSET_MAX) - 1));
+                }
+            }
+            places.forEach((file, at) -> disk.corrupt(file, at, 1));
+            damaged = needsRepair();
+            if (damaged) {
+                trace.line(name, "has flipped bits: " + places);
+            } else {
+                places.forEach((file, at) -> disk.corrupt(file, at, 1));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private boolean needsRepair() throws IOException {
+        try (TrialDisk trial = new TrialDisk(disk)) {
+            long _ = digest(trial);
+            return false;
+        } catch (StorageException e) {
+            return isRepairable(e);
+        }
+    }
+
+    boolean isRepairable(StorageException failure) throws IOException {
+        return Repair.isPossible(failure, disk, place.membership(), place.sid());
+    }
+
+    /** Whether its files were damaged, and it has not copied a leader's state yet. */
+    public boolean isDamaged() {
+        return damaged;
+    }
+
+    void repaired() {
+        damaged = false;
     }
 
     /** The digests of the data on the disk and of each saved copy. Changes nothing. */

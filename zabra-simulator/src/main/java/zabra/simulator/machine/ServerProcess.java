@@ -11,6 +11,7 @@ import zabra.peer.connection.Lane;
 import zabra.peer.durable.DurableStep;
 import zabra.peer.durable.DurableSteps;
 import zabra.peer.durable.RecoveredMembership;
+import zabra.peer.durable.Repair;
 import zabra.peer.durable.StepResult;
 import zabra.peer.ensemble.Ensemble;
 import zabra.peer.ensemble.LiveMembership;
@@ -41,7 +42,9 @@ import zabra.storage.Recovery;
 import zabra.storage.RecoveryOptions;
 import zabra.storage.ReplacedData;
 import zabra.storage.Snapshots;
+import zabra.storage.StorageException;
 import zabra.storage.TxnLog;
+import zabra.storage.UnfinishedCopy;
 import zabra.tree.ChunkLayout;
 import zabra.tree.DataTree;
 import zabra.tree.TreeOptions;
@@ -74,7 +77,7 @@ final class ServerProcess {
     private final Checks checks;
     private final Tampering tampering;
     private final long treeSeed;
-    private final DataTree tree;
+    private DataTree tree;
     private final Peer peer;
     private final Lane lane;
     private final boolean alone;
@@ -113,7 +116,7 @@ final class ServerProcess {
         Recovery recovery = new Recovery(files, files, RecoveryOptions.DEFAULT);
         Snapshots snapshots = new Snapshots(files, files, options.compression());
         EpochFiles epochs = new EpochFiles(files);
-        Found found = recover(recovery, snapshots, epochs);
+        Found found = recoverOrAwaitRepair(files, recovery, snapshots, epochs);
         Recovery.Recovered recovered = found.recovered();
         durable = recovered.lastZxid();
 
@@ -159,6 +162,27 @@ final class ServerProcess {
 
     /** What was on the disk; no epochs for a server alone. */
     private record Found(Recovery.Recovered recovered, EpochFiles.Epochs epochs) {}
+
+    private Found recoverOrAwaitRepair(
+            Disk files, Recovery recovery, Snapshots snapshots, EpochFiles epochs)
+            throws IOException {
+        try {
+            UnfinishedCopy.discard(files, files, () -> {});
+            Found found = recover(recovery, snapshots, epochs);
+            machine.repaired();
+            return found;
+        } catch (StorageException e) {
+            if (!machine.isDamaged() || !machine.isRepairable(e)) {
+                throw e;
+            }
+            machine.trace("is damaged: " + e.problem());
+            tree = newTree();
+            snapshots.expectRepair(machine::trace);
+            EpochFiles.Epochs stored = epochs.load(-1);
+            checks.damaged(name, stored.accepted(), stored.current());
+            return new Found(Repair.NO_DATA, stored);
+        }
+    }
 
     private Found recover(Recovery recovery, Snapshots snapshots, EpochFiles epochs)
             throws IOException {
@@ -364,7 +388,11 @@ final class ServerProcess {
     private void performed(DurableStep step, StepResult outcome) {
         machine.trace(step.toString().replaceFirst(", tree=.*", "") + " " + outcome.done());
         switch (step) {
-            case DurableStep.Admit _, DurableStep.Reload _, DurableStep.Belongs _ -> {}
+            case DurableStep.Admit _ -> {
+                machine.repaired();
+                checks.admitted(name);
+            }
+            case DurableStep.Reload _, DurableStep.Belongs _ -> {}
             case DurableStep.AcceptedEpoch _, DurableStep.CurrentEpoch _ ->
                     checks.epochs(
                             name,

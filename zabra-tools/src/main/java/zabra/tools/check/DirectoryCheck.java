@@ -19,6 +19,7 @@ import zabra.server.PeerLimits;
 import zabra.server.config.DataDirs;
 import zabra.server.config.ServerConfig;
 import zabra.server.data.OwnerProcess;
+import zabra.server.data.ServerStorage;
 import zabra.storage.DirectoryLock;
 import zabra.storage.EpochFiles;
 import zabra.storage.FileSystemDisk;
@@ -117,7 +118,7 @@ final class DirectoryCheck {
                 return;
             } catch (StorageException e) {
                 if (occupant.isEmpty() || attempt == ATTEMPTS) {
-                    report.blocker(id(e.kind()), e.getMessage() + ".", "");
+                    reportRefused(e);
                     return;
                 }
             } catch (NoSuchFileException e) {
@@ -137,6 +138,28 @@ final class DirectoryCheck {
                         "Run this command as the user that is to run the server.");
                 return;
             }
+        }
+    }
+
+    private void reportRefused(StorageException failure) {
+        if (isRepairable(failure)) {
+            report.blocker(
+                    id(failure.kind()),
+                    failure.problem() + ".",
+                    "Check the disk. Zabra starts, but it does not vote or serve until it has"
+                            + " copied the data of a leader. Keep the other servers running.");
+        } else {
+            report.blocker(id(failure.kind()), failure.getMessage() + ".", "");
+        }
+    }
+
+    private boolean isRepairable(StorageException failure) {
+        try {
+            return config.isPresent()
+                    && ServerStorage.isRepairable(
+                            failure, config.get(), new FileSystemDisk(dirs.snapshotFiles(), false));
+        } catch (IOException unreadable) {
+            return false;
         }
     }
 
