@@ -64,7 +64,8 @@ public final class LogCursor implements Closeable {
 
     /** The advice is for a server that cannot start. */
     private static StorageException withoutAdvice(StorageException e) {
-        return new StorageException(e.kind(), e.getMessage().replace(StorageException.ADVICE, ""), e);
+        return new StorageException(
+                e.kind(), e.getMessage().replace(StorageException.ADVICE, ""), e);
     }
 
     public long zxid() {

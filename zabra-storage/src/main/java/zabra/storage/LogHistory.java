@@ -1,6 +1,7 @@
 package zabra.storage;
 
 import static zabra.storage.StorageException.ADVICE;
+
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
