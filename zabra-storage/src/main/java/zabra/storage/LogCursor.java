@@ -64,8 +64,7 @@ public final class LogCursor implements Closeable {
 
     /** The advice is for a server that cannot start. */
     private static StorageException withoutAdvice(StorageException e) {
-        return new StorageException(
-                e.kind(), e.getMessage().replace(StorageException.ADVICE, ""), e);
+        return new StorageException(e.kind(), e.problem(), e);
     }
 
     public long zxid() {
