@@ -27,9 +27,8 @@ final class AlertsTest {
     @TempDir Path directory;
 
     /**
-     * The series are names of pods with the values of is_serving, is_leader, quorum_size,
-     * heap_in_use_ratio, heap_refuses_growth and, since 0.2, memory_stored_ratio, damaged_files,
-     * set_aside_files and damage_unrepaired; {@code -} for a series that is not there.
+     * The series are names of pods with the values of the metrics in {@link #test}; {@code -} for a
+     * series that is not there.
      */
     @ParameterizedTest
     @CsvSource(
@@ -42,6 +41,7 @@ final class AlertsTest {
                 "1 | 0 | 0 1 0 - 0.3 0 0.5 - 0 0 0 |",
                 "1 | 0 | 0 1 0 - 0.3 0 0.5 - 0 2 0 | ZabraDamagedFiles",
                 "1 | 0 | 0 1 0 - 0.3 0 0.5 - 1 0 1 | ZabraDamagedFiles ZabraDamageNotRepaired",
+                "1 | 0 | 0 1 0 - 0.3 0 0.5 - - - - 9000 | ZabraDiskHangs",
                 "1 | 0 | 0 1 0 - 0.6 0 0.9 | ZabraHeapNearlyFull",
                 "1 | 1 | 0 1 1 1 0.3 0, observer-0 1 0 1 0.3 0 |",
                 "3 | 0 | 0 1 0 3 0.3 0, 1 1 1 3 0.3 0, 2 1 0 3 0.3 0 |",
@@ -110,7 +110,8 @@ final class AlertsTest {
                         "backup_age_seconds",
                         "damaged_files",
                         "set_aside_files",
-                        "damage_unrepaired");
+                        "damage_unrepaired",
+                        "fsync_running_ms");
         for (String pod : series == null ? new String[0] : series.split(", ", -1)) {
             String[] words = pod.split(" ", -1);
             for (int i = 0; i < words.length - 1; i++) {
