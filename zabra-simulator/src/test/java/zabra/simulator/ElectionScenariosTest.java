@@ -64,4 +64,18 @@ final class ElectionScenariosTest {
         ensemble.await("the follower loses its leader", () -> !follower.isServing());
         ensemble.await("it finds the leader again", follower::isServing);
     }
+
+    @Test
+    void aServerThatStartsWithoutAQuorumBecomesReadOnly() {
+        ScriptedEnsemble ensemble =
+                new ScriptedEnsemble(seed, new MemberOptions(false, false, true)).serving();
+        Machine alone = ensemble.follower(0);
+        ensemble.killAll();
+        ensemble.start(alone);
+        assertThat(
+                        ensemble.complete(ensemble.connect(alone).get("/", false))
+                                .session()
+                                .isReadOnly())
+                .isTrue();
+    }
 }

@@ -125,6 +125,7 @@ public final class ZabAdapter implements EnsembleEffects, LeaderLink {
         zab.time(nowMillis);
         if (!started) {
             started = true;
+            requests.lookForLeader();
             zab.start();
         }
         memory.setWindowBytes(zab.windowBytes());
