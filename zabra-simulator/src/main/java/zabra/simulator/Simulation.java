@@ -217,7 +217,7 @@ public final class Simulation {
         machines.forEach(Machine::calm);
         machines.forEach(Machine::crash);
         machines.forEach(Machine::start);
-        if (recoveryTimes != null) {
+        if (recoveryTimes != null && !options.tampering().neverHeals()) {
             recoveryTimes.check();
         }
         settle("not after a last restart");

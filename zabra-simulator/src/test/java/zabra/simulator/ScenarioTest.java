@@ -63,6 +63,11 @@ class ScenarioTest {
                     private int links;
 
                     @Override
+                    public boolean neverHeals() {
+                        return true;
+                    }
+
+                    @Override
                     void receiving(Tampered link, List<QuorumMessage> messages) {
                         for (QuorumMessage message : messages) {
                             Integer left = heard.get(link);

@@ -21,6 +21,13 @@ public interface Tampering {
         return drawn;
     }
 
+    /**
+     * Whether it keeps causing faults to the end. How soon servers serve cannot be checked then.
+     */
+    default boolean neverHeals() {
+        return false;
+    }
+
     /** The disk that the server gets. */
     default Disk disk(Disk disk) {
         return disk;
