@@ -14,6 +14,7 @@ import zabra.protocol.Id;
 import zabra.protocol.JuteReader;
 import zabra.protocol.OpCode;
 import zabra.protocol.ReplyHeader;
+import zabra.tree.session.SessionTracker;
 
 /** What a SASL exchange does to a connection. */
 class LoginTest {
@@ -144,6 +145,17 @@ class LoginTest {
         assertThat(next.xids()).containsExactly(1);
         assertThat(next.transport.closed).isTrue();
         assertThat(returning(strict, owner).sessionId).isZero();
+    }
+
+    @Test
+    void aReturningClientRenewsItsSessionBeforeItsLogin() {
+        PeerHarness strict = new PeerHarness(requiring("sasl"));
+        PeerHarness.Client owner = loggedIn(strict);
+        SessionTracker.Session session =
+                strict.peer.replica().sessions().tracker().get(owner.sessionId);
+        session.takeTouch();
+        returning(strict, owner);
+        assertThat(session.takeTouch()).isTrue();
     }
 
     @Test

@@ -78,6 +78,7 @@ final class Looking implements Phase {
         Election.Vote own = member.voting().election().vote();
         long sid = member.options().sid();
         if (own.leader() != sid
+                || !member.history().isVoting()
                 || member.roster().now().proposed().isPresent()
                 || theirs.proposed() != null) {
             return false;

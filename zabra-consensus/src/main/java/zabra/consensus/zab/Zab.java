@@ -339,7 +339,9 @@ public final class Zab implements Consensus {
 
     /** How long the leader may be silent now; 0 while the fast failover is off. */
     public long failoverTimeoutMillis() {
-        return roles.failover().isOn() ? roles.failover().timeoutMillis() : 0;
+        return roles.failover().isOn()
+                ? Math.min(roles.failover().timeoutMillis(), options.timing().syncMillis())
+                : 0;
     }
 
     /** Why it began to look for a leader the last time. */

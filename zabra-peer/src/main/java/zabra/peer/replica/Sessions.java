@@ -59,6 +59,9 @@ public final class Sessions implements SessionCheck {
     /** Whether reports to the leader may have been lost with a link. */
     private boolean reportAgain;
 
+    /** Sessions for the next report whose clients have returned, but are not attached yet. */
+    private final LongMap<SessionTouch> loggingIn = new LongMap<>();
+
     /**
      * The learners of this leader by their numbers. A learner keeps its sessions when it
      * reconnects.
@@ -172,6 +175,7 @@ public final class Sessions implements SessionCheck {
             // The present connection stays, because a wrong password must not disconnect it.
             refuse(open, known ? "the password is wrong" : UNKNOWN);
         } else if (open.step() == OpenStep.BEFORE_LOGIN && (known || isLocal(open.sessionId()))) {
+            renewDuringLogin(known ? session : local.get(open.sessionId()), mode);
             answer(open, open.sessionId(), false);
         } else if (local.get(open.sessionId()) != null) {
             move(local, local.get(open.sessionId()), open);
@@ -185,6 +189,14 @@ public final class Sessions implements SessionCheck {
             refuse(open, UNKNOWN);
         }
         return Opening.ANSWERED;
+    }
+
+    /** The client takes the answer for a renewal, and its login may take a while. */
+    private void renewDuringLogin(SessionTracker.Session session, ServingMode mode) {
+        session.touch(clock.monotonicMillis());
+        if (mode == ServingMode.LEARNER && !isLocal(session.id())) {
+            loggingIn.put(session.id(), new SessionTouch(session.id(), session.timeoutMillis()));
+        }
     }
 
     /** The leader's answer for the oldest request. */
@@ -448,6 +460,8 @@ public final class Sessions implements SessionCheck {
                 touches.add(new SessionTouch(sessionId, session.timeoutMillis()));
             }
         }
+        loggingIn.forEach(touches::add);
+        loggingIn.clear();
         reportAgain = false;
         return touches;
     }
