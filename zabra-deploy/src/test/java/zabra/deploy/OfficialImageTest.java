@@ -182,7 +182,7 @@ final class OfficialImageTest {
                         image.with("JVMFLAGS", "-XX:+UseConcMarkSweepGC")
                                 .run("docker-entrypoint.sh", "zkServer.sh", "start-foreground")
                                 .said())
-                .contains(" -XX:+IgnoreUnrecognizedVMOptions -XX:+UseConcMarkSweepGC\n");
+                .contains("JVMFLAGS=-XX:+IgnoreUnrecognizedVMOptions -XX:+UseConcMarkSweepGC\n");
     }
 
     @Test
