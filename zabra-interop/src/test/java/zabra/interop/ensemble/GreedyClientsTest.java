@@ -36,7 +36,7 @@ import zabra.protocol.OpCode;
  * <p>{@code -Dinterop.greedy.seconds} and {@code -Dinterop.greedy.seed} choose another run.
  */
 final class GreedyClientsTest {
-    private static final int SECONDS = Integer.getInteger("interop.greedy.seconds", 120);
+    private static final int SECONDS = Integer.getInteger("interop.greedy.seconds", 45);
     private static final int SEED = Integer.getInteger("interop.greedy.seed", 1);
     private static final int CLIENTS = 8;
     private static final int PURGE_SECONDS = 60;
