@@ -78,4 +78,22 @@ final class ElectionScenariosTest {
                                 .isReadOnly())
                 .isTrue();
     }
+
+    @Test
+    void aReadOnlySessionEndsBeforeTheTreeIsReplaced() {
+        ScriptedEnsemble ensemble =
+                new ScriptedEnsemble(seed, new MemberOptions(false, false, true)).serving();
+        Machine late = ensemble.follower(0);
+        late.kill();
+        ensemble.complete(ensemble.connect(ensemble.leader()).create("/a"));
+        ensemble.delay(late, QuorumMessage.LeaderInfo.class);
+        ensemble.start(late);
+        ScriptedClient reader = ensemble.connect(late);
+        ensemble.release();
+        ensemble.delay(late, QuorumMessage.UpToDate.class);
+        ensemble.await("the snapshot is installed", () -> late.tree().lastZxid() > 0);
+        Operation read = reader.get("/a", false);
+        ensemble.run(100);
+        assertThat(read.isOk()).isFalse();
+    }
 }

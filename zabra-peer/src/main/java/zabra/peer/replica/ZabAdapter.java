@@ -203,6 +203,11 @@ public final class ZabAdapter implements EnsembleEffects, LeaderLink {
     }
 
     private void replaceTree(DataTree other) {
+        if (requests.mode() == ServingMode.READ_ONLY) {
+            // Its clients would miss events, or see an older state.
+            requests.stopServing();
+            applier.postOutput();
+        }
         applier.replace(other);
         sessions.matchState();
     }
