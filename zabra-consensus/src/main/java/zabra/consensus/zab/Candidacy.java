@@ -14,10 +14,13 @@ final class Candidacy {
     private static final int FAILURES_MAX = 2;
 
     /** Below every zxid, and not {@link Election#NO_DATABASE}. */
-    private static final long WORST_ZXID = -2;
+    private static final long WITHDRAWN_ZXID = -2;
 
     private int failures;
     private int timeouts;
+
+    /** Elections that this server has won in vain although it had withdrawn. */
+    private long lateFailures;
 
     /** This server was elected, and no quorum connected. Returns whether it now withdraws. */
     boolean failed() {
@@ -33,6 +36,7 @@ final class Candidacy {
     void established() {
         failures = 0;
         timeouts = 0;
+        lateFailures = 0;
     }
 
     /**
@@ -53,10 +57,10 @@ final class Candidacy {
      *
      * @param previous its last vote, which has not led to an established epoch
      */
-    long zxid(long lastLogged, long epoch, Election.Vote previous) {
+    long zxid(long sid, long lastLogged, long epoch, Election.Vote previous) {
         boolean shorter =
                 previous.peerEpoch() == epoch
-                        ? previous.zxid() < lastLogged
+                        ? previous.zxid() > WITHDRAWN_ZXID && previous.zxid() < lastLogged
                         : previous.peerEpoch() < epoch;
         if (failures >= FAILURES_MAX && shorter) {
             // The others may be unable to begin without the history of this server.
@@ -65,7 +69,11 @@ final class Candidacy {
         if (failures < FAILURES_MAX) {
             return lastLogged;
         }
+        if (previous.leader() == sid && previous.zxid() <= WITHDRAWN_ZXID) {
+            // A whole quorum has withdrawn. Its servers now take turns.
+            lateFailures++;
+        }
         // In epoch 0, a zxid below 1 would tell the others that this server has no data.
-        return epoch == 0 && lastLogged > 0 ? 1 : WORST_ZXID;
+        return epoch == 0 && lastLogged > 0 ? 1 : WITHDRAWN_ZXID - lateFailures;
     }
 }

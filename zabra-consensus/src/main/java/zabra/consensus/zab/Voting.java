@@ -138,7 +138,10 @@ final class Voting {
         long vote =
                 history.isVoting()
                         ? candidacy.zxid(
-                                history.lastLogged(), history.currentEpoch(), election.vote())
+                                member.options().sid(),
+                                history.lastLogged(),
+                                history.currentEpoch(),
+                                election.vote())
                         : Election.NO_DATABASE;
         election.look(vote, history.currentEpoch(), member.now());
         Map<Long, Notification> votes = new TreeMap<>(early);

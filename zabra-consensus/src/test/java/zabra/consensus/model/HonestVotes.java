@@ -21,7 +21,7 @@ final class HonestVotes extends Invariant {
         if (notification.state() == PeerState.LOOKING && notification.leader() == server.sid) {
             long last = Txn.last(server.disk.recoverable());
             // A server that nobody can connect to understates its history.
-            boolean withdrawn = notification.zxid() == -2;
+            boolean withdrawn = notification.zxid() <= -2;
             check(
                     server.rumours.contains(notification.zxid())
                             || ((notification.zxid() == last || withdrawn)
