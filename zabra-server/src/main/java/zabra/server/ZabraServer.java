@@ -7,6 +7,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import zabra.consensus.quorum.Membership;
 import zabra.network.client.ClientListener;
 import zabra.network.client.EventLoops;
 import zabra.network.sasl.SaslServers;
@@ -323,12 +324,14 @@ public final class ZabraServer implements AutoCloseable {
                         .map(file ->
                                 new ConfigFileUpdater(configured.ensemble().orElseThrow(), file));
         configFile.ifPresent(parts::push);
-        events.whenMembersChanged(now -> {
-            own.changed(now);
-            configFile.ifPresent(file -> file.changed(now));
-            beans.refresh();
-        });
+        Consumer<Membership> changed =
+                now -> {
+                    own.changed(now);
+                    configFile.ifPresent(file -> file.changed(now));
+                    beans.refresh();
+                };
         configFile.ifPresent(file -> file.changed(ensemble.membership()));
+        peer.replica().execute(() -> events.whenMembersChanged(changed));
     }
 
     /** The client port it listens on; -1 where it listens on none. */

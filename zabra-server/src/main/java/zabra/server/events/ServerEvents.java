@@ -72,7 +72,11 @@ public final class ServerEvents implements PeerEvents {
     private final PauseMonitor pauses;
     private volatile LongSupplier syncMillis = () -> 0;
     private volatile Runnable changed = () -> {};
-    private volatile Consumer<Membership> members = _ -> {};
+
+    /** A membership that came before the listener was set; otherwise null. Replica thread only. */
+    private Membership missed;
+
+    private Consumer<Membership> members = now -> missed = now;
 
     /** Null if this server is standalone. */
     private QuorumMonitor quorum;
@@ -201,9 +205,15 @@ public final class ServerEvents implements PeerEvents {
         changed = listener;
     }
 
-    /** Sets the listener for each new membership. */
+    /**
+     * Sets the listener for each new membership, also one that has come since the start. Replica
+     * thread.
+     */
     public void whenMembersChanged(Consumer<Membership> listener) {
         members = listener;
+        if (missed != null) {
+            listener.accept(missed);
+        }
     }
 
     @Override
