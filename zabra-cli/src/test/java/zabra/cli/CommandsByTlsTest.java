@@ -11,11 +11,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import zabra.server.ZabraServer;
 
 /** What people ask a server that does TLS. */
+@Tag("slow")
 class CommandsByTlsTest {
     @TempDir Path directory;
 

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The scripts, with environment files that were written for ZooKeeper. */
+@Tag("slow")
 final class EnvironmentFilesTest {
     private static final String START = "bin/zkServer.sh start-foreground";
     private static final String CHECK = "bin/zabra server --check conf/zoo.cfg";

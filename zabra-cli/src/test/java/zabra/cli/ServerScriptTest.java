@@ -13,11 +13,13 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import zabra.tools.dev.FreePorts;
 
 /** {@code bin/zkServer.sh}, with a {@code zabra} that only waits where it is told to serve. */
+@Tag("slow")
 final class ServerScriptTest {
     @TempDir private Path directory;
     private Path home;

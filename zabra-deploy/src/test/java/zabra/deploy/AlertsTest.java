@@ -13,11 +13,13 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which alerts fire when, as Prometheus says: needs its {@code promtool} on the PATH. */
+@Tag("slow")
 final class AlertsTest {
     private static final String RULES = "metrics: {rules: {enabled: true}}\n";
 

@@ -9,10 +9,17 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 final class Zabra {
     static final String ROOT = "zabra.";
 
+    /** Reading them takes seconds. */
+    private static final JavaClasses CLASSES = read();
+
     private Zabra() {}
 
     /** All classes of the modules that ship; never without any. */
     static JavaClasses classes() {
+        return CLASSES;
+    }
+
+    private static JavaClasses read() {
         JavaClasses classes =
                 new ClassFileImporter()
                         .withImportOption(location -> !location.contains("/test-classes/"))

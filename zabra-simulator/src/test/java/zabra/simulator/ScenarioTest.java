@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.simulator.machine.Tampering;
 
 /** Servers that meet others that do wrong: whatever those say, nothing is lost. */
+@Tag("slow")
 class ScenarioTest {
     private static final int SEEDS = 8;
 

@@ -27,6 +27,7 @@ import zabra.server.ZabraServer;
 import zabra.server.config.ServerConfig;
 
 /** Small crowds at a real server; how long anything took does not matter. */
+@Tag("slow")
 class CrowdTest {
     @TempDir Path directory;
 
@@ -113,7 +114,6 @@ class CrowdTest {
         assertThat(points).containsExactly("empty", "connected", "back");
     }
 
-    @Tag("slow")
     @Test
     void ephemeralsEndWithTheirSilentSessionsWhileOthersWrite() {
         Measurements measurements = run(CrowdScenario.EXPIRY, 5, 4);

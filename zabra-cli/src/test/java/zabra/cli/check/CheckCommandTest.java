@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ import zabra.tools.data.DataLocation;
 import zabra.tools.dev.FreePorts;
 
 /** Files and directories as servers left them, or as people spoiled them. */
+@Tag("slow")
 class CheckCommandTest {
     @TempDir Path directory;
 

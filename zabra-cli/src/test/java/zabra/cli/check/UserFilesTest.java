@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Properties;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSession;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ import zabra.tools.connect.Connector;
  * Starts a server with each store and JAAS file of two tables, which also record what ZooKeeper
  * does.
  */
+@Tag("slow")
 final class UserFilesTest {
     private static final String SASL =
             "authProvider.1=org.apache.zookeeper.server.auth.SASLAuthenticationProvider\n";

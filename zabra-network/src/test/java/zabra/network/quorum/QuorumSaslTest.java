@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import zabra.network.quorum.RecordingInbox.Dialed;
@@ -21,6 +22,7 @@ import zabra.network.tls.TestStores;
 import zabra.network.tls.TlsContext;
 
 /** Servers that prove who they are by a password, over sockets. */
+@Tag("slow")
 final class QuorumSaslTest {
     private static final String MODULE =
             "org.apache.zookeeper.server.auth.DigestLoginModule required ";

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +31,7 @@ import zabra.protocol.quorum.QuorumMessage.NewLeader;
 
 /** Two servers that speak TLS, or are about to. */
 @Timeout(60)
+@Tag("slow")
 final class QuorumTlsTest {
     private static final NameRules CHECKED =
             new NameRules(true, false, List.of("zk1.example.com"), true);

@@ -7,12 +7,14 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import zabra.protocol.Acl;
 import zabra.protocol.Paths;
 
 /** Random calls, against the rules written down as plainly as can be. */
+@Tag("slow")
 class WatchesModelTest {
     private static final List<String> PATHS =
             List.of("/", "/a", "/b", "/a/a", "/a/b", "/ab", "/a/a/a", "/ab/a", "/b/a/c/d");
