@@ -33,6 +33,10 @@ import zabra.cli.history.ImportCommand;
 import zabra.cli.history.RescueCommand;
 import zabra.cli.history.UndoCommand;
 import zabra.cli.history.VerifyCommand;
+import zabra.cli.load.LimitsCommand;
+import zabra.cli.load.SessionCommand;
+import zabra.cli.load.TopCommand;
+import zabra.cli.load.WhoCommand;
 import zabra.cli.shell.ShellCommand;
 import zabra.cli.terminal.Failure;
 
@@ -50,6 +54,7 @@ import zabra.cli.terminal.Failure;
             "  zabra server zoo.cfg        a server in the foreground",
             "  zabra check zoo.cfg         what blocks a move from ZooKeeper",
             "  zabra create /hello world",
+            "  zabra top                   who makes the load",
             "  zabra backup /data > backup.zip",
             "  zabra bench write           measure writes per second",
             "  zabra simulate --seeds 100  simulated ensembles with faults",
@@ -66,6 +71,10 @@ final class ZabraCommand implements Runnable {
         COMMANDS.put("check", CheckCommand.class);
         COMMANDS.put("stop", StopCommand.class);
         COMMANDS.put("ensemble", EnsembleCommand.class);
+        COMMANDS.put("top", TopCommand.class);
+        COMMANDS.put("who", WhoCommand.class);
+        COMMANDS.put("session", SessionCommand.class);
+        COMMANDS.put("limit", LimitsCommand.class);
         COMMANDS.put("shell", ShellCommand.class);
         COMMANDS.put("ask", AskCommand.class);
         COMMANDS.put("create", CreateCommand.class);

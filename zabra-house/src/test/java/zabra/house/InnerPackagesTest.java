@@ -16,12 +16,16 @@ final class InnerPackagesTest {
     /** The other packages of its module that a package may use. */
     private static final Map<String, String> USES =
             Map.ofEntries(
-                    Map.entry("peer.connection", "exchange read output limits stats port"),
+                    Map.entry(
+                            "peer.connection",
+                            "exchange read output limits stats port load tenant"),
                     Map.entry(
                             "peer.replica",
-                            "exchange read output limits stats port ensemble durable"),
-                    Map.entry("peer.read", "exchange output limits stats port"),
-                    Map.entry("peer.exchange", "output limits"),
+                            "exchange read output limits stats port load tenant ensemble durable"),
+                    Map.entry("peer.read", "exchange output limits stats port tenant"),
+                    Map.entry("peer.exchange", "output limits load tenant"),
+                    Map.entry("peer.load", ""),
+                    Map.entry("peer.tenant", "load"),
                     Map.entry("peer.output", "limits"),
                     Map.entry("peer.limits", ""),
                     Map.entry("peer.stats", ""),

@@ -1,7 +1,8 @@
 package zabra.peer;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import zabra.consensus.zab.Census;
 import zabra.peer.connection.ConnectionContext;
@@ -14,12 +15,14 @@ import zabra.peer.exchange.SharedState;
 import zabra.peer.exchange.TreeLock;
 import zabra.peer.limits.MemoryBudget;
 import zabra.peer.limits.MemoryKind;
+import zabra.peer.load.Accounting;
 import zabra.peer.output.SharedPieces;
 import zabra.peer.port.Clock;
 import zabra.peer.port.PeerPorts;
 import zabra.peer.replica.Replica;
 import zabra.peer.replica.ServingMode;
 import zabra.peer.stats.ReplicaStats;
+import zabra.peer.tenant.TenantLimits;
 import zabra.tree.DataTree;
 import zabra.tree.acl.Acls;
 import zabra.tree.prepare.PrepareOptions;
@@ -34,6 +37,7 @@ public final class Peer {
     private final Replica replica;
     private final ConnectionThrottle throttle;
     private final ConnectionContext connections;
+    private final List<Lane> lanes = new CopyOnWriteArrayList<>();
 
     /**
      * @param tree as recovered from disk
@@ -57,7 +61,17 @@ public final class Peer {
         ClientLease lease =
                 new ClientLease(
                         ensemble == null ? 0 : ensemble.options().timing().leaseMinMillis());
-        shared = new SharedState(tree, treeLock, watches, acls, budget, pieces, lease);
+        shared =
+                new SharedState(
+                        tree,
+                        treeLock,
+                        watches,
+                        acls,
+                        budget,
+                        pieces,
+                        lease,
+                        Accounting.of(options.memory().budgetBytes(), clock.monotonicMillis()),
+                        new TenantLimits());
         replica =
                 new Replica(
                         shared,
@@ -89,11 +103,24 @@ public final class Peer {
         return newLane(wakeUp, null);
     }
 
-    /** The same, with the executor that {@link Lane} uses for deferred work. */
-    public Lane newLane(Runnable wakeUp, Executor later) {
-        Lane lane = new Lane(connections, wakeUp, later);
+    /** The same, with the timer that {@link Lane} uses for deferred work. */
+    public Lane newLane(Runnable wakeUp, Lane.Timer timer) {
+        Lane lane = new Lane(connections, wakeUp, timer);
         replica.addLane(lane.mailbox());
+        lanes.add(lane);
         return lane;
+    }
+
+    public List<Lane> lanes() {
+        return List.copyOf(lanes);
+    }
+
+    public Accounting accounting() {
+        return shared.accounting();
+    }
+
+    public TenantLimits limits() {
+        return shared.limits();
     }
 
     public DataTree tree() {

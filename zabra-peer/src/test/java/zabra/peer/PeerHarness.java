@@ -54,6 +54,10 @@ public final class PeerHarness {
     long millis = 1_000_000;
     private boolean laneWoken;
 
+    private record Timed(long millis, Runnable task) {}
+
+    private final List<Timed> timers = new ArrayList<>();
+
     PeerHarness() {
         this(PeerOptions.defaults(2000));
     }
@@ -141,7 +145,15 @@ public final class PeerHarness {
                         serverId,
                         ensemble,
                         new PeerPorts(clock, journal, snapshots, new Random(1), events));
-        lane = peer.newLane(() -> laneWoken = true);
+        lane = peer.newLane(() -> laneWoken = true, this::schedule);
+    }
+
+    private void schedule(Runnable task, long delayMillis) {
+        if (delayMillis == 0) {
+            lane.mailbox().execute(task);
+        } else {
+            timers.add(new Timed(millis + delayMillis, task));
+        }
     }
 
     /** Runs the replica and the lane until both are quiet; the disk stays as it is. */
@@ -169,6 +181,9 @@ public final class PeerHarness {
     /** Time passes, and the disk works until nothing more is logged. */
     void pass(long moreMillis) {
         millis += moreMillis;
+        List<Timed> due = timers.stream().filter(each -> each.millis() <= millis).toList();
+        timers.removeAll(due);
+        due.forEach(each -> each.task().run());
         int logged;
         do {
             logged = journal.flushed.size();

@@ -87,6 +87,14 @@ public final class Paths {
         return parent.length() <= 1 ? ROOT + name : parent + ROOT + name;
     }
 
+    /** Whether a path is {@code top} or lies below it. */
+    public static boolean isIn(String path, String top) {
+        return path.startsWith(top)
+                && (top.equals(ROOT)
+                        || path.length() == top.length()
+                        || path.charAt(top.length()) == '/');
+    }
+
     private static int lastSlash(String path) {
         int slash = path.lastIndexOf('/');
         if (slash < 0) {

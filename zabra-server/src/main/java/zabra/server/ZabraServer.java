@@ -31,6 +31,7 @@ import zabra.server.ensemble.EnsembleMember;
 import zabra.server.ensemble.PortRebinder;
 import zabra.server.events.ServerEvents;
 import zabra.server.jmx.ServerBeans;
+import zabra.server.load.AdminZnodes;
 import zabra.server.metrics.LiveServerStatus;
 import zabra.server.ports.AuthProviders;
 import zabra.server.ports.ClientPorts;
@@ -126,6 +127,7 @@ public final class ZabraServer implements AutoCloseable {
         X509AuthProvider x509 = new X509AuthProvider(config.auth().x509SuperUser());
         Acls acls = AuthProviders.acls(config.auth(), x509, disks.tree(), lock, events::meant);
         peer = newPeer(lock, acls, memory);
+        AdminZnodes.install(peer, clock, events, config.monitor().administrators());
         loops = new EventLoops(peer, PeerLimits.lanes(config));
         parts.push(loops::stop);
         if (member != null) {

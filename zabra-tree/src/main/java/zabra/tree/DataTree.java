@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.ToLongFunction;
 import zabra.protocol.Acl;
 import zabra.protocol.EphemeralOwner;
 import zabra.protocol.JuteWriter;
@@ -39,6 +40,7 @@ public final class DataTree {
     private final Map<Long, Integer> sessionsView = Collections.unmodifiableMap(sessions);
     private final Quotas quotas = new CurrentQuotas();
     private TreeState state;
+    private EphemeralListener ephemeralListener = EphemeralListener.NONE;
     private long ttlCreated;
     private long ttlDeleted;
     private long incarnation;
@@ -285,6 +287,18 @@ public final class DataTree {
         return EphemeralOwner.ofTtl(Math.clamp(ttlMillis, 1, EphemeralOwner.TTL_MAX_MILLIS));
     }
 
+    /** Sets the listener. It is not told when the whole state is replaced. */
+    public void reportEphemeralsTo(EphemeralListener listener) {
+        ephemeralListener = listener;
+        state.owners.reportTo(listener);
+    }
+
+    /** The largest subtrees below the root, by that measure. */
+    public List<SubtreeSize> largestSubtrees(int count, ToLongFunction<SubtreeSize> measure) {
+        return new LargestSubtrees(state.store.znodes, measure)
+                .below(state.store.names.rootRef(), count);
+    }
+
     /** The paths of the ephemerals of a session; a copy, in path order. */
     public List<String> ephemerals(long sessionId) {
         return state.owners.ephemerals(sessionId);
@@ -467,6 +481,7 @@ public final class DataTree {
                 fresh,
                 (loadedState, loadedSessions) -> {
                     state = loadedState;
+                    state.owners.reportTo(ephemeralListener);
                     incarnation++;
                     sessions.clear();
                     sessions.putAll(loadedSessions);
@@ -486,6 +501,7 @@ public final class DataTree {
         state.store.names.discard();
         unloaded = false;
         state = other.state;
+        state.owners.reportTo(ephemeralListener);
         incarnation++;
         sessions.clear();
         sessions.putAll(other.sessions);

@@ -22,6 +22,7 @@ final class OwnerIndex {
     private final Set<String> ttlNodes = new HashSet<>();
     private int ephemeralCount;
     private long heapBytes;
+    private EphemeralListener listener = EphemeralListener.NONE;
 
     OwnerIndex(TreeOptions options) {
         this.options = options;
@@ -37,6 +38,7 @@ final class OwnerIndex {
         } else if (owner != 0
                 && ephemerals.computeIfAbsent(owner, _ -> new HashSet<>(2)).add(path)) {
             ephemeralCount++;
+            listener.changed(owner, path, 1);
         }
     }
 
@@ -51,6 +53,7 @@ final class OwnerIndex {
             Set<String> paths = ephemerals.get(owner);
             if (paths != null && paths.remove(path)) {
                 ephemeralCount--;
+                listener.changed(owner, path, -1);
                 if (paths.isEmpty()) {
                     ephemerals.remove(owner);
                 }
@@ -64,6 +67,10 @@ final class OwnerIndex {
 
     long heapBytes() {
         return heapBytes;
+    }
+
+    void reportTo(EphemeralListener next) {
+        listener = next;
     }
 
     int ttlCount() {

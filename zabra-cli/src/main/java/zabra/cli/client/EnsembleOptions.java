@@ -9,6 +9,7 @@ import zabra.client.ConnectString;
 import zabra.client.ZabraClient;
 import zabra.protocol.ErrorCode;
 import zabra.tools.connect.Credential;
+import zabra.tools.load.Servers;
 
 /** The options of a command that works in one long session. */
 public final class EnsembleOptions {
@@ -37,9 +38,7 @@ public final class EnsembleOptions {
 
     /** Opens a session, does the work, and closes the session. */
     public <T> T run(Work<T> work) throws IOException, InterruptedException {
-        if (servers.toString().contains("/")) {
-            throw new IOException("remove the path from --server, and use full paths of znodes");
-        }
+        refuseChroot();
         try (ZabraClient client =
                 tls.settings(auth.properties()).connector().client(servers, TIMEOUT).connect()) {
             for (Credential credential : auth.credentials()) {
@@ -53,6 +52,19 @@ public final class EnsembleOptions {
                                     ? ". Use --auth-file with the owner or the super user"
                                     : ""),
                     e);
+        }
+    }
+
+    /** Prepares a session with each member of the ensemble. */
+    public Servers allServers() throws IOException {
+        refuseChroot();
+        return new Servers(
+                servers.servers(), tls.settings(auth.properties()).connector(), auth.credentials());
+    }
+
+    private void refuseChroot() throws IOException {
+        if (servers.toString().contains("/")) {
+            throw new IOException("remove the path from --server, and use full paths of znodes");
         }
     }
 }

@@ -118,7 +118,7 @@ public final class EventLoops {
             lane[0] =
                     peer.newLane(
                             () -> loop.execute(onWakeUp),
-                            task -> loop.schedule(task, 0, TimeUnit.NANOSECONDS));
+                            (task, millis) -> loop.schedule(task, millis, TimeUnit.MILLISECONDS));
             contexts.put(loop, new LoopContext(loop, lane[0]));
         }
     }

@@ -1,6 +1,7 @@
 package zabra.peer.connection;
 
 import java.util.List;
+import java.util.Locale;
 import zabra.peer.exchange.ClientHandle;
 import zabra.peer.exchange.ClientRequest;
 import zabra.peer.exchange.OpenStep;
@@ -11,6 +12,8 @@ import zabra.peer.limits.Account;
 import zabra.peer.limits.Limit;
 import zabra.peer.limits.MemoryKind;
 import zabra.peer.limits.MemoryLimits;
+import zabra.peer.load.ClientInfo;
+import zabra.peer.load.EndedSessions;
 import zabra.peer.output.Backlog;
 import zabra.peer.output.EventBlock;
 import zabra.peer.output.ReplyFrames;
@@ -75,6 +78,11 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
     private final FrameInput input;
     private final ConnectionOutput output;
     private final LeaseGate gate;
+    private final Admission admission;
+    private final Turn turn;
+
+    /** Whether the accounting knows why the connection ends. */
+    private boolean endNoted;
 
     /** The socket is closed when the backlog is written. */
     private boolean closing;
@@ -103,6 +111,17 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
                         context.limits,
                         () -> scheduler.mailbox().execute(this::resumeSoon));
         this.stats = new ConnectionStats(context.clock.wallMillis(), transport.isSecure());
+        this.admission = new Admission(this, handle, scheduler);
+        this.turn = new Turn(lane);
+    }
+
+    @Override
+    public ClientInfo info() {
+        return ClientInfo.of(sessionId(), remoteAddress(), identities(), context.shared.acls());
+    }
+
+    Admission admission() {
+        return admission;
     }
 
     @Override
@@ -220,6 +239,7 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
 
     /** The socket is closed. */
     public void onClosed() {
+        noteEnd(EndedSessions.Reason.EXPIRED, "its connection ended");
         release();
         login.release();
         lane.memory.budget.of(MemoryKind.CONNECTIONS).add(-charged);
@@ -235,6 +255,8 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
         output.clear();
         flow.releaseClaims();
         scheduler.slow.remove(this);
+        scheduler.closed(this);
+        admission.release();
     }
 
     @Override
@@ -263,7 +285,8 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
             abort();
             return false;
         }
-        return flow.admitRequest(ClientRequest.cost(length, login.heapBytes()));
+        return !admission.mustWait(null)
+                && flow.admitRequest(ClientRequest.cost(length, login.heapBytes()));
     }
 
     @Override
@@ -282,9 +305,26 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
             abort();
             return true;
         }
+        if (!turn.take()) {
+            flow.pause();
+            markDirty();
+            return false;
+        }
         int xid = in.readInt();
         OpCode op = OpCode.of(in.readInt());
         Route route = Route.of(op);
+        if (route.isLimited() && login.isEnough()) {
+            Admission.Verdict verdict = admission.check(xid, op);
+            if (verdict == Admission.Verdict.ANSWERED) {
+                countReceived(op, xid);
+                countSent(0);
+                flow.releaseClaims();
+                return true;
+            }
+            if (verdict == Admission.Verdict.WAIT || state == State.CLOSED) {
+                return false;
+            }
+        }
         if (needsNoReservation(op, route, length)) {
             request(xid, op, route, in, 0);
             return true;
@@ -337,9 +377,7 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
     }
 
     private void request(int xid, OpCode op, Route route, JuteReader in, long replyBytes) {
-        stats.onReceived();
-        stats.onRequest(op, xid);
-        lane.stats.countOperation(op);
+        countReceived(op, xid);
         if (route != Route.AUTH && route != Route.SASL && !login.isEnough()) {
             context.events.loginMissing(remoteAddress(), context.limits.requiredSchemes());
             reply(xid, 0, ErrorCode.SESSIONCLOSEDREQUIRESASLAUTH);
@@ -350,10 +388,10 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
             case PING -> ping();
             case AUTH -> answered(login.auth(xid, in));
             case SASL -> answered(login.sasl(xid, in));
-            case ORDERED -> order(xid, op, in, replyBytes);
-            case READ -> {
-                if (flow.inFlight() > 0) {
+            case ORDERED, READ -> {
+                if (route == Route.ORDERED || flow.inFlight() > 0) {
                     order(xid, op, in, replyBytes);
+                    admission.account(replyBytes >= ReplySizes.TOO_LARGE ? 0 : replyBytes);
                 } else {
                     read(xid, op, in, replyBytes);
                 }
@@ -374,7 +412,7 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
      * clients use the zxid of any reply as the last one that they have seen, and restore their
      * watches from there.
      */
-    private void ping() {
+    void ping() {
         lane.lockForRead();
         if (state != State.CLOSED) {
             reply(RequestHeader.PING_XID, context.replica.lastZxid(), ErrorCode.OK);
@@ -395,6 +433,9 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
         }
         charged = transport.isSecure() ? SECURE_BYTES : PLAIN_BYTES;
         connections.add(charged);
+        if (request.sessionId() == 0) {
+            handle.limits().setNewSession(context.shared.limits().current());
+        }
         returning = request.sessionId() != 0 && !login.isEnough() ? request : null;
         open(request, returning == null ? OpenStep.WHOLE : OpenStep.BEFORE_LOGIN);
     }
@@ -424,9 +465,12 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
             closeAfterFlush();
             return;
         }
-        lane.stats.countLocalRead(lane.out.position() - before + pieces.length());
+        int length = lane.out.position() - before + pieces.length();
+        lane.stats.countLocalRead(length);
+        admission.account(length);
         countSent(0);
         if (pieces.length() > 0 || lane.out.position() > outputMax) {
+            admission.timeRead();
             flushOut();
             output.add(pieces.take());
             markDirty();
@@ -473,6 +517,11 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
         }
     }
 
+    void endSuspension() {
+        flow.endSuspension();
+        resumeSoon();
+    }
+
     private void resumeSoon() {
         if (!resumable && state != State.CLOSED) {
             resumable = true;
@@ -483,6 +532,12 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
     private void reply(int xid, long zxid, ErrorCode error) {
         ReplyFrames.writeReply(lane.out, xid, zxid, error);
         countSent(0);
+    }
+
+    private void countReceived(OpCode op, int xid) {
+        stats.onReceived();
+        stats.onRequest(op, xid);
+        lane.stats.countOperation(op);
     }
 
     private void countSent(long latencyMillis) {
@@ -522,11 +577,34 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
         scheduler.flush();
     }
 
-    /** An operator ends the session, as if the client had asked for that. */
+    /** An operator ends the session. */
     public void closeSession() {
+        expire(EndedSessions.Reason.OPERATOR, "an operator expired it");
+        scheduler.flush();
+    }
+
+    /** An operator ends the connection. The client may return with its session. */
+    public void closeConnection() {
+        noteEnd(EndedSessions.Reason.EXPIRED, "an operator disconnected it");
+        abort();
+    }
+
+    /** Ends the session. The client gets no reply to that, because it has not asked. */
+    void expire(EndedSessions.Reason reason, String detail) {
         if (state == State.OPEN && returning == null) {
+            noteEnd(reason, detail);
             order(0, OpCode.CLOSE_SESSION, new JuteReader(new byte[0]), 0);
-            scheduler.flush();
+            closeAfterFlush();
+        }
+    }
+
+    private void noteEnd(EndedSessions.Reason reason, String detail) {
+        if (!endNoted && sessionId() != 0 && stats.lastOperation() != OpCode.CLOSE_SESSION) {
+            endNoted = true;
+            context.shared
+                    .accounting()
+                    .ended()
+                    .note(context.clock.wallMillis(), info(), reason, detail);
         }
     }
 
@@ -584,6 +662,9 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
     @Override
     public void disconnect(Limit limit) {
         context.events.limitReached(limit, remoteAddress());
+        noteEnd(
+                EndedSessions.Reason.EXPIRED,
+                "the server disconnected it at the limit " + limit.name().toLowerCase(Locale.ROOT));
         release();
         transport.abort();
     }
@@ -608,6 +689,7 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
     @Override
     public void completed(int requestBytes) {
         context.releaseLarge(requestBytes);
+        handle.limits().completed();
         if (flow.completed(requestBytes)) {
             resumeSoon();
         }
@@ -643,6 +725,9 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
                 case REPLY, EVENT -> {}
                 case OPENED -> {
                     state = State.OPEN;
+                    if (sessionId() != 0) {
+                        scheduler.opened(this);
+                    }
                     flow.setOpening(false);
                     resumeSoon();
                 }
@@ -664,6 +749,7 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
         if (kind == OutputBatch.Kind.EVENT) {
             frames = ((EventBlock.Selection) rest.getFirst()).events();
             lane.stats.countEventBytes((int) bytes);
+            admission.accountEvents((int) bytes);
         }
         for (int i = 0; i < frames; i++) {
             lane.stats.countSent(kind == OutputBatch.Kind.REPLY ? (int) bytes : -1);

@@ -1,5 +1,6 @@
 package zabra.peer.connection;
 
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import zabra.peer.exchange.ClientHandle;
@@ -10,11 +11,17 @@ import zabra.peer.exchange.SharedState;
 import zabra.peer.limits.AdmissionLimits;
 import zabra.peer.limits.RequestLimits;
 import zabra.peer.limits.SharedLimit;
+import zabra.peer.port.AdminRequests;
 import zabra.peer.port.Clock;
 import zabra.peer.port.PeerEvents;
 import zabra.peer.port.PeerPorts;
 import zabra.peer.read.ReadExecutor;
+import zabra.protocol.Acl;
 import zabra.protocol.ConnectRequest;
+import zabra.protocol.Id;
+import zabra.protocol.Paths;
+import zabra.tree.ZnodeView;
+import zabra.tree.acl.Acls;
 
 /**
  * What the connections of all lanes share, and the admission of their sessions and large requests.
@@ -31,6 +38,9 @@ public final class ConnectionContext {
     final SharedLimit outstandingBytes = new SharedLimit(RequestLimits.OUTSTANDING_BYTES_MAX);
     private final Predicate<ConnectRequest> throttle;
     private volatile AdmissionLimits admission;
+    private final Acls enforced;
+    private volatile AdminRequests admin = AdminRequests.NONE;
+    private volatile List<Acl> administrators = List.of();
     private final AtomicLong largeBytes = new AtomicLong();
     private final AtomicLong returned = new AtomicLong();
 
@@ -53,6 +63,24 @@ public final class ConnectionContext {
         this.outstanding = new SharedLimit(limits.outstandingMax());
         this.admission = admission;
         this.throttle = throttle;
+        this.enforced = shared.acls().enforced();
+    }
+
+    /** Sets who answers administrators, and who is one whatever the root's ACL says. */
+    public void administer(AdminRequests handler, List<Id> named) {
+        admin = handler;
+        administrators = named.stream().map(id -> new Acl(Acl.ALL, id)).toList();
+    }
+
+    AdminRequests admin() {
+        return admin;
+    }
+
+    /** The caller holds the tree lock. */
+    boolean isAdministrator(List<Id> identities, ZnodeView view) {
+        return (!administrators.isEmpty() && enforced.allows(administrators, Acl.ADMIN, identities))
+                || (shared.tree().find(Paths.ROOT, view)
+                        && enforced.allowsAllByName(view.acl(), identities));
     }
 
     /** The current admission limits. */

@@ -7,9 +7,9 @@ import zabra.peer.port.Transport;
 
 /**
  * Decides when the socket of a connection is read. It is not read while its session is being
- * opened, while it has too many requests in flight, while it waits for memory, or while it has too
- * much output that is unread or still to come. Lane thread only, except for the two questions of
- * operators.
+ * opened, while it has too many requests in flight, while it waits for memory or a limit, or while
+ * it has too much output that is unread or still to come. Lane thread only, except for the two
+ * questions of operators.
  */
 public final class FlowControl {
 
@@ -26,6 +26,8 @@ public final class FlowControl {
     private final RequestLimits options;
     private boolean opening;
     private boolean paused;
+    private boolean suspended;
+    private boolean awaitsReplies;
     private boolean finishing;
     private int inFlight;
     private long bytesInFlight;
@@ -76,6 +78,22 @@ public final class FlowControl {
         if (now) {
             pause();
         }
+    }
+
+    /** Pauses until {@link #endSuspension}. */
+    void suspend() {
+        suspended = true;
+        pause();
+    }
+
+    void endSuspension() {
+        suspended = false;
+    }
+
+    /** Pauses until no request is in flight. */
+    void awaitReplies() {
+        awaitsReplies = true;
+        pause();
     }
 
     /** The connection must end as soon as no request is in flight. */
@@ -197,10 +215,12 @@ public final class FlowControl {
             return false;
         }
         paused = false;
+        awaitsReplies = false;
         return true;
     }
 
-    private void pause() {
+    /** Without another reason, the pause ends in the lane's next pass. */
+    void pause() {
         paused = true;
         transport.setReading(false);
     }
@@ -208,6 +228,8 @@ public final class FlowControl {
     private boolean isOverLimit() {
         int outputMax = memory.outputBytesMax();
         return opening
+                || suspended
+                || (awaitsReplies && inFlight > 0)
                 || isWaiting()
                 || inFlight >= options.outstandingPerConnectionMax()
                 || (inFlight > 0 && lane.isOverLimit())

@@ -16,14 +16,14 @@ final class FrameInput {
         /** Whether the remaining bytes are still needed. */
         boolean isOpen();
 
-        /** A frame of this length has begun. Returns false if it has to wait for memory. */
+        /** A frame of this length has begun. Returns false if it has to wait. */
         boolean admit(int length);
 
         /**
          * One complete frame. The reader stands at its first byte, and is only valid during the
          * call.
          *
-         * @return false if it has to wait for memory, and must be passed on again
+         * @return false if it has to wait, and must be passed on again
          */
         boolean frame(JuteReader in, int length);
 
@@ -89,14 +89,15 @@ final class FrameInput {
 
     /** Continues with the bytes that were kept; otherwise like {@link #take}. */
     boolean takeKept() {
-        int end = kept.length();
+        int start = kept.start();
+        int end = start + kept.length();
         byte[] bytes = kept.take();
-        int consumed = process(bytes, 0, end);
+        int consumed = process(bytes, start, end);
         if (owner.isOpen()) {
             kept.keepRest(bytes, consumed, end);
             charge();
         }
-        return consumed > 0;
+        return consumed > start;
     }
 
     void clear() {

@@ -11,6 +11,7 @@ final class InputBuffer {
     private static final byte[] NOTHING = new byte[0];
 
     private byte[] bytes = NOTHING;
+    private int start;
     private int length;
 
     boolean isEmpty() {
@@ -19,6 +20,11 @@ final class InputBuffer {
 
     int length() {
         return length;
+    }
+
+    /** Where the bytes begin in the array from {@link #take}. */
+    int start() {
+        return start;
     }
 
     /** The memory that it takes. */
@@ -36,10 +42,15 @@ final class InputBuffer {
             return;
         }
         int needed = Math.addExact(length, count);
-        if (bytes.length < needed) {
-            bytes = Arrays.copyOf(bytes, Math.max(needed, Math.min(bytes.length * 2, expected)));
+        if (bytes.length - start < needed) {
+            bytes =
+                    Arrays.copyOfRange(
+                            bytes,
+                            start,
+                            start + Math.max(needed, Math.min(bytes.length * 2, expected)));
+            start = 0;
         }
-        System.arraycopy(source, offset, bytes, length, count);
+        System.arraycopy(source, offset, bytes, start + length, count);
         length = needed;
     }
 
@@ -53,7 +64,10 @@ final class InputBuffer {
     /** Keeps the bytes of the array from {@link #take} that were not used. */
     void keepRest(byte[] taken, int from, int to) {
         if (from < to) {
-            bytes = from == 0 ? taken : Arrays.copyOfRange(taken, from, to);
+            // A connection that takes short turns must not copy its input in each of them.
+            boolean keeps = from == 0 || to - from > taken.length / 2;
+            bytes = keeps ? taken : Arrays.copyOfRange(taken, from, to);
+            start = keeps ? from : 0;
             length = to - from;
         }
     }
@@ -61,5 +75,6 @@ final class InputBuffer {
     void clear() {
         bytes = NOTHING;
         length = 0;
+        start = 0;
     }
 }

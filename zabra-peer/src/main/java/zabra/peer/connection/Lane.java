@@ -3,15 +3,20 @@ package zabra.peer.connection;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Executor;
 import zabra.peer.exchange.Mailbox;
 import zabra.peer.limits.MemoryKind;
 import zabra.peer.stats.LaneStats;
+import zabra.tree.session.LongMap;
 
 /** One event loop as the peer sees it. It decides when each of its connections reads and writes. */
 public final class Lane {
 
-    private final Executor later;
+    /** Runs tasks on the lane's thread, after it has looked at its sockets. */
+    public interface Timer {
+        void schedule(Runnable task, long delayMillis);
+    }
+
+    private final Timer timer;
     private final Mailbox mailbox;
     final ConnectionContext context;
     final LaneState state;
@@ -22,19 +27,22 @@ public final class Lane {
     private final ArrayDeque<ClientConnection> deferred = new ArrayDeque<>();
     private boolean continuesLater;
 
+    /** The connections that have a session, by its id. */
+    private final LongMap<ClientConnection> sessions = new LongMap<>();
+
     /**
      * @param wakeUp makes the lane's thread call {@link #onWakeUp} soon; called by any thread
-     * @param later runs a task on the lane's thread after it has looked at its sockets; null to use
-     *     {@code wakeUp}
+     * @param timer null to run tasks at the next wake-up, without their delays
      */
-    public Lane(ConnectionContext context, Runnable wakeUp, Executor later) {
+    public Lane(ConnectionContext context, Runnable wakeUp, Timer timer) {
         this.context = context;
         LaneMemory memory = new LaneMemory(context.shared.budget(), context.shared.pieces());
         this.slow = new SlowClients(memory);
         this.mailbox =
                 new Mailbox(wakeUp, memory.events, memory.budget.of(MemoryKind.EVENTS), slow);
         this.state = new LaneState(context, memory, mailbox);
-        this.later = later == null ? mailbox::execute : later;
+        this.timer = timer == null ? (task, _) -> mailbox.execute(task) : timer;
+        context.shared.limits().onChange(() -> mailbox.execute(this::refreshLimits));
     }
 
     public Mailbox mailbox() {
@@ -75,6 +83,44 @@ public final class Lane {
         return state.unflushedBytes >= LaneState.UNFLUSHED_BYTES_MAX;
     }
 
+    /** The connection of a session; null if it is not on this lane. Lane thread. */
+    public ClientConnection connectionOf(long sessionId) {
+        return sessions.get(sessionId);
+    }
+
+    void opened(ClientConnection connection) {
+        sessions.put(connection.sessionId(), connection);
+    }
+
+    void closed(ClientConnection connection) {
+        if (sessions.get(connection.sessionId()) == connection) {
+            sessions.remove(connection.sessionId());
+        }
+    }
+
+    /** Idle connections count for new limits, too. */
+    private void refreshLimits() {
+        List<ClientConnection> all = new ArrayList<>();
+        sessions.forEach(all::add);
+        for (ClientConnection connection : all) {
+            try {
+                connection.admission().refresh();
+            } finally {
+                state.unlock();
+            }
+        }
+    }
+
+    void resumeAfter(ClientConnection connection, long millis) {
+        timer.schedule(
+                () -> {
+                    state.readClock();
+                    connection.endSuspension();
+                    flush();
+                },
+                millis);
+    }
+
     void markDirty(ClientConnection connection) {
         dirty.add(connection);
     }
@@ -97,13 +143,14 @@ public final class Lane {
             }
         }
         flushDirty();
+        state.pass++;
         state.memory.publish();
         if (deferred.isEmpty()) {
             state.passBytes = 0;
             state.encodedEvents.clearAndShrink(LaneState.OUT_BYTES_MAX / 4);
         } else if (!continuesLater) {
             continuesLater = true;
-            later.execute(this::continueDeferred);
+            timer.schedule(this::continueDeferred, 0);
         }
         handOver();
     }

@@ -3,6 +3,8 @@ package zabra.peer.connection;
 import zabra.peer.exchange.Mailbox;
 import zabra.peer.exchange.TreeLock;
 import zabra.peer.limits.SharedLimit;
+import zabra.peer.load.LoadSampler;
+import zabra.peer.load.RequestClass;
 import zabra.peer.port.Clock;
 import zabra.peer.read.ChildListCache;
 import zabra.peer.read.ReadBuffers;
@@ -36,6 +38,8 @@ final class LaneState {
     private final TreeLock treeLock;
     final JuteWriter out = new JuteWriter(64 << 10);
     final JuteReader in = new JuteReader();
+    final RequestClass request = new RequestClass(in);
+    final LoadSampler sampler;
     private final ChildListCache names = new ChildListCache();
     final LaneStats stats = new LaneStats();
     final ReadBuffers scratch;
@@ -45,6 +49,13 @@ final class LaneState {
     private final SharedLimit.Part requestBytes;
     int unflushedBytes;
     long passBytes;
+
+    // See Turn.
+    int pass;
+    int lastTurnId;
+    int modestTurnId;
+    long protectedUntilMillis = Long.MIN_VALUE;
+
     private int outstanding;
     private long readStamp;
     private boolean locked;
@@ -59,11 +70,13 @@ final class LaneState {
         this.requestBytes = context.outstandingBytes.new Part();
         this.memory = memory;
         this.mailbox = mailbox;
+        this.sampler = new LoadSampler(context.shared.accounting(), clock.monotonicMillis());
         this.scratch = new ReadBuffers(names, stats.namespaceReads(), memory.pieces);
     }
 
     void readClock() {
         nowMillis = clock.monotonicMillis();
+        sampler.at(nowMillis);
     }
 
     /** Takes the read side of the tree lock, once per batch, and then empties the mailbox. */
@@ -120,6 +133,7 @@ final class LaneState {
     void endBatch() {
         unlock();
         stats.publish();
+        request.shrink();
         in.wrap(NOTHING, 0, 0);
         scratch.preview.wrap(NOTHING, 0, 0);
     }

@@ -2,8 +2,11 @@ package zabra.peer.exchange;
 
 import java.util.List;
 import zabra.peer.limits.Limit;
+import zabra.peer.load.ClientInfo;
 import zabra.peer.output.Backlog;
 import zabra.peer.output.EventBlock;
+import zabra.peer.tenant.ClientLimits;
+import zabra.peer.tenant.Resource;
 import zabra.protocol.Id;
 import zabra.tree.session.SessionTracker;
 import zabra.tree.watch.EventType;
@@ -36,10 +39,14 @@ public final class ClientHandle implements Watcher {
 
         /** The client's address and port. Any thread. */
         String remoteAddress();
+
+        /** Any thread. */
+        ClientInfo info();
     }
 
     final Connection connection;
     private final Mailbox mailbox;
+    private final ClientLimits limits = new ClientLimits();
 
     /** The last section of this connection in the lane's batch, if it has events. */
     EventBlock.Selection openEvents;
@@ -63,6 +70,19 @@ public final class ClientHandle implements Watcher {
 
     public String remoteAddress() {
         return connection.remoteAddress();
+    }
+
+    public ClientInfo info() {
+        return connection.info();
+    }
+
+    public ClientLimits limits() {
+        return limits;
+    }
+
+    @Override
+    public void watchCounted(String path, int change) {
+        limits.count(Resource.WATCHES, path, change);
     }
 
     /** 0 before the session is open. */

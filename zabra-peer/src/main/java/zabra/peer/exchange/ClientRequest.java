@@ -53,6 +53,7 @@ public final class ClientRequest implements ReplicaMessage, WriteRequest {
     private long zxid = UNKNOWN;
 
     private boolean reached;
+    private int queuedMillis;
 
     /**
      * @param body the bytes after the header
@@ -142,6 +143,15 @@ public final class ClientRequest implements ReplicaMessage, WriteRequest {
 
     public long receivedMicros() {
         return receivedMicros;
+    }
+
+    /** The replica begins to process it. */
+    public void setProcessed(long nowMicros) {
+        queuedMillis = (int) ((nowMicros - receivedMicros) / 1000);
+    }
+
+    public int queuedMillis() {
+        return queuedMillis;
     }
 
     public int reservedBytes() {

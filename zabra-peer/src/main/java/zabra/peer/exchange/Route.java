@@ -54,4 +54,9 @@ public enum Route {
             case null -> UNKNOWN;
         };
     }
+
+    /** Whether the limits of tenants see such requests. */
+    public boolean isLimited() {
+        return this == READ || this == ORDERED || this == PING;
+    }
 }

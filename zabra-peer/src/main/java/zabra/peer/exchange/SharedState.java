@@ -1,7 +1,9 @@
 package zabra.peer.exchange;
 
 import zabra.peer.limits.MemoryBudget;
+import zabra.peer.load.Accounting;
 import zabra.peer.output.SharedPieces;
+import zabra.peer.tenant.TenantLimits;
 import zabra.tree.DataTree;
 import zabra.tree.acl.Acls;
 import zabra.tree.watch.Watches;
@@ -17,4 +19,6 @@ public record SharedState(
         Acls acls,
         MemoryBudget budget,
         SharedPieces pieces,
-        ClientLease lease) {}
+        ClientLease lease,
+        Accounting accounting,
+        TenantLimits limits) {}

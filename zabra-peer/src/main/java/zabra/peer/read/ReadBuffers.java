@@ -8,7 +8,7 @@ import zabra.tree.ZnodeView;
 
 /** The private buffers of a thread that answers reads. */
 public final class ReadBuffers {
-    final ZnodeView view = new ZnodeView();
+    public final ZnodeView view = new ZnodeView();
 
     /** Null if lists are requested too rarely to keep them. */
     final ChildListCache names;

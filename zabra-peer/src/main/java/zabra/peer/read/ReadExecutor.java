@@ -175,19 +175,30 @@ public final class ReadExecutor {
         return room;
     }
 
-    /**
-     * Sets a standard watch on the data or the children. Returns false if there is no room for it.
-     */
-    private boolean watch(ClientHandle watcher, String path, boolean children) {
-        if (!hasRoom(watcher, Watches.heapBytes(path), Limit.WATCHES)) {
-            return false;
-        }
-        if (children) {
+    /** Sets a standard watch on the data or the children, unless a limit refuses it. */
+    private ErrorCode watch(ClientHandle watcher, String path, boolean children) {
+        ErrorCode error = admitWatch(watcher, path, !children, children);
+        if (error == ErrorCode.OK && children) {
             watches.addChild(path, watcher, WatchMode.STANDARD);
-        } else {
+        } else if (error == ErrorCode.OK) {
             watches.addData(path, watcher, WatchMode.STANDARD);
         }
-        return true;
+        return error;
+    }
+
+    private ErrorCode admitWatch(
+            ClientHandle watcher, String path, boolean data, boolean children) {
+        if (!watcher.limits().isEmpty()) {
+            int more =
+                    (data && !watches.has(path, watcher, false) ? 1 : 0)
+                            + (children && !watches.has(path, watcher, true) ? 1 : 0);
+            if (more > 0 && watcher.limits().refusesWatch(path, more)) {
+                return ErrorCode.QUOTAEXCEEDED;
+            }
+        }
+        return hasRoom(watcher, Watches.heapBytes(path), Limit.WATCHES)
+                ? ErrorCode.OK
+                : ErrorCode.SYSTEMERROR;
     }
 
     private ErrorCode body(
@@ -235,8 +246,12 @@ public final class ReadExecutor {
         if (!acls.allows(view.acl(), Acl.READ, identities)) {
             return ErrorCode.NOAUTH;
         }
-        if (watch && watcher != null && !watch(watcher, string(in, offset, length), false)) {
-            return ErrorCode.SYSTEMERROR;
+        ErrorCode error =
+                watch && watcher != null
+                        ? watch(watcher, string(in, offset, length), false)
+                        : ErrorCode.OK;
+        if (error != ErrorCode.OK) {
+            return error;
         }
         writeData(view, scratch.pieces, out);
         return ErrorCode.OK;
@@ -271,8 +286,9 @@ public final class ReadExecutor {
             return ErrorCode.NOAUTH;
         }
         // Also if the znode does not exist: the watch waits for its creation.
-        if (watch && !watch(watcher, string(in, offset, length), false)) {
-            return ErrorCode.SYSTEMERROR;
+        ErrorCode error = watch ? watch(watcher, string(in, offset, length), false) : ErrorCode.OK;
+        if (error != ErrorCode.OK) {
+            return error;
         }
         if (!found) {
             return ErrorCode.NONODE;
@@ -299,8 +315,12 @@ public final class ReadExecutor {
         if (!acls.allows(view.acl(), Acl.READ, identities)) {
             return ErrorCode.NOAUTH;
         }
-        if (watch && watcher != null && !watch(watcher, string(in, offset, length), true)) {
-            return ErrorCode.SYSTEMERROR;
+        ErrorCode error =
+                watch && watcher != null
+                        ? watch(watcher, string(in, offset, length), true)
+                        : ErrorCode.OK;
+        if (error != ErrorCode.OK) {
+            return error;
         }
         if (scratch.names != null && ReplySizes.ofChildren(view) <= ChildListCache.BYTES_MAX) {
             scratch.names.write(tree, view, in.array(), offset, length, out);
@@ -366,8 +386,9 @@ public final class ReadExecutor {
                     default -> throw new MarshallingException("unknown watch mode");
                 };
         if (path != null) {
-            if (!hasRoom(watcher, Watches.heapBytes(path), Limit.WATCHES)) {
-                return ErrorCode.SYSTEMERROR;
+            ErrorCode error = admitWatch(watcher, path, true, mode == WatchMode.PERSISTENT);
+            if (error != ErrorCode.OK) {
+                return error;
             }
             watches.addPersistent(path, watcher, mode);
         }

@@ -25,6 +25,7 @@ import zabra.peer.read.ReadExecutor;
 import zabra.peer.read.ReplySizes;
 import zabra.peer.stats.DigestHistory;
 import zabra.peer.stats.ReplicaStats;
+import zabra.peer.tenant.TenantLimits;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.JuteReader;
 import zabra.protocol.JuteWriter;
@@ -69,6 +70,8 @@ final class Applier {
     private final ReplicaMemory memory;
     private final Account replyBytes;
     private final Auditor audit;
+    private final SlowRequests slow;
+    private final TenantLimits limits;
     private final DigestHistory digests = new DigestHistory();
     private final ArrayDeque<Proposal> logged = new ArrayDeque<>(4096);
     private final AppendTimes appendTimes = new AppendTimes();
@@ -106,6 +109,9 @@ final class Applier {
         this.memory = memory;
         this.replyBytes = memory.budget().of(MemoryKind.REPLIES);
         this.audit = new Auditor(events.auditTrail());
+        this.slow = new SlowRequests(shared.accounting().slow());
+        this.limits = shared.limits();
+        limits.reload(tree, clock.monotonicMillis());
         this.deliverable = tree.lastZxid();
         this.lastZxid = tree.lastZxid();
     }
@@ -122,6 +128,10 @@ final class Applier {
     /** The last applied transaction. Any thread. */
     long lastZxid() {
         return lastZxid;
+    }
+
+    SlowRequests slowRequests() {
+        return slow;
     }
 
     DigestHistory digests() {
@@ -146,6 +156,7 @@ final class Applier {
     /** All transactions up to {@code zxid} are committed. */
     void deliver(long zxid) {
         deliverable = zxid;
+        slow.committed(zxid);
     }
 
     /** The last transaction of the log, applied or not. */
@@ -175,6 +186,7 @@ final class Applier {
     /** Replaces the tree by another one. The transactions in the log do not continue it. */
     void replace(DataTree other) {
         treeLock.write(() -> tree.become(other));
+        limits.reload(tree, clock.monotonicMillis());
         logged.forEach(memory::remove);
         logged.clear();
         appendTimes.clear();
@@ -185,6 +197,7 @@ final class Applier {
     /** See {@link DataTree#unload}. */
     void unload() {
         treeLock.write(tree::unload);
+        limits.reload(tree, clock.monotonicMillis());
     }
 
     /** Puts the membership in force into the tree. */
@@ -236,6 +249,7 @@ final class Applier {
     /** Whether the leader that should answer the pending syncs is gone. */
     void setLeaderGone(boolean gone) {
         leaderGone = gone;
+        slow.setLeaderGone(gone);
     }
 
     /**
@@ -261,6 +275,9 @@ final class Applier {
                     }
                 }
                 lastZxid = tree.lastZxid();
+                if (!tree.isUnloaded()) {
+                    limits.update(tree, now);
+                }
                 // Before the lock is released: see TreeLock.
                 lanes.forEach(Mailbox::post);
             } finally {
@@ -358,8 +375,8 @@ final class Applier {
         Proposal next = logged.pollFirst();
         memory.remove(next);
         next.forgetDecoded();
-        stats.applied(
-                nowMicros - appendTimes.take(next.zxid()), (wallMillis - txn.timeMillis()) * 1000);
+        long appendedMicros = appendTimes.take(next.zxid());
+        stats.applied(nowMicros - appendedMicros, (wallMillis - txn.timeMillis()) * 1000);
         audit.applying(txn, tree);
         tree.apply(txn, watches, asked == null ? null : replies.stats());
         if (txn.zxid() > comparableAfter) {
@@ -374,10 +391,12 @@ final class Applier {
         if (asked != null) {
             asked.connection().setUsedElsewhere(false);
             answer(asked, txn.txn());
+            slow.answered(asked, txn, appendedMicros, nowMicros, wallMillis);
         } else if (txn.cxid() != 0) {
             sessions.usedElsewhere(txn.sessionId());
         }
         if (txn.txn() instanceof Txn.CloseSession) {
+            sessions.recordEnd(txn.timeMillis(), txn.sessionId(), txn.cxid() != 0);
             sessions.closed(txn.sessionId(), asked == null);
         }
     }
@@ -430,6 +449,9 @@ final class Applier {
         }
         complete(request, OutputBatch.Kind.REPLY);
         stats.answered(request.op(), false, nowMicros - request.receivedMicros());
+        if (refusal == null) {
+            slow.answered(request, null, 0, nowMicros, wallMillis);
+        }
     }
 
     /**

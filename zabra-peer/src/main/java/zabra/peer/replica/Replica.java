@@ -18,6 +18,7 @@ import zabra.peer.exchange.ReplicaInbox;
 import zabra.peer.exchange.ReplicaMessage;
 import zabra.peer.exchange.SharedState;
 import zabra.peer.exchange.TreeLock;
+import zabra.peer.load.Accounting;
 import zabra.peer.port.Clock;
 import zabra.peer.port.Journal;
 import zabra.peer.port.PeerEvents;
@@ -72,6 +73,7 @@ public final class Replica implements ReplicaInbox {
     private final ReplicaStats stats;
     private final RequestProcessor requests;
     private final ReplicaMemory memory;
+    private final Accounting accounting;
 
     /** Null for a single server. */
     private final ZabAdapter member;
@@ -113,13 +115,14 @@ public final class Replica implements ReplicaInbox {
         tree = shared.tree();
         treeLock = shared.treeLock();
         watches = shared.watches();
+        accounting = shared.accounting();
         journal = ports.journal();
         clock = ports.clock();
         events = ports.events();
         boolean alone = ensemble == null;
         MemberOptions clients = alone ? MemberOptions.DEFAULT : ensemble.clients();
         snapshots = new SnapshotSchedule(ports.snapshots(), options, ports.random());
-        sessions = new Sessions(tree, ports, clients, options.tickMillis(), serverId);
+        sessions = new Sessions(shared, ports, clients, options.tickMillis(), serverId);
         reaper = new ContainerReaper(tree, options.containers(), clock.monotonicMillis());
         Preparer preparer =
                 new Preparer(
@@ -345,6 +348,7 @@ public final class Replica implements ReplicaInbox {
             events.tick(member == null ? Census.NONE : member.zab().census());
         }
         nowMicros = clock.monotonicMicros();
+        applier.slowRequests().time(nowMicros);
         requests.time(nowMillis, nowMicros);
         if (member != null) {
             member.time(nowMillis);
@@ -362,6 +366,7 @@ public final class Replica implements ReplicaInbox {
         }
         boolean primary = requests.isPrimary();
         if (tick) {
+            accounting.expire(nowMillis);
             sessions.expireLocal(nowMillis);
             if (primary) {
                 sessions.expire(nowMillis);
@@ -411,7 +416,10 @@ public final class Replica implements ReplicaInbox {
     private void handle(ReplicaMessage message) {
         switch (message) {
             case ClientRequest request -> requests.request(request);
-            case ReplicaMessage.Durable(long zxid) -> consensus.durable(zxid);
+            case ReplicaMessage.Durable(long zxid) -> {
+                applier.slowRequests().durable(zxid);
+                consensus.durable(zxid);
+            }
             case ReplicaMessage.OpenSession open -> requests.open(open);
             case ReplicaMessage.Disconnected(ClientHandle connection) -> onDisconnected(connection);
             case ReplicaMessage.Task(Runnable action) -> action.run();
@@ -444,6 +452,17 @@ public final class Replica implements ReplicaInbox {
      */
     public void changeMembers(String joining, String leaving, long version) {
         requests.changeMembers(joining, leaving, version);
+    }
+
+    /**
+     * Expires a session now. Returns false if this server does not lead, or has no such session.
+     */
+    public boolean expireSession(long sessionId) {
+        boolean known = requests.isPrimary() && tree.sessions().containsKey(sessionId);
+        if (known) {
+            requests.closeSession(sessionId);
+        }
+        return known;
     }
 
     /** What is measured. */

@@ -260,13 +260,14 @@ final class RequestProcessor {
 
     private void process(ClientRequest request) {
         Route route = Route.of(request.op());
+        request.setProcessed(nowMicros);
         stats.waited(nowMicros - request.receivedMicros());
         if (mode == ServingMode.IDLE
                 || mode == ServingMode.LEAVING
                 || request.connection().isAborted()) {
             applier.add(request.refused(ErrorCode.SESSIONMOVED));
         } else if (request.op() == OpCode.CLOSE_SESSION && sessions.isLocal(request.sessionId())) {
-            sessions.closedLocal(request.sessionId());
+            sessions.closedLocal(request.sessionId(), request.xid() != 0);
             applier.add(request.refused(ErrorCode.OK));
         } else if (mode == ServingMode.READ_ONLY && route != Route.READ && route != Route.UNKNOWN) {
             applier.add(request.refused(ErrorCode.NOTREADONLY));

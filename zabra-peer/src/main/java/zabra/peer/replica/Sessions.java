@@ -8,9 +8,12 @@ import zabra.peer.exchange.ClientHandle;
 import zabra.peer.exchange.OpenStep;
 import zabra.peer.exchange.OutputBatch;
 import zabra.peer.exchange.ReplicaMessage;
+import zabra.peer.exchange.SharedState;
+import zabra.peer.load.EndedSessions;
 import zabra.peer.port.Clock;
 import zabra.peer.port.PeerEvents;
 import zabra.peer.port.PeerPorts;
+import zabra.peer.tenant.Resource;
 import zabra.protocol.ConnectResponse;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.JuteReader;
@@ -47,6 +50,7 @@ public final class Sessions implements SessionCheck {
     private final SessionIds ids;
     private final Clock clock;
     private final PeerEvents events;
+    private final EndedSessions ended;
 
     private final PendingSessions pending = new PendingSessions();
 
@@ -73,8 +77,15 @@ public final class Sessions implements SessionCheck {
 
     private final MemberOptions options;
 
-    Sessions(DataTree tree, PeerPorts ports, MemberOptions options, int tickMillis, int serverId) {
-        this.tree = tree;
+    Sessions(
+            SharedState shared,
+            PeerPorts ports,
+            MemberOptions options,
+            int tickMillis,
+            int serverId) {
+        this.tree = shared.tree();
+        this.ended = shared.accounting().ended();
+        tree.reportEphemeralsTo(this::countEphemeral);
         this.options = options;
         this.clock = ports.clock();
         this.events = ports.events();
@@ -304,8 +315,9 @@ public final class Sessions implements SessionCheck {
         return timeoutMillis;
     }
 
-    /** The client has closed its local session. */
-    void closedLocal(long sessionId) {
+    /** A local session has ended. */
+    void closedLocal(long sessionId, boolean byClient) {
+        recordEnd(clock.wallMillis(), sessionId, byClient);
         events.sessionClosed(sessionId);
         local.remove(sessionId);
         attachedHere.remove(sessionId);
@@ -326,7 +338,7 @@ public final class Sessions implements SessionCheck {
                     if (session.attachment() instanceof ClientHandle connection) {
                         connection.abort();
                     }
-                    closedLocal(sessionId);
+                    closedLocal(sessionId, false);
                 });
     }
 
@@ -508,6 +520,18 @@ public final class Sessions implements SessionCheck {
             }
             tracker.remove(sessionId);
             attachedHere.remove(sessionId);
+        }
+    }
+
+    void recordEnd(long wallMillis, long sessionId, boolean byClient) {
+        ClientHandle connection = attachedHere.get(sessionId);
+        ended.add(wallMillis, sessionId, connection == null ? null : connection.info(), byClient);
+    }
+
+    private void countEphemeral(long sessionId, String path, int change) {
+        ClientHandle connection = attachedHere.get(sessionId);
+        if (connection != null) {
+            connection.limits().count(Resource.EPHEMERALS, path, change);
         }
     }
 }

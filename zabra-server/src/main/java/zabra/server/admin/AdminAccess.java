@@ -23,9 +23,6 @@ public final class AdminAccess {
     private static final int FORBIDDEN = 403;
     private static final String FORWARDED = "X-Forwarded-For";
 
-    /** Admits only the super user. */
-    private static final List<Acl> NOBODY = List.of(new Acl(0, Id.ANYONE));
-
     private final Acls acls;
     private final X509AuthProvider x509;
     private final Supplier<List<Acl>> root;
@@ -70,7 +67,7 @@ public final class AdminAccess {
         if (identities.isEmpty()) {
             return Optional.of(AdminAnswer.error(UNAUTHORIZED, "Not authenticated"));
         }
-        return hasAllPermissions(identities)
+        return acls.allowsAllByName(root.get(), identities)
                 ? Optional.empty()
                 : Optional.of(
                         AdminAnswer.error(
@@ -104,17 +101,5 @@ public final class AdminAccess {
         // The proxy adds the last address. The caller can choose all others.
         return said.map(hosts -> hosts.substring(hosts.lastIndexOf(',') + 1).strip())
                 .orElse(call.remoteHost());
-    }
-
-    private boolean hasAllPermissions(List<Id> identities) {
-        List<Acl> named =
-                root.get().stream().filter(entry -> !entry.id().equals(Id.ANYONE)).toList();
-        List<Acl> list = named.isEmpty() ? NOBODY : named;
-        for (int bit = 1; bit <= Acl.ALL; bit <<= 1) {
-            if (!acls.allows(list, bit, identities)) {
-                return false;
-            }
-        }
-        return true;
     }
 }

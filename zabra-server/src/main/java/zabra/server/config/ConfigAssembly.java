@@ -60,7 +60,10 @@ final class ConfigAssembly {
                 reaper(),
                 purge(),
                 http(certificates),
-                new MonitorConfig(settings.get(AppliedKeys.AUDIT), pauses()),
+                new MonitorConfig(
+                        settings.get(AppliedKeys.AUDIT),
+                        pauses(),
+                        settings.get(OwnKeys.LOAD_ADMINISTRATORS)),
                 identity,
                 ensemble.config());
     }

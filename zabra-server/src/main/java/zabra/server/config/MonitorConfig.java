@@ -1,11 +1,20 @@
 package zabra.server.config;
 
+import java.util.List;
+import zabra.protocol.Id;
+
 /**
- * The settings of the audit log and the pause monitor.
+ * The settings of the audit log, the pause monitor and the load reports.
  *
  * @param audits whether there is an audit log ({@code audit.enable})
  * @param pauses whether and how pauses of the JVM are watched
+ * @param administrators who may see the load and set limits ({@code load.administrators})
  */
-public record MonitorConfig(boolean audits, PauseConfig pauses) {
+public record MonitorConfig(boolean audits, PauseConfig pauses, List<Id> administrators) {
     public static final MonitorConfig DEFAULT = new MonitorConfig(false, PauseConfig.OFF);
+
+    /** Without further administrators. */
+    public MonitorConfig(boolean audits, PauseConfig pauses) {
+        this(audits, pauses, List.of());
+    }
 }

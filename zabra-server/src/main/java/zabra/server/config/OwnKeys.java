@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import zabra.network.http.HttpPortOptions;
 import zabra.peer.limits.MemoryLimits;
+import zabra.protocol.Id;
 import zabra.server.config.ConfigKey.Applied;
 import zabra.server.config.ConfigKey.Names;
 
@@ -84,6 +85,9 @@ final class OwnKeys {
                     "scrub.bytesPerSecond",
                     Values.wholeLong(64L << 10, Long.MAX_VALUE, "(bytes)"),
                     ScrubConfig.DEFAULT.bytesPerSecond());
+
+    static final Applied<List<Id>> LOAD_ADMINISTRATORS =
+            key("load.administrators", Values.identities(), List.of());
 
     /** All keys declared here. */
     static List<Applied<?>> all() {

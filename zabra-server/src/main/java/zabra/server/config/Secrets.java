@@ -6,7 +6,8 @@ import java.util.regex.Pattern;
 /** Masks passwords and other secrets before settings are shown. */
 public final class Secrets {
     private static final String MASK = "***";
-    private static final String WORD = "(?i)(pass(word|wd|phrase)|secret|superdigest|credential)";
+    private static final String WORD =
+            "(?i)(pass(word|wd|phrase)|secret|superdigest|administrators|credential)";
 
     /** The file that holds a password is no secret. */
     private static final Pattern NAME = Pattern.compile(WORD + "(?!path)");

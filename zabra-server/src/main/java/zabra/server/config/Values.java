@@ -11,6 +11,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
+import zabra.protocol.Id;
+import zabra.tree.acl.DigestAuthProvider;
+import zabra.tree.acl.IpAuthProvider;
 
 /**
  * Parses and validates the value of a key.
@@ -235,5 +239,36 @@ record Values<T>(Function<String, T> parse, String allowed, Otherwise<T> otherwi
                         },
                         "a message digest of this Java, such as SHA1, SHA-256 or SHA-512")
                 .orNothing();
+    }
+
+    /** Semicolons separate them, because the names of certificates have commas. */
+    static Values<List<Id>> identities() {
+        return new Values<List<Id>>(
+                        text ->
+                                Stream.of(text.split(";", -1))
+                                        .filter(part -> !part.isBlank())
+                                        .map(Values::identity)
+                                        .toList(),
+                        "identities as in an ACL, separated by semicolons, such as"
+                                + " sasl:ops;ip:10.0.0.0/24;digest:ops:HASH")
+                .orNothing();
+    }
+
+    private static Id identity(String text) {
+        String[] parts = text.strip().split(":", 2);
+        boolean valid =
+                parts.length == 2
+                        && switch (parts[0]) {
+                            case "ip" -> new IpAuthProvider().isValid(parts[1]);
+                            case "digest" -> new DigestAuthProvider().isValid(parts[1]);
+                            case "world" -> parts[1].equals(Id.ANYONE.id());
+                            case "sasl" -> parts[1].matches("[^,]+");
+                            case "x509" -> !parts[1].isEmpty();
+                            default -> false;
+                        };
+        if (!valid) {
+            throw new IllegalArgumentException("invalid identity");
+        }
+        return new Id(parts[0], parts[1]);
     }
 }

@@ -68,6 +68,7 @@ public final class ServerEvents implements PeerEvents {
     private final RareLine mismatches;
 
     private final AuditLog audit;
+    private final Timeline timeline;
     private final SessionFile sessionFile;
     private final PauseMonitor pauses;
     private volatile LongSupplier syncMillis = () -> 0;
@@ -93,6 +94,7 @@ public final class ServerEvents implements PeerEvents {
         audit = new AuditLog(config.audits(), memory.auditBytesMax());
         pauses = new PauseMonitor(config.pauses(), StallDetector::collectionMillis);
         pauses.start();
+        timeline = new Timeline(clock);
         ensemble = new EnsembleStats(clock);
         standStill = new StallDetector(clock, StallDetector::collectionMillis);
         clientAhead = new RareLine(clock::monotonicMillis);
@@ -122,6 +124,10 @@ public final class ServerEvents implements PeerEvents {
     /** The log of who changed what. */
     public AuditLog audit() {
         return audit;
+    }
+
+    public Timeline timeline() {
+        return timeline;
     }
 
     public SessionFile sessionFile() {
@@ -221,6 +227,7 @@ public final class ServerEvents implements PeerEvents {
         changed.run();
         quorum.changed(view, why);
         ensemble.changed(view, why);
+        timeline.changed(view, why);
     }
 
     @Override
@@ -238,6 +245,7 @@ public final class ServerEvents implements PeerEvents {
                 "The members of the ensemble are now (version {}): {}",
                 Long.toHexString(now.current().version()),
                 now.current().lines().replace('\n', ' '));
+        timeline.changed(now.current());
         long self = membership.self().sid();
         if (!now.current().members().containsKey(self) && before.members().containsKey(self)) {
             LOG.warn(
@@ -286,6 +294,7 @@ public final class ServerEvents implements PeerEvents {
     @Override
     public void diskTooSlow(String why) {
         ensemble.diskTooSlow();
+        timeline.add("disk", "The leader steps down, because " + why);
         LOG.warn("Another server leads from now on, because {}. Check this disk", why);
     }
 
@@ -302,6 +311,7 @@ public final class ServerEvents implements PeerEvents {
     @Override
     public void learnerLost(LostLearner lost, String remoteAddress) {
         String line = quorum.lost(lost, remoteAddress);
+        timeline.add("learner", "The leader has lost server " + lost.sid() + ": " + lost.why());
         if (lost.expected()) {
             LOG.info(line);
         } else {

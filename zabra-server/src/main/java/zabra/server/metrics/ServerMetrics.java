@@ -21,6 +21,7 @@ import zabra.peer.limits.MemoryKind;
 import zabra.peer.stats.Distribution;
 import zabra.peer.stats.LaneStats;
 import zabra.peer.stats.ReplicaStats;
+import zabra.peer.tenant.ActiveLimit;
 import zabra.protocol.OpCode;
 import zabra.server.admin.AdminCounts;
 import zabra.server.events.CountSinceReset;
@@ -218,6 +219,15 @@ final class ServerMetrics {
                             name(limit),
                             new Metric.Count("limit_reached_count", events.limits().count(limit))));
         }
+        for (ActiveLimit limit : peer.limits().current().limits()) {
+            long exceeded =
+                    limit.rule().max().keySet().stream().mapToLong(limit.exceeded()::get).sum();
+            all.add(
+                    new Metric.Keyed(
+                            limit.rule().name(),
+                            new Metric.Count("tenant_limit_exceeded_count", exceeded)));
+        }
+        all.add(new Metric.Gauge("load_samples_bytes", peer.accounting().heapBytes()));
     }
 
     private void requestsTo(List<Metric> all) {

@@ -90,6 +90,7 @@ public record EnsembleLayout(Path directory, String host, List<Server> servers) 
         text.append("tickTime=2000\ninitLimit=10\nsyncLimit=5\n");
         text.append("preAllocSize=1024\nautopurge.purgeInterval=1\nmaxClientCnxns=0\n");
         text.append("4lw.commands.whitelist=*\nadmin.enableServer=false\n");
+        text.append("load.administrators=ip:127.0.0.0/8;ip:::1\n");
         if (servers.size() == 1) {
             text.append("clientPort=").append(server.clientPort()).append('\n');
             text.append("clientPortAddress=").append(host).append('\n');

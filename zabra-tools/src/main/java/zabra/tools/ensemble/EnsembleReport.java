@@ -1,10 +1,10 @@
 package zabra.tools.ensemble;
 
 import java.io.PrintWriter;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import zabra.json.JsonObject;
+import zabra.tools.text.Table;
 
 /** Prints the status of an ensemble as a table or as JSON. */
 public final class EnsembleReport {
@@ -19,8 +19,7 @@ public final class EnsembleReport {
 
     /** Prints the table. */
     public void print(PrintWriter out) {
-        List<List<String>> rows = new ArrayList<>();
-        rows.add(TITLES);
+        Table rows = new Table(0, TITLES);
         for (MemberStatus server : status.servers().values()) {
             boolean ready = !status.isMember(server.sid()) && status.hasCaughtUp(server.sid());
             rows.add(
@@ -31,13 +30,7 @@ public final class EnsembleReport {
                             server.version().isEmpty() ? "?" : server.version(),
                             server.state() + (ready ? "; it is ready to be added" : "")));
         }
-        StringBuilder format = new StringBuilder();
-        for (int column = 0; column < TITLES.size() - 1; column++) {
-            int at = column;
-            int width = rows.stream().mapToInt(row -> row.get(at).length()).max().orElse(1);
-            format.append("%-").append(width).append("s  ");
-        }
-        rows.forEach(row -> out.printf(format + "%s%n", row.toArray()));
+        rows.lines().forEach(out::println);
         if (status.unseen() > 0) {
             out.println(
                     "Servers that follow and are not shown, because nobody said where they are: "

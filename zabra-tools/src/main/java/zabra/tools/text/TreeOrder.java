@@ -1,5 +1,7 @@
 package zabra.tools.text;
 
+import zabra.protocol.Paths;
+
 /**
  * Orders paths so that each znode is directly followed by its descendants, and siblings are sorted
  * by name.
@@ -22,9 +24,6 @@ public final class TreeOrder {
 
     /** Whether {@code path} is {@code root} or below it. */
     public static boolean contains(String root, String path) {
-        return path.startsWith(root)
-                && (root.length() == 1
-                        || path.length() == root.length()
-                        || path.charAt(root.length()) == '/');
+        return Paths.isIn(path, root);
     }
 }

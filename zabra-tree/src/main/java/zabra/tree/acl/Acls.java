@@ -27,6 +27,9 @@ public final class Acls {
     /** With more entries and more identities than this, comparing each with each is too slow. */
     private static final int FEW = 16;
 
+    /** Admits only the super user. */
+    private static final List<Acl> NOBODY = List.of(new Acl(0, Id.ANYONE));
+
     private final Map<String, AuthProvider> providers = new HashMap<>();
     private final boolean skip;
 
@@ -44,6 +47,17 @@ public final class Acls {
     /** The same rules with the checks switched on, whatever {@code skipACL} says. */
     public Acls enforced() {
         return new Acls(providers.values(), false);
+    }
+
+    /** Whether the identities have every permission without entries for {@code world:anyone}. */
+    public boolean allowsAllByName(List<Acl> acl, List<Id> identities) {
+        List<Acl> named = acl.stream().filter(entry -> !entry.id().equals(Id.ANYONE)).toList();
+        for (int bit = 1; bit <= Acl.ALL; bit <<= 1) {
+            if (!allows(named.isEmpty() ? NOBODY : named, bit, identities)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** The provider of a scheme, or null. */

@@ -3,7 +3,7 @@ package zabra.tree.prepare;
 import java.util.List;
 
 /** The flags of a create: what kind of znode, and whether its name gets a number. */
-final class CreateMode {
+public final class CreateMode {
     private static final int EPHEMERAL = 1;
     private static final int PERSISTENT_SEQUENTIAL = 2;
     private static final int EPHEMERAL_SEQUENTIAL = 3;
@@ -32,7 +32,7 @@ final class CreateMode {
         return flags >= 0 && flags <= PERSISTENT_SEQUENTIAL_WITH_TTL;
     }
 
-    static boolean isEphemeral(int flags) {
+    public static boolean isEphemeral(int flags) {
         return flags == EPHEMERAL || flags == EPHEMERAL_SEQUENTIAL;
     }
 

@@ -48,6 +48,11 @@ abstract class Ids<T> {
         return values[id];
     }
 
+    /** How often the id is retained; 0 if it is free. */
+    final int uses(int id) {
+        return Math.max(0, uses[id]);
+    }
+
     /** The id, or -1. */
     final int find(T value) {
         for (int slot = home(hash(value)); slots[slot] != 0; slot = after(slot)) {

@@ -49,6 +49,13 @@ final class WatchTable {
     }
 
     void add(int path, int watcher, WatchMode mode) {
+        if (put(path, watcher, mode)) {
+            watchers.get(watcher).watchCounted(paths.get(path), 1);
+        }
+    }
+
+    /** Returns whether the pair is new. */
+    private boolean put(int path, int watcher, WatchMode mode) {
         boolean known = contains(path, watcher);
         if (in(mode).add(path, watcher)) {
             paths.retain(path);
@@ -58,6 +65,7 @@ final class WatchTable {
                 count++;
             }
         }
+        return !known;
     }
 
     void remove(int path, int watcher, WatchMode mode) {
@@ -69,6 +77,7 @@ final class WatchTable {
     private void removed(int path, int watcher) {
         if (!contains(path, watcher)) {
             count--;
+            watchers.get(watcher).watchCounted(paths.get(path), -1);
         }
         watchers.weigh(watcher, paths.get(path), -1);
         paths.release(path);
@@ -109,6 +118,10 @@ final class WatchTable {
         }
     }
 
+    int[] watchersOf(int path, WatchMode mode) {
+        return in(mode).watchersOf(path);
+    }
+
     /** Adds all recursive watchers of a path above {@code path} to {@code found}. */
     void collectAbove(String path, IdBits found) {
         if (recursive.size() == 0 || path.length() <= 1) {
@@ -144,7 +157,7 @@ final class WatchTable {
         for (int watcher = 0; watcher < watchers.end(); watcher++) {
             for (WatchMode mode : WatchMode.values()) {
                 for (int path : in(mode).pathsOf(watcher)) {
-                    other.add(
+                    other.put(
                             other.paths.intern(paths.get(path)),
                             other.watchers.intern(watchers.get(watcher)),
                             mode);

@@ -18,4 +18,7 @@ public interface Watcher {
 
     /** The session that the connection serves. */
     long sessionId();
+
+    /** It has one watch more (+1) or fewer (-1) on that path. Any thread that changes watches. */
+    default void watchCounted(String path, int change) {}
 }

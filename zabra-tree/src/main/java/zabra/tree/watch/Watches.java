@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.ObjIntConsumer;
+import java.util.function.Predicate;
 import zabra.protocol.Acl;
 import zabra.tree.TreeListener;
 import zabra.tree.acl.Acls;
@@ -288,6 +289,73 @@ public final class Watches implements TreeListener {
             if (!sessions.isEmpty()) {
                 consumer.accept(path, sessions);
             }
+        }
+    }
+
+    /** The watches of one connection on matching paths, counted as in {@link #count()}. */
+    public int countOf(Watcher watcher, Predicate<String> matches) {
+        synchronized (lock) {
+            int id = watchers.find(watcher);
+            int count = 0;
+            for (WatchTable table : id < 0 ? List.<WatchTable>of() : List.of(data, child)) {
+                IdBits ids = new IdBits();
+                table.collectPaths(id, ids);
+                for (int path = ids.next(0); path >= 0; path = ids.next(path + 1)) {
+                    count += matches.test(paths.get(path)) ? 1 : 0;
+                }
+            }
+            return count;
+        }
+    }
+
+    /** Whether the connection has a watch of any mode on the data or the children of that path. */
+    public boolean has(String path, Watcher watcher, boolean children) {
+        return Arrays.stream(WatchMode.values())
+                .anyMatch(mode -> matchIn(children ? child : data, path, watcher, mode, false));
+    }
+
+    /**
+     * Passes on watched paths with their numbers of watches. With more than {@code max} watches, it
+     * passes on a sample with the same total.
+     */
+    public void sample(int max, ObjIntConsumer<String> consumer) {
+        synchronized (lock) {
+            int step = Math.max(1, Math.ceilDiv(count(), max));
+            int sum = 0;
+            for (int id = 0; id < paths.end(); id++) {
+                sum += paths.uses(id);
+                if (sum >= step) {
+                    consumer.accept(paths.get(id), sum - sum % step);
+                    sum %= step;
+                }
+            }
+        }
+    }
+
+    /**
+     * Passes on each connection that a change of that znode would notify, with the kind of its
+     * watch.
+     */
+    public void forEachWatcherOf(String path, BiConsumer<Watcher, String> consumer) {
+        synchronized (lock) {
+            int id = paths.find(path);
+            if (id >= 0) {
+                passOn(data.watchersOf(id, WatchMode.STANDARD), "data", consumer);
+                passOn(child.watchersOf(id, WatchMode.STANDARD), "children", consumer);
+                passOn(data.watchersOf(id, WatchMode.PERSISTENT), "persistent", consumer);
+                passOn(data.watchersOf(id, WatchMode.PERSISTENT_RECURSIVE), "recursive", consumer);
+            }
+            IdBits above = new IdBits();
+            data.collectAbove(path, above);
+            for (int each = above.next(0); each >= 0; each = above.next(each + 1)) {
+                consumer.accept(watchers.get(each), "recursive");
+            }
+        }
+    }
+
+    private void passOn(int[] ids, String kind, BiConsumer<Watcher, String> consumer) {
+        for (int id : ids) {
+            consumer.accept(watchers.get(id), kind);
         }
     }
 

@@ -1,0 +1,60 @@
+package zabra.cli.load;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CompletionException;
+import java.util.function.Function;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.TypeConversionException;
+import zabra.cli.client.EnsembleOptions;
+import zabra.cli.terminal.Report;
+import zabra.client.ClientException;
+import zabra.protocol.Paths;
+import zabra.tools.load.LoadText;
+import zabra.tools.load.Row;
+import zabra.tools.load.Servers;
+
+/** The options of a command that asks all servers, and prints one result. */
+final class AdminOptions {
+    @Mixin EnsembleOptions ensemble;
+    @Mixin Report report;
+
+    interface Work {
+        Row run(Servers servers) throws IOException, InterruptedException;
+    }
+
+    int run(Work work, Function<Row, List<String>> text) throws IOException, InterruptedException {
+        try (Servers servers = ensemble.allServers()) {
+            Row result = work.run(servers);
+            report.result(result::json, () -> String.join("\n", text.apply(result)));
+            new LoadText(result).warnings().forEach(report::warn);
+            return 0;
+        } catch (ClientException e) {
+            throw new IOException(e.getMessage(), e);
+        } catch (CompletionException e) {
+            throw new IOException(e.getCause().getMessage(), e);
+        }
+    }
+
+    static final class SessionId implements ITypeConverter<String> {
+        @Override
+        public String convert(String text) {
+            if (!text.matches("0x[0-9a-fA-F]{1,16}")) {
+                throw new TypeConversionException(
+                        "'" + text + "' is not a session id, such as 0x100a3f2c4d50001");
+            }
+            return text;
+        }
+    }
+
+    static final class ZnodePath implements ITypeConverter<String> {
+        @Override
+        public String convert(String text) {
+            if (!Paths.isValid(text)) {
+                throw new TypeConversionException("'" + text + "' is not the path of a znode");
+            }
+            return text;
+        }
+    }
+}

@@ -1,0 +1,153 @@
+package zabra.cli.load;
+
+import java.io.IOException;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+import zabra.peer.tenant.LimitRule;
+import zabra.tools.load.Limits;
+import zabra.tools.load.LoadText;
+import zabra.tools.load.View;
+
+/** {@code zabra limit}. */
+@Command(
+        name = "limit",
+        description = "Lists, sets or removes limits for paths, identities and addresses.",
+        mixinStandardHelpOptions = true,
+        footer = {
+            "",
+            "Each server applies the numbers to its own clients.",
+            "",
+            "Examples:",
+            "  zabra limit set batch --path /batch --requests 500 --report-only",
+            "  zabra limit set bob --identity sasl:bob --watches 10000",
+            "  zabra limit remove batch"
+        })
+public final class LimitsCommand implements Callable<Integer> {
+    private enum Action {
+        LIST,
+        SET,
+        REMOVE
+    }
+
+    private final Map<String, String> fields = new TreeMap<>();
+
+    @Spec private CommandSpec spec;
+
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            defaultValue = "list",
+            paramLabel = "ACTION",
+            description = "list, set or remove (list). set replaces a limit of the same name.")
+    private Action action;
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "NAME",
+            description = "The name of the limit.")
+    private String name;
+
+    @Option(
+            names = "--per-session",
+            description = "Each session gets the numbers, instead of all together.")
+    private boolean perSession;
+
+    @Option(names = "--report-only", description = "Only count what exceeds the limit.")
+    private boolean reportOnly;
+
+    @Mixin private AdminOptions options;
+
+    @Option(names = "--path", paramLabel = "PATH", description = "Applies to this subtree.")
+    void path(String value) {
+        fields.put("path", value);
+    }
+
+    @Option(
+            names = "--identity",
+            paramLabel = "SCHEME:NAME",
+            description = "Applies to clients with this identity.")
+    void identity(String value) {
+        fields.put("identity", value);
+    }
+
+    @Option(
+            names = "--address",
+            paramLabel = "IP[/BITS]",
+            description = "Applies to clients from this address or network.")
+    void address(String value) {
+        fields.put("address", value);
+    }
+
+    @Option(
+            names = "--requests",
+            paramLabel = "N",
+            description = "Requests a second. More are delayed.")
+    void requests(String value) {
+        fields.put("requests", value);
+    }
+
+    @Option(
+            names = "--bytes",
+            paramLabel = "N",
+            description = "Bytes of requests and replies a second. More are delayed.")
+    void bytes(String value) {
+        fields.put("bytes", value);
+    }
+
+    @Option(names = "--watches", paramLabel = "N", description = "Watches. More are refused.")
+    void watches(String value) {
+        fields.put("watches", value);
+    }
+
+    @Option(names = "--sessions", paramLabel = "N", description = "Sessions. New ones are refused.")
+    void sessions(String value) {
+        fields.put("sessions", value);
+    }
+
+    @Option(names = "--ephemerals", paramLabel = "N", description = "Ephemerals. More are refused.")
+    void ephemerals(String value) {
+        fields.put("ephemerals", value);
+    }
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        if (perSession) {
+            fields.put("per", "session");
+        }
+        if (reportOnly) {
+            fields.put("mode", "report");
+        }
+        if ((name == null) != (action == Action.LIST)
+                || (action != Action.SET && !fields.isEmpty())) {
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "Expected list, remove NAME, or set NAME with the options of a limit");
+        }
+        LimitRule rule = action == Action.SET ? rule() : null;
+        return options.run(
+                servers ->
+                        switch (action) {
+                            case LIST -> new Limits(servers).list();
+                            case SET -> new Limits(servers).set(rule);
+                            case REMOVE -> new Limits(servers).remove(name);
+                        },
+                result -> new LoadText(result).view(View.LIMITS));
+    }
+
+    private LimitRule rule() {
+        try {
+            return LimitRule.of(name, fields);
+        } catch (IllegalArgumentException e) {
+            throw new ParameterException(spec.commandLine(), "Invalid limit: " + e.getMessage(), e);
+        }
+    }
+}

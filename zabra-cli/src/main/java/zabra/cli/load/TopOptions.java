@@ -1,0 +1,73 @@
+package zabra.cli.load;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.Stream;
+import picocli.CommandLine.ArgGroup;
+import picocli.CommandLine.Option;
+import zabra.protocol.Paths;
+import zabra.tools.load.EnsembleLoad;
+import zabra.tools.load.LoadText;
+import zabra.tools.load.Row;
+import zabra.tools.load.Servers;
+import zabra.tools.load.View;
+
+/** What {@code zabra top} shows. Keys change it in the live view. */
+final class TopOptions {
+    @Option(
+            names = "--view",
+            paramLabel = "VIEW",
+            description = "load, clients, paths, subtrees, slow, ended, timeline or limits (load).")
+    View view = View.LOAD;
+
+    @Option(names = "--recent", description = "The last five minutes, instead of five seconds.")
+    boolean recent;
+
+    @Option(names = "--by-bytes", description = "Sort by bytes, instead of requests.")
+    boolean byBytes;
+
+    @ArgGroup private Filter filter = new Filter();
+
+    static final class Filter {
+        @Option(
+                names = "--session",
+                paramLabel = "ID",
+                converter = AdminOptions.SessionId.class,
+                description = "Only the load of this session.")
+        String session;
+
+        @Option(
+                names = "--identity",
+                paramLabel = "SCHEME:NAME",
+                description = "Only the load of this identity, such as sasl:bob or ip:10.0.0.7.")
+        String identity;
+
+        @Option(
+                names = "--path",
+                paramLabel = "PATH",
+                converter = AdminOptions.ZnodePath.class,
+                description = "Only the load in this subtree.")
+        String path;
+    }
+
+    /** Asks the servers for the view, or for all views. */
+    Row read(Servers servers, boolean all) throws IOException, InterruptedException {
+        String only =
+                filter.session != null
+                        ? "/session/" + filter.session
+                        : filter.identity != null
+                                ? "/identity/" + filter.identity
+                                : filter.path != null && !filter.path.equals(Paths.ROOT)
+                                        ? "/path" + filter.path
+                                        : "";
+        return EnsembleLoad.read(
+                servers,
+                (recent ? "/load/recent" : "/load/now") + only,
+                all || view == View.SUBTREES);
+    }
+
+    List<String> lines(Row result, int rowsMax) {
+        LoadText text = new LoadText(result, rowsMax, byBytes);
+        return Stream.concat(Stream.of(text.summary(), ""), text.view(view).stream()).toList();
+    }
+}

@@ -1,0 +1,103 @@
+package zabra.cli.load;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.jline.terminal.Attributes;
+import org.jline.terminal.Terminal;
+import org.jline.terminal.TerminalBuilder;
+import org.jline.utils.NonBlockingReader;
+import zabra.cli.terminal.Failure;
+import zabra.cli.terminal.ShutdownHook;
+import zabra.protocol.Printable;
+import zabra.tools.load.LoadText;
+import zabra.tools.load.Row;
+import zabra.tools.load.Servers;
+import zabra.tools.load.View;
+
+/** The live view of {@code zabra top}. It continues while servers fail and return. */
+record TopScreen(Servers servers, TopOptions options) {
+    private static final int REFRESH_MILLIS = 2_000;
+    private static final int DEFAULT_HEIGHT = 24;
+
+    /** The alternate screen, without cursor and without wrapping of lines. */
+    private static final String ENTER = "\033[?1049h\033[?25l\033[?7l";
+
+    private static final String LEAVE = "\033[?7h\033[?25h\033[?1049l";
+
+    void run() throws IOException, InterruptedException {
+        // A wrong address or login ends the command here.
+        Row first = options.read(servers, false);
+        try (Terminal terminal = TerminalBuilder.builder().system(true).dumb(true).build()) {
+            Attributes before = terminal.enterRawMode();
+            Runnable restore =
+                    () -> {
+                        terminal.writer().print(LEAVE);
+                        terminal.flush();
+                        terminal.setAttributes(before);
+                    };
+            try (ShutdownHook _ = new ShutdownHook(restore)) {
+                terminal.writer().print(ENTER);
+                draw(terminal, page(first, terminal));
+                while (continues(terminal.reader().read(REFRESH_MILLIS))) {
+                    draw(terminal, refresh(terminal));
+                }
+            } finally {
+                restore.run();
+            }
+        }
+    }
+
+    private boolean continues(int key) {
+        if (key >= '1' && key < '1' + View.values().length) {
+            options.view = List.of(View.values()).get(key - '1');
+        }
+        options.byBytes ^= key == 'b';
+        options.recent ^= key == 'r';
+        return key != 'q' && key != NonBlockingReader.EOF;
+    }
+
+    private List<String> refresh(Terminal terminal) throws InterruptedException {
+        try {
+            return page(options.read(servers, false), terminal);
+        } catch (IOException e) {
+            return List.of(Printable.line(Failure.text(e)), "Trying again.");
+        }
+    }
+
+    /** The tables are as long as the screen allows. */
+    private List<String> page(Row result, Terminal terminal) {
+        List<String> page = new ArrayList<>(new LoadText(result).warnings());
+        int height = terminal.getSize().getRows();
+        int room = (height > 0 ? height : DEFAULT_HEIGHT) - 2;
+        int rows = Math.max(1, room);
+        while (rows > 1 && page.size() + options.lines(result, rows).size() > room) {
+            rows--;
+        }
+        page.addAll(options.lines(result, rows));
+        return page.subList(0, Math.min(page.size(), Math.max(0, room)));
+    }
+
+    private void draw(Terminal terminal, List<String> lines) {
+        StringBuilder screen = new StringBuilder("\033[H\033[2K");
+        int key = 1;
+        for (View view : View.values()) {
+            screen.append(
+                    marked(
+                            key++ + " " + view.name().toLowerCase(Locale.ROOT),
+                            view == options.view));
+        }
+        screen.append("\r\n\033[2K")
+                .append(marked("b by bytes", options.byBytes))
+                .append(marked("r five minutes", options.recent))
+                .append("q quit");
+        lines.forEach(line -> screen.append("\r\n\033[2K").append(line));
+        terminal.writer().print(screen.append("\033[J"));
+        terminal.flush();
+    }
+
+    private static String marked(String text, boolean chosen) {
+        return (chosen ? "\033[7m" + text + "\033[m" : text) + "  ";
+    }
+}

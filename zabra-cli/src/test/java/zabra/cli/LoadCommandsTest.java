@@ -1,0 +1,201 @@
+package zabra.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import zabra.client.ClientException;
+import zabra.client.CreateMode;
+import zabra.client.WatchMode;
+import zabra.client.ZabraClient;
+import zabra.protocol.Acl;
+import zabra.protocol.ErrorCode;
+import zabra.protocol.Id;
+import zabra.server.ZabraServer;
+import zabra.server.config.ConfigReader;
+import zabra.tools.dev.FreePorts;
+
+/** Top, who, session and limit, on three servers. */
+@Timeout(120)
+final class LoadCommandsTest {
+    @TempDir Path home;
+    private final Map<Integer, ZabraServer> servers = new TreeMap<>();
+    private List<Integer> ports;
+    private ZabraClient bob;
+    private String session;
+
+    @BeforeEach
+    void startEnsembleWithABusyClient() throws Exception {
+        ports = FreePorts.find("127.0.0.1", 9, List.of());
+        for (int sid = 1; sid <= 3; sid++) {
+            start(sid);
+        }
+        for (int sid = 1; sid <= 3; sid++) {
+            connect(sid).close();
+        }
+        Files.writeString(home.resolve("admin.auth"), "digest:admin:secret\n");
+        bob = connect(2);
+        try (ZabraClient admin = connect(1)) {
+            admin.addAuth("digest", "admin:secret".getBytes(StandardCharsets.UTF_8)).await();
+            admin.setAcl(
+                            "/",
+                            List.of(Acl.OPEN.getFirst(), new Acl(Acl.ALL, new Id("auth", ""))),
+                            -1)
+                    .await();
+        }
+        bob.addAuth("digest", "bob:secret".getBytes(StandardCharsets.UTF_8)).await();
+        bob.create("/batch", new byte[2048]).await();
+        bob.create("/batch/lock", null, CreateMode.EPHEMERAL, Acl.OPEN).await();
+        for (int i = 0; i < 200; i++) {
+            bob.exists("/batch/jobs/" + i, _ -> {}).await();
+        }
+        session = "0x" + Long.toHexString(bob.sessionId());
+    }
+
+    private void start(int sid) throws Exception {
+        Path data = Files.createDirectories(home.resolve("s" + sid));
+        Files.writeString(data.resolve("myid"), sid + "\n");
+        List<String> lines =
+                new ArrayList<>(
+                        List.of(
+                                "dataDir=" + data,
+                                "initLimit=10",
+                                "syncLimit=5",
+                                "preAllocSize=64",
+                                "admin.enableServer=false"));
+        for (int i = 1; i <= 3; i++) {
+            lines.add(
+                    "server.%d=127.0.0.1:%d:%d;127.0.0.1:%d"
+                            .formatted(i, ports.get(i + 2), ports.get(i + 5), ports.get(i - 1)));
+        }
+        Path file = Files.write(data.resolve("zoo.cfg"), lines);
+        servers.put(
+                sid,
+                ZabraServer.start(
+                        ConfigReader.of(Map.of(), new Properties())
+                                .read(file, List.of())
+                                .config()));
+    }
+
+    private ZabraClient connect(int sid) throws InterruptedException {
+        ZabraClient client = ZabraClient.to("127.0.0.1:" + ports.get(sid - 1)).connect();
+        client.sync("/").await();
+        return client;
+    }
+
+    @AfterEach
+    void stop() {
+        bob.close();
+        servers.values().forEach(ZabraServer::close);
+    }
+
+    private Run run(int code, String line) {
+        Run run =
+                Run.of(
+                        Stream.of(line.split(" ", -1))
+                                .map(word ->
+                                        word.replace("zk1:2181", "127.0.0.1:" + ports.getFirst())
+                                                .replace(
+                                                        "admin.auth",
+                                                        home.resolve("admin.auth").toString())
+                                                .replace("0x100a3f2c4d50001", session))
+                                .toArray(String[]::new));
+        assertThat(run.code()).as("%s: %s", line, run).isEqualTo(code);
+        return run;
+    }
+
+    private Run admin(int code, String line) {
+        return run(code, line + " -s zk1:2181 --auth-file admin.auth");
+    }
+
+    @Test
+    void theCommandsOfTheManualWork() throws Exception {
+        List<String> outputs =
+                Files.readAllLines(Path.of("../docs/operations.md")).stream()
+                        .filter(line -> line.matches("zabra (top|who|limit|session) .*"))
+                        .map(line -> run(0, line.substring("zabra ".length())).out())
+                        .toList();
+        assertThat(outputs).hasSize(7);
+        assertThat(outputs.get(1))
+                .contains("exists /batch/jobs ", session, "digest:bob")
+                .doesNotContain("digest:admin");
+        assertThat(outputs.get(2).lines().filter(line -> line.contains(" report "))).hasSize(3);
+        assertThat(outputs.get(3).lines().filter(line -> line.contains(" enforce "))).hasSize(3);
+        assertThat(outputs.get(4)).containsPattern("owner +" + session + " +2 .*digest:bob");
+        assertThat(outputs.get(5)).contains("Ephemerals deleted: 1");
+        assertThat(outputs.get(6)).contains("(none)");
+        assertThat(admin(0, "who /batch/lock").out()).contains("does not exist");
+        assertThat(admin(0, "top --view ended").out())
+                .containsPattern(session + " .*digest:bob +operator");
+    }
+
+    @Test
+    void reportsCoverAllServersAndNameOneThatIsDown() throws Exception {
+        try (ZabraClient watcher = connect(3)) {
+            watcher.addWatch("/batch", WatchMode.PERSISTENT_RECURSIVE, _ -> {}).await();
+            assertThat(admin(0, "who /batch/jobs/7").out())
+                    .contains("Watches: 2", "data watch", "recursive watch");
+            assertThat(admin(0, "top --view subtrees").out())
+                    .contains("2  2.0 KiB  /batch\n", "201  /batch\n", "200  /batch/jobs\n");
+        }
+        assertThat(admin(0, "top --recent --json").out())
+                .contains(
+                        "\"complete\":true",
+                        "\"clients\":[{\"session\":\"" + session,
+                        "leads epoch");
+        servers.get(3).close();
+        Run partial = admin(0, "top --json");
+        assertThat(partial.out()).contains("\"complete\":false");
+        assertThat(partial.err()).contains("server 3 is not included");
+        admin(0, "session disconnect " + session);
+        assertThat(admin(0, "session show " + session).out()).contains("/batch/lock");
+    }
+
+    @Test
+    void aLimitHoldsOnEveryServerAfterARestart() throws Exception {
+        admin(0, "limit set none --path /batch --ephemerals 0");
+        stop();
+        for (int sid = 1; sid <= 3; sid++) {
+            start(sid);
+        }
+        for (int sid = 1; sid <= 3; sid++) {
+            try (ZabraClient client = connect(sid)) {
+                assertThatThrownBy(() ->
+                                client.create("/batch/e", null, CreateMode.EPHEMERAL, Acl.OPEN)
+                                        .await())
+                        .isInstanceOfSatisfying(
+                                ClientException.class,
+                                e -> assertThat(e.code()).isEqualTo(ErrorCode.QUOTAEXCEEDED));
+            }
+        }
+    }
+
+    @Test
+    void strangersAndMistakesAreRefused() {
+        for (String line :
+                List.of(
+                        "top",
+                        "who /batch",
+                        "session expire " + session,
+                        "limit set l --path / --requests 1")) {
+            assertThat(run(1, line + " -s zk1:2181 --auth digest:admin:wrong").err())
+                    .contains("only an administrator");
+        }
+        assertThat(admin(2, "limit set l --requests 5").err()).contains("needs a path");
+        assertThat(admin(1, "limit remove l").err()).contains("no limit named l");
+        assertThat(admin(1, "session expire 0x7").err()).contains("no server reports a session");
+    }
+}

@@ -1,0 +1,200 @@
+package zabra.peer.load;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import zabra.protocol.Acl;
+import zabra.protocol.JuteReader;
+import zabra.protocol.MarshallingException;
+import zabra.protocol.MultiHeader;
+import zabra.protocol.OpCode;
+import zabra.protocol.RequestHeader;
+import zabra.tree.prepare.CreateMode;
+
+/**
+ * What accounting and limits need to know of a request: its operation, size and paths. A multi has
+ * one part for each of its operations. A lane reuses one instance, which is valid while its reader
+ * has the frame.
+ */
+public final class RequestClass {
+    private static final int KEPT_PARTS = 256;
+
+    /** Each part has the offset and the length of its path, and 1 if it is a create. */
+    private static final int FIELDS = 3;
+
+    private final JuteReader frame;
+    private int[] fields = new int[FIELDS * KEPT_PARTS];
+    private OpCode op;
+    private int bytes;
+    private int parts;
+
+    public RequestClass(JuteReader frame) {
+        this.frame = frame;
+    }
+
+    /** Classifies the request at whose record the reader stands, and leaves the reader there. */
+    public void read(OpCode operation) {
+        op = operation;
+        bytes = Integer.BYTES + RequestHeader.LENGTH + frame.remaining();
+        parts = 0;
+        if (op == OpCode.MULTI || op == OpCode.MULTI_READ) {
+            readMulti();
+        } else if (beginsWithPath(op) && frame.remaining() >= Integer.BYTES) {
+            int length = frame.peekInt();
+            if (length <= frame.remaining() - Integer.BYTES) {
+                add(frame.position() + Integer.BYTES, length, op);
+            }
+        }
+    }
+
+    private static boolean beginsWithPath(OpCode op) {
+        return switch (op) {
+            case CREATE,
+                    CREATE2,
+                    CREATE_CONTAINER,
+                    CREATE_TTL,
+                    DELETE,
+                    SET_DATA,
+                    SET_ACL,
+                    SYNC,
+                    GET_DATA,
+                    EXISTS,
+                    GET_CHILDREN,
+                    GET_CHILDREN2,
+                    GET_ACL,
+                    ADD_WATCH,
+                    CHECK_WATCHES,
+                    REMOVE_WATCHES,
+                    GET_ALL_CHILDREN_NUMBER ->
+                    true;
+            default -> false;
+        };
+    }
+
+    private void readMulti() {
+        int start = frame.position();
+        int length = frame.remaining();
+        try {
+            for (MultiHeader next = MultiHeader.read(frame);
+                    !next.done();
+                    next = MultiHeader.read(frame)) {
+                readPart(OpCode.of(next.type()));
+            }
+        } catch (MarshallingException e) {
+            // The server refuses the whole request.
+            parts = 0;
+        }
+        frame.wrap(frame.array(), start, length);
+    }
+
+    private void readPart(OpCode part) {
+        int length = frame.readLength();
+        add(frame.position(), length, part);
+        frame.skip(Math.max(0, length));
+        switch (part) {
+            case CREATE, CREATE2, CREATE_CONTAINER -> readFlags(frame);
+            case CREATE_TTL -> {
+                readFlags(frame);
+                frame.skip(Long.BYTES);
+            }
+            case SET_DATA -> frame.skip(Math.max(0, frame.readLength()) + Integer.BYTES);
+            case DELETE, CHECK -> frame.skip(Integer.BYTES);
+            case GET_DATA, GET_CHILDREN -> frame.skip(1);
+            case null, default -> throw new MarshallingException("multi with " + part);
+        }
+    }
+
+    /** The reader stands behind the path of a create. */
+    private static int readFlags(JuteReader in) {
+        in.skip(Math.max(0, in.readLength()));
+        Acl.readList(in);
+        return in.readInt();
+    }
+
+    private void add(int offset, int length, OpCode part) {
+        int at = FIELDS * parts++;
+        if (at == fields.length) {
+            fields = Arrays.copyOf(fields, 2 * at);
+        }
+        fields[at] = offset;
+        fields[at + 1] = Math.max(0, length);
+        fields[at + 2] =
+                part == OpCode.CREATE || part == OpCode.CREATE2 || part == OpCode.CREATE_TTL
+                        ? 1
+                        : 0;
+    }
+
+    /** Releases the memory that a long multi has taken. */
+    public void shrink() {
+        if (fields.length > FIELDS * KEPT_PARTS) {
+            fields = new int[FIELDS * KEPT_PARTS];
+        }
+    }
+
+    public OpCode op() {
+        return op;
+    }
+
+    /** Its length on the wire. */
+    public int bytes() {
+        return bytes;
+    }
+
+    /** The number of its paths. */
+    public int parts() {
+        return parts;
+    }
+
+    /** The number of requests that it counts as. */
+    public int requests() {
+        return Math.max(1, parts);
+    }
+
+    /** The path of a part, cut after that many bytes. */
+    public String path(int part, int bytesMax) {
+        return new String(
+                frame.array(),
+                fields[FIELDS * part],
+                Math.min(fields[FIELDS * part + 1], bytesMax),
+                StandardCharsets.UTF_8);
+    }
+
+    /** The number of parts in a subtree, whose path is given in UTF-8. The root's is empty. */
+    public int partsIn(byte[] subtree) {
+        int count = 0;
+        for (int part = 0; part < parts; part++) {
+            count += isIn(part, subtree) ? 1 : 0;
+        }
+        return count;
+    }
+
+    /** The number of ephemerals that it would create in a subtree. */
+    public int ephemeralsIn(byte[] subtree) {
+        int count = 0;
+        for (int part = 0; part < parts; part++) {
+            if (fields[FIELDS * part + 2] == 1 && isIn(part, subtree) && isEphemeral(part)) {
+                count++;
+            }
+        }
+        return count;
+    }
+
+    private boolean isEphemeral(int part) {
+        int from = fields[FIELDS * part] + fields[FIELDS * part + 1];
+        int end = frame.position() + frame.remaining();
+        try {
+            return CreateMode.isEphemeral(
+                    readFlags(new JuteReader().wrap(frame.array(), from, end - from)));
+        } catch (MarshallingException e) {
+            return false;
+        }
+    }
+
+    private boolean isIn(int part, byte[] subtree) {
+        byte[] text = frame.array();
+        int from = fields[FIELDS * part];
+        int length = fields[FIELDS * part + 1];
+        int end = from + subtree.length;
+        return (length == subtree.length || (length > subtree.length && text[end] == '/'))
+                && Arrays.equals(text, from, end, subtree, 0, subtree.length);
+    }
+}

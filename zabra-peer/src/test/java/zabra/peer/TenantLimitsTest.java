@@ -1,0 +1,379 @@
+package zabra.peer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static zabra.protocol.ErrorCode.NOAUTH;
+import static zabra.protocol.ErrorCode.NONODE;
+import static zabra.protocol.ErrorCode.OK;
+import static zabra.protocol.ErrorCode.QUOTAEXCEEDED;
+
+import java.io.ByteArrayOutputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import zabra.peer.PeerHarness.Client;
+import zabra.peer.limits.MemoryKind;
+import zabra.peer.port.AdminRequests;
+import zabra.peer.tenant.ActiveLimit;
+import zabra.peer.tenant.LimitText;
+import zabra.peer.tenant.Resource;
+import zabra.protocol.ErrorCode;
+import zabra.protocol.MultiHeader;
+import zabra.protocol.OpCode;
+import zabra.protocol.ReplyHeader;
+import zabra.protocol.RequestHeader;
+
+final class TenantLimitsTest {
+    private static final int EPHEMERAL = 1;
+
+    private final PeerHarness server = new PeerHarness();
+    private final Client admin = login("admin");
+    private final Client ann = login("ann");
+
+    @BeforeEach
+    void makeTree() {
+        server.peer
+                .connections()
+                .administer(
+                        (request, answer) ->
+                                answer.accept(new AdminRequests.Answer(OK, request.path())),
+                        List.of(admin.connection.identities().getLast()));
+        for (String path : List.of(LimitText.PATH, "/a", "/ab")) {
+            admin.create(1, path, "");
+        }
+        assertThat(errors(admin)).containsExactly(OK, OK, OK);
+    }
+
+    private Client login(String user) {
+        return login(server.connect(), user);
+    }
+
+    private static Client login(Client client, String user) {
+        client.request(
+                -4,
+                OpCode.AUTH,
+                out -> out.writeInt(0).writeString("digest").writeString(user + ":secret"));
+        client.frames();
+        return client;
+    }
+
+    private void limit(String text) {
+        admin.setData(1, LimitText.PATH, text);
+        assertThat(errors(admin)).containsExactly(OK);
+    }
+
+    private ActiveLimit active() {
+        return server.peer.limits().current().limits().getFirst();
+    }
+
+    private void pass(int millis) {
+        for (int i = 0; i < millis; i += 5) {
+            server.pass(5);
+        }
+    }
+
+    /** Without ping replies and events. */
+    private static List<ReplyHeader> replies(Client client) {
+        return client.headers().stream().filter(header -> header.xid() >= 0).toList();
+    }
+
+    private List<ErrorCode> errors(Client client) {
+        pass(20);
+        return replies(client).stream().map(header -> ErrorCode.of(header.error())).toList();
+    }
+
+    private static void read(Client client, String path, int count) {
+        for (int xid = 1; xid <= count; xid++) {
+            client.getData(xid, path, false);
+        }
+    }
+
+    private static void watch(Client client, String... paths) {
+        for (String path : paths) {
+            client.request(1, OpCode.EXISTS, out -> out.writeString(path).writeBoolean(true));
+        }
+    }
+
+    private static void ephemeral(Client client, String... paths) {
+        for (String path : paths) {
+            client.request(1, OpCode.CREATE, PeerHarness.createBody(path, "", EPHEMERAL));
+        }
+    }
+
+    private static void multi(Client client, String... ephemerals) {
+        client.request(
+                1,
+                OpCode.MULTI,
+                out -> {
+                    for (String path : ephemerals) {
+                        new MultiHeader(OpCode.CREATE.code(), false, -1).write(out);
+                        PeerHarness.createBody(path, "", EPHEMERAL).accept(out);
+                    }
+                    MultiHeader.END.write(out);
+                });
+    }
+
+    @Test
+    void readsAndWritesAreSlowedInOrder() {
+        limit("l path=/a requests=10");
+        for (int xid = 1; xid < 100; xid += 2) {
+            ann.setData(xid, "/a", "x");
+            ann.getData(xid + 1, "/a", false);
+        }
+        pass(2_050);
+        // One second's burst, two seconds, and the request that goes into debt.
+        assertThat(replies(ann))
+                .extracting(ReplyHeader::xid)
+                .isEqualTo(IntStream.rangeClosed(1, 31).boxed().toList());
+        limit("");
+        pass(250);
+        assertThat(replies(ann)).hasSize(69);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "path=/ab",
+                "path=/a/b",
+                "identity=digest:bob",
+                "address=10.0.0.0/8",
+                "path=/a identity=sasl:ann"
+            })
+    void otherTenantsAreNotSlowed(String condition) {
+        limit("l requests=1 " + condition);
+        read(ann, "/a", 20);
+        assertThat(replies(ann)).hasSize(20);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"path=/", "path=/a", "identity=digest:ann", "address=127.0.0.0/8"})
+    void clientsShareARateEvenly(String condition) {
+        Client second = login("ann");
+        limit("l requests=20 " + condition);
+        read(ann, "/a", 200);
+        read(second, "/a", 200);
+        ann.frames();
+        second.frames();
+        pass(5_000);
+        assertThat(replies(ann).size()).isBetween(48, 51);
+        assertThat(replies(second).size()).isBetween(48, 51);
+    }
+
+    @Test
+    void eachSessionCanHaveItsOwnRate() {
+        limit("l path=/a per=session requests=5");
+        for (Client client : List.of(ann, login("bob"))) {
+            read(client, "/a", 20);
+            assertThat(replies(client)).hasSize(6);
+        }
+    }
+
+    @Test
+    void aNewConnectionDoesNotPassALimit() {
+        limit("l identity=digest:ann requests=1");
+        read(ann, "/a", 2);
+        Client again = login("ann");
+        read(again, "/a", 1);
+        assertThat(replies(again)).isEmpty();
+        pass(1_010);
+        assertThat(replies(again)).hasSize(1);
+    }
+
+    @Test
+    void aClientThatWaitsLongerThanItsTimeoutKeepsItsSessionAndHoldsNoMemory() {
+        limit("l path=/a bytes=1000");
+        ann.setData(1, "/a", "x".repeat(100_000));
+        ann.setData(2, "/a", "y".repeat(100_000));
+        assertThat(errors(ann)).containsExactly(OK);
+        for (int second = 0; second < 98; second++) {
+            pass(1_000);
+            assertThat(ann.xids()).containsOnly(RequestHeader.PING_XID);
+        }
+        assertThat(server.used(MemoryKind.REQUESTS)).isZero();
+        pass(2_000);
+        assertThat(errors(ann)).containsExactly(OK);
+    }
+
+    @Test
+    void aSilentClientInDebtStillExpires() {
+        limit("l path=/a bytes=1");
+        read(ann, "/a", 1);
+        pass(34_000);
+        assertThat(ann.transport.closed).isTrue();
+        assertThat(server.peer.accounting().ended().entries())
+                .anySatisfy(entry -> {
+                    assertThat(entry.client().identities()).contains("digest:ann");
+                    assertThat(entry.detail()).contains("silent");
+                });
+    }
+
+    @Test
+    void reportModeOnlyCounts() {
+        limit(
+                "l identity=digest:ann requests=1 bytes=1 watches=0 sessions=0 ephemerals=0"
+                        + " mode=report");
+        Client late = login("ann");
+        watch(late, "/a");
+        ephemeral(late, "/a/1");
+        read(late, "/a", 5);
+        assertThat(errors(late)).hasSize(7).containsOnly(OK);
+        assertThat(Resource.values()).allMatch(each -> active().exceeded().get(each) > 0);
+    }
+
+    @Test
+    void watchesCountFromBeforeTheLimitUntilTheyFire() {
+        Client idle = login("bob");
+        watch(idle, "/a/1", "/ab");
+        limit("l path=/a watches=2");
+        watch(ann, "/a", "/a/2", "/a", "/ab");
+        assertThat(errors(ann)).containsExactly(OK, QUOTAEXCEEDED, OK, OK);
+        ann.setData(1, "/a", "fires");
+        watch(ann, "/a/2", "/a/3");
+        assertThat(errors(ann)).containsExactly(OK, NONODE, QUOTAEXCEEDED);
+        idle.connection.onClosed();
+        pass(5);
+        assertThat(active().used().get(Resource.WATCHES)).isEqualTo(1);
+    }
+
+    @Test
+    void pipelinedEphemeralsStopExactlyAtTheLimit() {
+        ephemeral(ann, "/a/0");
+        limit("l path=/a ephemerals=3");
+        ephemeral(ann, "/a/missing/x", "/a/1", "/a/2", "/a/3", "/ab/1");
+        ann.request(1, OpCode.DELETE, out -> out.writeString("/a/1").writeInt(-1));
+        multi(ann, "/ab/2", "/a/4", "/a/5");
+        multi(ann, "/ab/2", "/a/4");
+        ann.create(1, "/a/persistent", "");
+        assertThat(errors(ann))
+                .containsExactly(OK, NONODE, OK, OK, QUOTAEXCEEDED, OK, OK, QUOTAEXCEEDED, OK, OK);
+        assertThat(active().used().get(Resource.EPHEMERALS)).isEqualTo(3);
+    }
+
+    @Test
+    void onlyNewSessionsAreRefused() {
+        limit("l identity=digest:ann sessions=0");
+        Client late = login("ann");
+        read(late, "/a", 1);
+        read(ann, "/a", 1);
+        assertThat(errors(late)).containsExactly(QUOTAEXCEEDED);
+        assertThat(errors(ann)).containsExactly(OK);
+        assertThat(server.peer.tree().sessions()).doesNotContainKey(late.sessionId);
+
+        Client back = server.new Client();
+        back.connect(ann.sessionId, ann.password);
+        pass(5);
+        read(login(back, "ann"), "/a", 1);
+        assertThat(errors(back)).containsExactly(OK);
+        assertThat(active().used().get(Resource.SESSIONS)).isEqualTo(1);
+    }
+
+    @Test
+    void aSessionThatASubtreeHasNoRoomForCanUseOthers() {
+        limit("l path=/a sessions=1");
+        read(ann, "/a", 1);
+        Client late = login("bob");
+        read(late, "/a", 1);
+        read(late, "/ab", 1);
+        ann.connection.onClosed();
+        read(late, "/a", 1);
+        assertThat(errors(late)).containsExactly(QUOTAEXCEEDED, OK, OK);
+    }
+
+    @Test
+    void noLimitLocksOutAnAdministrator() {
+        limit("l address=127.0.0.1 sessions=0 bytes=1");
+        read(ann, "/a", 5);
+        Client late = login("admin");
+        read(late, LimitText.PATH, 1);
+        assertThat(errors(late)).containsExactly(OK);
+        late.setData(1, LimitText.PATH, "\n".repeat(20_000));
+        assertThat(errors(late)).containsExactly(OK);
+    }
+
+    @Test
+    void onlyAdministratorsUseLimitsAndReportsAndRepliesKeepTheirOrder() {
+        for (Client client : List.of(ann, admin)) {
+            client.setData(1, "/a", "x");
+            read(client, AdminRequests.PATH + "/limits", 1);
+            read(client, "/missing", 1);
+            read(client, LimitText.PATH, 1);
+            client.setData(1, LimitText.PATH, "");
+            multi(client, "/a/1", LimitText.PATH + "/child");
+        }
+        assertThat(errors(ann)).containsExactly(OK, NOAUTH, NONODE, NOAUTH, NOAUTH, NOAUTH);
+        assertThat(errors(admin)).containsExactly(OK, OK, NONODE, OK, OK, OK);
+    }
+
+    @Test
+    void countsMatchTheTreeAndTheWatchesInRandomHistories() {
+        Random random = new Random(35);
+        List<Client> clients = new ArrayList<>(List.of(ann, login("ann"), login("ann")));
+        limit("l path=/a watches=9 ephemerals=5");
+        for (int step = 0; step < 1_000; step++) {
+            for (int i = 0; i < clients.size(); i++) {
+                Client client = clients.get(i);
+                String path = "/a/" + random.nextInt(12);
+                switch (random.nextInt(12)) {
+                    case 0 -> limit("l path=/a watches=9 ephemerals=5 requests=" + (10_000 + step));
+                    case 1 -> {
+                        client.request(1, OpCode.CLOSE_SESSION, _ -> {});
+                        clients.set(i, login("ann"));
+                        client.connection.onClosed();
+                    }
+                    case 2 ->
+                            client.request(
+                                    1,
+                                    OpCode.ADD_WATCH,
+                                    out -> out.writeString(path).writeInt(random.nextInt(2)));
+                    case 3, 4 ->
+                            client.request(
+                                    1, OpCode.DELETE, out -> out.writeString(path).writeInt(-1));
+                    case 5, 6, 7 -> watch(client, path);
+                    default -> ephemeral(client, path);
+                }
+            }
+            pass(20);
+            assertThat(active().used().get(Resource.WATCHES))
+                    .isEqualTo(server.peer.watches().count())
+                    .isLessThanOrEqualTo(9);
+            assertThat(active().used().get(Resource.EPHEMERALS))
+                    .isEqualTo(server.peer.tree().ephemeralCount());
+        }
+        assertThat(server.failures).isEmpty();
+    }
+
+    @Test
+    void aFloodTakesShortTurnsOnlyBesideModestClients() {
+        ByteArrayOutputStream flood = new ByteArrayOutputStream();
+        for (int xid = 1; xid <= 500; xid++) {
+            flood.writeBytes(
+                    PeerHarness.frame(
+                            xid, OpCode.EXISTS, out -> out.writeString("/a").writeBoolean(false)));
+        }
+        pass(200);
+        ann.send(flood.toByteArray());
+        assertThat(ann.xids()).hasSize(500);
+
+        read(admin, "/a", 1);
+        ann.send(flood.toByteArray());
+        assertThat(ann.xids()).hasSize(64);
+        pass(100);
+        assertThat(ann.xids()).isEqualTo(IntStream.rangeClosed(65, 500).boxed().toList());
+    }
+
+    @Test
+    void aSlowRequestNamesItsStage() {
+        ann.setData(1, "/a", "x");
+        server.run();
+        server.pass(300);
+        ann.setData(2, "/ab", "x");
+        server.pass(200);
+        assertThat(server.peer.accounting().slow().entries())
+                .extracting(slow -> slow.path() + " " + slow.stage() + " " + slow.stageMillis())
+                .containsExactly("/ab QUEUE 200", "/a DISK 300");
+    }
+}

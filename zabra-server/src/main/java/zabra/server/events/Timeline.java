@@ -1,0 +1,61 @@
+package zabra.server.events;
+
+import java.util.List;
+import java.util.TreeSet;
+import zabra.consensus.quorum.Membership;
+import zabra.json.JsonObject;
+import zabra.peer.ensemble.MemberView;
+import zabra.peer.load.RecentList;
+import zabra.peer.port.Clock;
+
+/**
+ * The last elections, changes of members and similar events that this server has seen. Thread-safe.
+ */
+public final class Timeline {
+    /** One event. The time is in milliseconds since the epoch. */
+    public record Entry(long time, String kind, String text) {
+        public JsonObject json() {
+            return new JsonObject().put("time", time).put("kind", kind).put("text", text);
+        }
+    }
+
+    private final Clock clock;
+    private final RecentList<Entry> entries = new RecentList<>(200);
+
+    /** Replica thread. */
+    private boolean serving;
+
+    Timeline(Clock clock) {
+        this.clock = clock;
+    }
+
+    public void add(String kind, String text) {
+        entries.add(new Entry(clock.wallMillis(), kind, text));
+    }
+
+    /** The rounds of one election are one entry. */
+    void changed(MemberView view, String why) {
+        if (view.serving()) {
+            add("leader", "Server " + view.leader() + " leads epoch " + view.epoch());
+        } else if (serving) {
+            add(
+                    "election",
+                    "An election begins" + (why == null || why.isEmpty() ? "" : ": " + why));
+        }
+        serving = view.serving();
+    }
+
+    void changed(Membership now) {
+        add(
+                "members",
+                "The members are now "
+                        + new TreeSet<>(now.members().keySet())
+                        + ", and the voters "
+                        + new TreeSet<>(now.quorums().voters()));
+    }
+
+    /** Newest first. */
+    public List<Entry> entries() {
+        return entries.entries();
+    }
+}

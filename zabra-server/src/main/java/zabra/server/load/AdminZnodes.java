@@ -1,0 +1,180 @@
+package zabra.server.load;
+
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import zabra.json.JsonObject;
+import zabra.peer.Peer;
+import zabra.peer.load.Accounting;
+import zabra.peer.load.Sample;
+import zabra.peer.load.SampleWindow;
+import zabra.peer.port.AdminRequests;
+import zabra.peer.port.Clock;
+import zabra.peer.tenant.LimitText;
+import zabra.peer.tenant.TenantLimits;
+import zabra.protocol.ErrorCode;
+import zabra.protocol.Id;
+import zabra.protocol.OpCode;
+import zabra.protocol.Paths;
+import zabra.protocol.Printable;
+import zabra.server.events.ServerEvents;
+import zabra.tree.prepare.AskedChange;
+
+/** Maps the paths below {@code /zookeeper/zabra} to reports and actions. Thread-safe. */
+public final class AdminZnodes implements AdminRequests {
+    private static final Logger LOG = LoggerFactory.getLogger(AdminZnodes.class);
+
+    private final Peer peer;
+    private final Clock clock;
+    private final ServerEvents events;
+    private final SessionControl sessions;
+    private final TreeReports tree;
+
+    private AdminZnodes(Peer peer, Clock clock, ServerEvents events) {
+        this.peer = peer;
+        this.clock = clock;
+        this.events = events;
+        sessions = new SessionControl(peer, clock);
+        tree = new TreeReports(peer, sessions);
+    }
+
+    /** Lets the peer's clients reach the reports, and logs its limits. */
+    public static void install(
+            Peer peer, Clock clock, ServerEvents events, List<Id> administrators) {
+        AdminZnodes znodes = new AdminZnodes(peer, clock, events);
+        peer.connections().administer(znodes, administrators);
+        peer.limits().onChange(znodes::logLimits);
+        if (peer.limits().current().znodeVersion() >= 0) {
+            znodes.logLimits();
+        }
+    }
+
+    private void logLimits() {
+        TenantLimits.Version now = peer.limits().current();
+        List<String> lines =
+                now.limits().stream().map(limit -> LimitText.line(limit.rule())).toList();
+        String text =
+                "The limits are now: " + (lines.isEmpty() ? "none" : String.join("; ", lines));
+        LOG.info(text);
+        now.problems()
+                .forEach(problem -> LOG.warn("{}: {}", LimitText.PATH, Printable.line(problem)));
+        // Everybody can see the timeline, so it names no path or identity.
+        events.timeline().add("limits", "Limits in force: " + lines.size());
+    }
+
+    @Override
+    public void handle(AdminRequests.Request request, Consumer<AdminRequests.Answer> answer) {
+        Thread.ofVirtual()
+                .name("zabra-report")
+                .start(() -> {
+                    AdminRequests.Answer result = AdminRequests.Answer.of(ErrorCode.SYSTEMERROR);
+                    try {
+                        result = answer(request);
+                    } catch (NumberFormatException e) {
+                        result = AdminRequests.Answer.of(ErrorCode.BADARGUMENTS);
+                    } catch (RuntimeException e) {
+                        LOG.warn(
+                                "The request for {}{} failed",
+                                PATH,
+                                Printable.line(Accounting.cut(request.path())),
+                                e);
+                    } finally {
+                        answer.accept(result);
+                    }
+                });
+    }
+
+    /** One at a time, which limits the memory and the CPU that reports take. */
+    private synchronized AdminRequests.Answer answer(AdminRequests.Request request) {
+        Step step = Step.of(request.path());
+        if (request.op() == OpCode.DELETE) {
+            return AdminRequests.Answer.of(act(request, step) ? ErrorCode.OK : ErrorCode.NONODE);
+        }
+        JsonObject report =
+                switch (step.name()) {
+                    case "load" -> load(step.next());
+                    case "subtrees" -> tree.subtrees();
+                    case "events" -> ReportJson.events(peer.accounting(), events.timeline());
+                    case "limits" -> ReportJson.limits(peer.limits().current());
+                    case "znode" -> tree.znode(step.rest());
+                    case "sessions" -> tree.session(step.session());
+                    default -> null;
+                };
+        return report == null
+                ? AdminRequests.Answer.of(ErrorCode.NONODE)
+                : new AdminRequests.Answer(ErrorCode.OK, report.toString());
+    }
+
+    private boolean act(AdminRequests.Request request, Step step) {
+        boolean expires = step.name().equals("sessions");
+        boolean done =
+                expires
+                        ? sessions.expire(step.session())
+                        : step.name().equals("connections") && sessions.disconnect(step.session());
+        if (done) {
+            LOG.info(
+                    "{} session 0x{} for the administrator at {}",
+                    expires ? "Expiring" : "Disconnecting",
+                    Long.toHexString(step.session()),
+                    request.remoteAddress());
+            events.audit()
+                    .changed(
+                            request.sessionId(),
+                            request.identities(),
+                            request.remoteAddress(),
+                            new AskedChange("delete", PATH + request.path(), "", List.of()),
+                            true);
+        }
+        return done;
+    }
+
+    private JsonObject load(Step step) {
+        SampleWindow window =
+                switch (step.name()) {
+                    case "now" -> peer.accounting().now();
+                    case "recent" -> peer.accounting().recent();
+                    default -> null;
+                };
+        Predicate<Sample> filter = filter(step.next());
+        if (window == null || filter == null) {
+            return null;
+        }
+        long now = clock.monotonicMillis();
+        return new LoadReport(
+                        window.samples(now).stream().filter(filter).toList(), window.seconds(now))
+                .json();
+    }
+
+    private static Predicate<Sample> filter(Step step) {
+        return switch (step.name()) {
+            case "" -> _ -> true;
+            case "session" -> {
+                long id = step.session();
+                yield sample -> sample.client().sessionId() == id;
+            }
+            case "identity" ->
+                    sample -> sample.client().identities().contains(step.rest().substring(1));
+            case "path" -> sample -> Paths.isIn(sample.path(), step.rest());
+            default -> null;
+        };
+    }
+
+    /** The first name of a path, and the path behind it. */
+    private record Step(String name, String rest) {
+        static Step of(String path) {
+            String[] parts = path.split("/", 3);
+            return new Step(
+                    parts.length > 1 ? parts[1] : "", "/" + (parts.length > 2 ? parts[2] : ""));
+        }
+
+        Step next() {
+            return of(rest);
+        }
+
+        long session() {
+            return Long.parseUnsignedLong(rest.replaceFirst("^/0x", ""), 16);
+        }
+    }
+}

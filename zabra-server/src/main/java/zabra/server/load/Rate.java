@@ -1,0 +1,39 @@
+package zabra.server.load;
+
+import zabra.json.JsonObject;
+import zabra.peer.exchange.Route;
+import zabra.peer.load.Sample;
+import zabra.protocol.OpCode;
+
+/** The load that a group of samples stands for. */
+final class Rate {
+    private double requests;
+    private double writes;
+    private double bytes;
+    private double variance;
+
+    void add(Sample sample) {
+        double count = sample.weight() * sample.requests();
+        requests += count;
+        writes += Route.of(sample.op()) == Route.ORDERED && sample.op() != OpCode.SYNC ? count : 0;
+        bytes += sample.weight() * sample.bytes();
+        // A sample of a multi has one of its paths, so this also holds for the rows of paths.
+        variance += count * (count - 1);
+    }
+
+    double requests() {
+        return requests;
+    }
+
+    double bytes() {
+        return bytes;
+    }
+
+    /** Adds the rates per second. The error is two standard deviations of the requests. */
+    JsonObject addTo(JsonObject row, double seconds) {
+        return row.put("requests", requests / seconds)
+                .put("writes", writes / seconds)
+                .put("bytes", bytes / seconds)
+                .put("error", 2 * Math.sqrt(variance) / seconds);
+    }
+}

@@ -1,0 +1,104 @@
+package zabra.tools.load;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import zabra.client.ClientException;
+import zabra.client.ZabraClient;
+import zabra.client.Znode;
+import zabra.peer.tenant.LimitRule;
+import zabra.peer.tenant.LimitText;
+import zabra.protocol.ErrorCode;
+
+/** Lists and changes the limits of an ensemble. */
+public record Limits(Servers servers) {
+    private static final String REPORT = "/limits";
+    private static final int ATTEMPTS_MAX = 20;
+
+    /** One row for each limit on each server. */
+    public Row list() throws IOException, InterruptedException {
+        List<Answer> answers = servers.askAll(REPORT);
+        return addTo(Answer.heading(answers), answers);
+    }
+
+    static Row addTo(Row result, List<Answer> answers) {
+        return result.putRows(
+                        "limits",
+                        EnsembleLoad.rows(answers, "limits")
+                                .sorted(Comparator.comparing(row -> row.text("name")))
+                                .toList())
+                .put(
+                        "problems",
+                        answers.stream()
+                                .flatMap(each -> each.report().list("problems").stream())
+                                .distinct()
+                                .toList());
+    }
+
+    /** Returns the new {@link #list}. */
+    public Row set(LimitRule rule) throws IOException, InterruptedException {
+        return change(text -> LimitText.with(text, rule));
+    }
+
+    /** Returns the new {@link #list}. */
+    public Row remove(String name) throws IOException, InterruptedException {
+        return change(text -> {
+            if (!LimitText.has(text, name)) {
+                throw new IllegalArgumentException("there is no limit named " + name);
+            }
+            return LimitText.without(text, name);
+        });
+    }
+
+    private Row change(UnaryOperator<String> edit) throws IOException, InterruptedException {
+        List<Answer> before = servers.askAll(REPORT);
+        List<ZabraClient> clients =
+                before.stream()
+                        .filter(Answer::isGood)
+                        .map(each -> each.session().client().join())
+                        .toList();
+        try {
+            for (int attempt = 1; !write(clients.getFirst(), edit); attempt++) {
+                if (attempt == ATTEMPTS_MAX) {
+                    throw new IOException("others keep changing the limits; try again");
+                }
+            }
+        } catch (IllegalArgumentException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+        for (ZabraClient client : clients) {
+            // The report follows the sync in its session, and fails if that does.
+            var _ = client.sync(LimitText.PATH);
+        }
+        List<Answer> after = servers.askAgain(before, REPORT);
+        return addTo(Answer.heading(after), after);
+    }
+
+    /** Returns false if somebody else has changed the limits meanwhile. */
+    private static boolean write(ZabraClient client, UnaryOperator<String> edit)
+            throws InterruptedException {
+        try {
+            client.sync(LimitText.PATH).await();
+            if (client.exists(LimitText.PATH).await().isEmpty()) {
+                client.create(LimitText.PATH, edit.apply("").getBytes(StandardCharsets.UTF_8))
+                        .await();
+            } else {
+                Znode old = client.get(LimitText.PATH).await();
+                client.set(
+                                LimitText.PATH,
+                                edit.apply(ServerSession.text(old))
+                                        .getBytes(StandardCharsets.UTF_8),
+                                old.stat().version())
+                        .await();
+            }
+            return true;
+        } catch (ClientException e) {
+            if (e.code() == ErrorCode.NODEEXISTS || e.code() == ErrorCode.BADVERSION) {
+                return false;
+            }
+            throw e;
+        }
+    }
+}

@@ -1,0 +1,336 @@
+package zabra.tools.load;
+
+import java.time.format.DateTimeFormatter;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import zabra.protocol.Printable;
+import zabra.tools.text.Dates;
+import zabra.tools.text.Table;
+
+/**
+ * Prints merged reports as tables.
+ *
+ * @param rowsMax the length of each table
+ * @param byBytes whether tables of load and sizes are sorted by bytes
+ */
+public record LoadText(Row report, int rowsMax, boolean byBytes) {
+    private static final Dates TIME =
+            new Dates(DateTimeFormatter.ofPattern("MMM dd HH:mm:ss.SSS", Locale.US));
+    private static final String CLIENT = "SESSION|SERVER|ADDRESS|IDENTITIES";
+
+    /** With all rows. */
+    public LoadText(Row report) {
+        this(report, Integer.MAX_VALUE, false);
+    }
+
+    public List<String> view(View view) {
+        List<List<String>> tables =
+                switch (view) {
+                    case LOAD ->
+                            List.of(
+                                    servers(),
+                                    clients(),
+                                    rates("identities", "identity"),
+                                    rates("paths", "path"));
+                    case CLIENTS -> List.of(clients(), rates("identities", "identity"));
+                    case PATHS ->
+                            List.of(
+                                    rates("paths", "path"),
+                                    rates("subtrees", "SUBTREE", row -> List.of(row.text("path"))));
+                    case SUBTREES ->
+                            List.of(
+                                    table(
+                                            sorted("largest"),
+                                            2,
+                                            "ZNODES|DATA|LARGEST SUBTREES",
+                                            row ->
+                                                    List.of(
+                                                            count(row, "znodes"),
+                                                            bytes(row.number("bytes")),
+                                                            row.text("path"))),
+                                    table(
+                                            report.rows("watched"),
+                                            1,
+                                            "WATCHES|MOST WATCHED SUBTREES",
+                                            row ->
+                                                    List.of(
+                                                            count(row, "watches"),
+                                                            row.text("path"))));
+                    case SLOW ->
+                            List.of(
+                                    table(
+                                            report.rows("slow"),
+                                            2,
+                                            "TIME|MS|SLOWEST STAGE|REQUEST|" + CLIENT,
+                                            row ->
+                                                    join(
+                                                            List.of(
+                                                                    time(row),
+                                                                    count(row, "millis"),
+                                                                    row.text("stage")
+                                                                            + " "
+                                                                            + count(
+                                                                                    row,
+                                                                                    "stageMillis"),
+                                                                    request(row)),
+                                                            client(row))));
+                    case ENDED ->
+                            List.of(
+                                    table(
+                                            ended(),
+                                            0,
+                                            "TIME|" + CLIENT + "|WHY IT ENDED",
+                                            row ->
+                                                    join(
+                                                            join(List.of(time(row)), client(row)),
+                                                            List.of(
+                                                                    row.text("reason")
+                                                                            + ": "
+                                                                            + row.text(
+                                                                                    "detail")))));
+                    case TIMELINE ->
+                            List.of(
+                                    table(
+                                            report.rows("timeline"),
+                                            0,
+                                            "TIME|SEEN BY|EVENT",
+                                            row ->
+                                                    List.of(
+                                                            time(row),
+                                                            row.text("server"),
+                                                            row.text("text"))));
+                    case LIMITS ->
+                            List.of(
+                                    table(
+                                            report.rows("limits"),
+                                            0,
+                                            "LIMIT|SERVER|MODE|APPLIES TO|AMOUNTS",
+                                            LoadText::limit));
+                };
+        return tables.stream()
+                .flatMap(table -> Stream.concat(Stream.of(""), table.stream()))
+                .skip(1)
+                .toList();
+    }
+
+    /** The load of the whole ensemble in one line. */
+    public String summary() {
+        Row total = report.row("total");
+        return "Last "
+                + Math.round(report.number("seconds"))
+                + " s: "
+                + rate(total, "requests")
+                + " requests/s, "
+                + rate(total, "writes")
+                + " writes/s, "
+                + bytes(total.number("bytes"))
+                + "/s";
+    }
+
+    /** What is missing from the report. */
+    public List<String> warnings() {
+        Stream<String> missing =
+                report.rows("servers").stream()
+                        .filter(row -> !row.text("problem").isEmpty())
+                        .map(row ->
+                                "server "
+                                        + row.text("server")
+                                        + " is not included: "
+                                        + row.text("problem"));
+        return Stream.concat(missing, report.list("problems").stream().map(Object::toString))
+                .map(Printable::line)
+                .toList();
+    }
+
+    /** The result of {@link Sessions#who}. */
+    public List<String> who() {
+        boolean owned = !report.text("owner").isEmpty();
+        String state =
+                !report.is("exists")
+                        ? " does not exist"
+                        : owned ? " is ephemeral" : " is not ephemeral";
+        List<Row> rows =
+                join(owned ? List.of(report.row("owner")) : List.of(), report.rows("watchers"));
+        return join(
+                List.of(
+                        report.text("path")
+                                + state
+                                + ". Watches: "
+                                + count(report, "watcherCount")),
+                rows.isEmpty()
+                        ? List.of()
+                        : table(
+                                rows,
+                                0,
+                                "ROLE|" + CLIENT,
+                                row ->
+                                        join(
+                                                List.of(
+                                                        row.text("kind").isEmpty()
+                                                                ? "owner"
+                                                                : row.text("kind") + " watch"),
+                                                client(row))));
+    }
+
+    /** The result of {@link Sessions#show}. */
+    public List<String> session() {
+        return join(
+                table(
+                        List.of(report),
+                        0,
+                        CLIENT + "|TIMEOUT MS|EPHEMERALS",
+                        row ->
+                                join(
+                                        client(row),
+                                        List.of(
+                                                orDash(row.text("timeoutMillis")),
+                                                count(row, "ephemeralCount")))),
+                report.list("ephemerals").stream().map(path -> "  " + path).toList());
+    }
+
+    private List<String> servers() {
+        List<Row> answering =
+                report.rows("servers").stream()
+                        .filter(row -> row.text("problem").isEmpty())
+                        .toList();
+        return new LoadText(report)
+                .rates(
+                        answering,
+                        "SERVER|ADDRESS",
+                        row -> List.of(row.text("server"), row.text("address")));
+    }
+
+    /** Ordinary ends come last. */
+    private List<Row> ended() {
+        return report.rows("ended").stream()
+                .sorted(Comparator.comparing(row -> row.text("reason").equals("closed")))
+                .toList();
+    }
+
+    private List<String> clients() {
+        return rates(
+                "clients", "MOSTLY|" + CLIENT, row -> join(List.of(request(row)), client(row)));
+    }
+
+    private List<String> rates(String table, String key) {
+        return rates(table, key.toUpperCase(Locale.ROOT), row -> List.of(row.text(key)));
+    }
+
+    private List<String> rates(String table, String titles, Function<Row, List<String>> cells) {
+        return rates(sorted(table), titles, cells);
+    }
+
+    private List<String> rates(List<Row> rows, String titles, Function<Row, List<String>> cells) {
+        return table(
+                rows,
+                4,
+                "    REQ/S|  +/-| WRITES/S|  BYTES/S|" + titles,
+                row ->
+                        join(
+                                List.of(
+                                        rate(row, "requests"),
+                                        Math.round(
+                                                        100
+                                                                * row.number("error")
+                                                                / row.number("requests"))
+                                                + "%",
+                                        rate(row, "writes"),
+                                        bytes(row.number("bytes"))),
+                                cells.apply(row)));
+    }
+
+    private List<Row> sorted(String table) {
+        return byBytes
+                ? EnsembleLoad.descending(report.rows(table).stream(), "bytes")
+                : report.rows(table);
+    }
+
+    private List<String> table(
+            List<Row> rows, int numberColumns, String titles, Function<Row, List<String>> cells) {
+        Table table = new Table(numberColumns, List.of(titles.split("[|]", -1)));
+        rows.stream().limit(rowsMax).map(cells).forEach(table::add);
+        return join(table.lines(), rows.isEmpty() ? List.of("(none)") : List.of());
+    }
+
+    private static List<String> client(Row row) {
+        String names =
+                row.list("identities").stream()
+                        .map(Object::toString)
+                        .filter(name -> !name.startsWith("ip:"))
+                        .collect(Collectors.joining(" "));
+        return List.of(
+                row.text("session"),
+                orDash(row.text("server")),
+                orDash(row.text("address")),
+                orDash(names));
+    }
+
+    private static List<String> limit(Row row) {
+        String scope =
+                Stream.of("path", "identity", "address")
+                        .map(row::text)
+                        .filter(text -> !text.isEmpty())
+                        .collect(Collectors.joining(" and "));
+        String amounts =
+                row.row("max").fields().keySet().stream()
+                        .map(key -> amount(row, key))
+                        .collect(Collectors.joining("; "));
+        return List.of(
+                row.text("name"),
+                row.text("server"),
+                row.text("mode"),
+                scope + (row.is("perSession") ? ", per session" : ""),
+                amounts);
+    }
+
+    private static String amount(Row limit, String key) {
+        Row used = limit.row("used");
+        return count(limit.row("max"), key)
+                + " "
+                + key
+                + (used.text(key).isEmpty() ? "/s" : ", " + count(used, key) + " in use")
+                + ", exceeded "
+                + count(limit.row("exceeded"), key)
+                + " times";
+    }
+
+    private static String request(Row row) {
+        return row.text("operation") + " " + row.text("path");
+    }
+
+    private static String time(Row row) {
+        return TIME.text((long) row.number("time"));
+    }
+
+    private static String count(Row row, String name) {
+        return String.format(Locale.ROOT, "%,.0f", row.number(name));
+    }
+
+    private static String rate(Row row, String name) {
+        double rate = row.number(name);
+        return rate > 0 && rate < 10 ? String.format(Locale.ROOT, "%.2f", rate) : count(row, name);
+    }
+
+    private static String bytes(double bytes) {
+        int unit = Math.clamp((int) (Math.log(bytes) / Math.log(1024)), 0, 3);
+        return unit == 0
+                ? Math.round(bytes) + " B"
+                : String.format(
+                        Locale.ROOT,
+                        "%.1f %ciB",
+                        bytes / Math.pow(1024, unit),
+                        "KMG".charAt(unit - 1));
+    }
+
+    private static String orDash(String text) {
+        return text.isEmpty() ? "-" : text;
+    }
+
+    private static <T> List<T> join(List<T> first, List<T> second) {
+        return Stream.concat(first.stream(), second.stream()).toList();
+    }
+}

@@ -1,0 +1,101 @@
+package zabra.tools.load;
+
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import zabra.client.ConnectString;
+import zabra.client.SessionState;
+import zabra.client.ZabraClient;
+import zabra.client.Znode;
+import zabra.tools.connect.Connector;
+import zabra.tools.connect.Credential;
+
+/** A session with exactly one server. It connects again when that is needed. Thread-safe. */
+final class ServerSession implements AutoCloseable {
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    /** A session id begins with the last byte of its server's id. */
+    private static final int SID_SHIFT = 56;
+
+    private final ConnectString address;
+    private final Connector connector;
+    private final List<Credential> credentials;
+    private CompletableFuture<ZabraClient> client;
+    private volatile long sid = -1;
+
+    ServerSession(InetSocketAddress address, Connector connector, List<Credential> credentials) {
+        this.address = ConnectString.of(address);
+        this.connector = connector;
+        this.credentials = credentials;
+    }
+
+    String address() {
+        return address.toString();
+    }
+
+    /** The last byte of the server's id; -1 before the first connection. */
+    long sid() {
+        return sid;
+    }
+
+    synchronized CompletableFuture<ZabraClient> client() {
+        if (client == null
+                || (client.isDone()
+                        && (client.isCompletedExceptionally()
+                                || client.join().state() != SessionState.CONNECTED))) {
+            ZabraClient old = open();
+            client =
+                    CompletableFuture.supplyAsync(
+                            () -> connect(old),
+                            task -> Thread.ofVirtual().name("zabra-ask").start(task));
+        }
+        return client;
+    }
+
+    private ZabraClient connect(ZabraClient old) {
+        if (old != null) {
+            old.close();
+        }
+        ZabraClient fresh = connector.client(address, TIMEOUT).connect();
+        try {
+            for (Credential credential : credentials) {
+                credential.addTo(fresh).join();
+            }
+        } catch (RuntimeException e) {
+            fresh.close();
+            throw e;
+        }
+        return fresh;
+    }
+
+    CompletableFuture<String> get(String path) {
+        return client().thenCompose(
+                        open -> open.get(path).whenComplete((_, _) -> identify(open.sessionId())))
+                .thenApply(ServerSession::text);
+    }
+
+    private void identify(long sessionId) {
+        if (sessionId != 0) {
+            sid = sessionId >>> SID_SHIFT;
+        }
+    }
+
+    static String text(Znode znode) {
+        return znode.data() == null ? "" : new String(znode.data(), StandardCharsets.UTF_8);
+    }
+
+    private synchronized ZabraClient open() {
+        return client != null && client.state() == Future.State.SUCCESS ? client.join() : null;
+    }
+
+    @Override
+    public void close() {
+        ZabraClient open = open();
+        if (open != null) {
+            open.close();
+        }
+    }
+}

@@ -1,0 +1,202 @@
+package zabra.tools.load;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import zabra.client.ClientException;
+import zabra.consensus.quorum.InvalidMembershipException;
+import zabra.consensus.quorum.Member;
+import zabra.consensus.quorum.Membership;
+import zabra.json.JsonReader;
+import zabra.peer.port.AdminRequests;
+import zabra.protocol.ErrorCode;
+import zabra.tools.connect.Connector;
+import zabra.tools.connect.Credential;
+import zabra.tools.connect.ServerAddress;
+
+/** Finds the members of an ensemble, and asks all of them at once. One thread. */
+public final class Servers implements AutoCloseable {
+    private static final String CONFIG = "/zookeeper/config";
+    private static final int FIRST_ANSWER_SECONDS = 15;
+
+    /** A silent server delays the result by this much. */
+    private static final int ANSWER_SECONDS = 3;
+
+    private static final int SID_MASK = 0xff;
+
+    private final List<InetSocketAddress> given;
+    private final Connector connector;
+    private final List<Credential> credentials;
+    private final Map<InetSocketAddress, ServerSession> sessions = new LinkedHashMap<>();
+
+    /** Where each member is expected; null if that is not known. Empty for a standalone server. */
+    private final SortedMap<Long, ServerSession> members = new TreeMap<>();
+
+    public Servers(
+            List<InetSocketAddress> given, Connector connector, List<Credential> credentials) {
+        this.given = given;
+        this.connector = connector;
+        this.credentials = credentials;
+        given.forEach(this::session);
+    }
+
+    private ServerSession session(InetSocketAddress address) {
+        return sessions.computeIfAbsent(
+                address, _ -> new ServerSession(address, connector, credentials));
+    }
+
+    /**
+     * Reads the members from the server that answers first. Fails if none has a report for this
+     * user.
+     */
+    List<Answer> askAll(String path) throws IOException, InterruptedException {
+        findMembers();
+        Map<ServerSession, CompletableFuture<String>> asked = new LinkedHashMap<>();
+        sessions.values().forEach(session -> asked.put(session, request(session, path)));
+        SortedMap<Long, Answer> bySid = new TreeMap<>();
+        Map<ServerSession, Answer> bySession = new LinkedHashMap<>();
+        for (Map.Entry<ServerSession, CompletableFuture<String>> each : asked.entrySet()) {
+            Answer answer = await(each.getKey(), each.getValue());
+            bySession.put(each.getKey(), answer);
+            if (answer.sid() >= 0) {
+                bySid.merge(
+                        answer.sid(), answer, (first, second) -> first.isGood() ? first : second);
+            }
+        }
+        members.forEach((sid, expected) ->
+                bySid.computeIfAbsent(sid, _ -> missing(sid, expected, bySession)));
+        if (bySid.values().stream().noneMatch(Answer::isGood)) {
+            throw new IOException(
+                    bySid.values().stream()
+                            .map(Answer::problem)
+                            .distinct()
+                            .collect(Collectors.joining("; ")));
+        }
+        return List.copyOf(bySid.values());
+    }
+
+    /** Asks the servers that have answered before. */
+    List<Answer> askAgain(List<Answer> before, String path) throws InterruptedException {
+        List<CompletableFuture<String>> asked =
+                before.stream()
+                        .map(each -> each.isGood() ? request(each.session(), path) : null)
+                        .toList();
+        List<Answer> answers = new ArrayList<>();
+        for (int i = 0; i < before.size(); i++) {
+            answers.add(
+                    asked.get(i) == null
+                            ? before.get(i)
+                            : await(before.get(i).session(), asked.get(i)));
+        }
+        return answers;
+    }
+
+    /**
+     * Without a client port in its server line, the member may be at any address that has failed.
+     */
+    private static Answer missing(
+            long sid, ServerSession expected, Map<ServerSession, Answer> all) {
+        if (expected != null && all.get(expected).sid() < 0) {
+            return new Answer(sid, expected, Row.empty(), all.get(expected).problem());
+        }
+        String failures =
+                all.values().stream()
+                        .filter(each -> each.sid() < 0)
+                        .map(Answer::problem)
+                        .collect(Collectors.joining("; "));
+        return new Answer(
+                sid,
+                null,
+                Row.empty(),
+                failures.isEmpty()
+                        ? "its client address is not known; add it to --server"
+                        : failures);
+    }
+
+    private static CompletableFuture<String> request(ServerSession session, String path) {
+        return session.get(AdminRequests.PATH + path).orTimeout(ANSWER_SECONDS, TimeUnit.SECONDS);
+    }
+
+    private Answer await(ServerSession session, CompletableFuture<String> reply)
+            throws InterruptedException {
+        Row report = Row.empty();
+        String problem = "";
+        try {
+            report = Row.of(JsonReader.read(reply.get()));
+        } catch (ExecutionException e) {
+            problem = explain(e.getCause());
+        } catch (IOException e) {
+            problem = e.getMessage();
+        }
+        long sid =
+                members.keySet().stream()
+                        .filter(each -> (each & SID_MASK) == session.sid())
+                        .findFirst()
+                        .orElse(session.sid());
+        return new Answer(sid, session, report, problem);
+    }
+
+    private void findMembers() throws IOException, InterruptedException {
+        CompletableFuture<String> first = new CompletableFuture<>();
+        CompletableFuture<?>[] all =
+                sessions.values().stream()
+                        .map(session -> session.get(CONFIG).thenAccept(first::complete))
+                        .toArray(CompletableFuture<?>[]::new);
+        try {
+            CompletableFuture.anyOf(first, CompletableFuture.allOf(all))
+                    .orTimeout(FIRST_ANSWER_SECONDS, TimeUnit.SECONDS)
+                    .get();
+            members.clear();
+            if (!first.join().isBlank()) {
+                add(Membership.parse(first.join()));
+            }
+        } catch (ExecutionException e) {
+            throw new IOException("no server answers: " + explain(e.getCause()), e);
+        } catch (InvalidMembershipException e) {
+            throw new IOException(CONFIG + " cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    private void add(Membership membership) {
+        boolean tls = connector.usesTls();
+        for (Member member : membership.members().values()) {
+            members.put(
+                    member.sid(),
+                    ServerAddress.isUnknown(member, membership, tls)
+                            ? null
+                            : session(
+                                    ServerAddress.address(
+                                            member, given.getFirst().getPort(), tls)));
+        }
+    }
+
+    private static String explain(Throwable failure) {
+        return switch (failure) {
+            case ClientException e when e.code() == ErrorCode.NOAUTH ->
+                    "only an administrator may do this. Log in with --auth-file, SASL or TLS as the"
+                        + " super user, as an identity in load.administrators, or as one with all"
+                        + " permissions in the ACL of /. See docs/load.md";
+            case ClientException e when e.code() == ErrorCode.NONODE ->
+                    "the server is ZooKeeper or an older Zabra, which has no load reports and no"
+                            + " limits";
+            case TimeoutException _ -> "timed out";
+            default -> Objects.toString(failure.getMessage(), failure.toString());
+        };
+    }
+
+    @Override
+    public void close() {
+        sessions.values().forEach(ServerSession::close);
+    }
+}
