@@ -2,39 +2,77 @@ package zabra.consensus.zab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
-import zabra.consensus.election.Election;
+import zabra.protocol.Zxid;
 
-class CandidacyTest {
-    private static final long SID = 6;
-    private static final long EPOCH = 4;
-    private static final long LAST = 0x4_0000_0010L;
-    private final Candidacy candidacy = new Candidacy();
+/** Elections in which the best candidate cannot be connected to. */
+final class CandidacyTest {
+    private static final long FIRST = Zxid.of(1, 1);
+    private static final long SECOND = Zxid.of(1, 2);
 
-    private long afterFailureOf(long leader, long zxid) {
-        return candidacy.zxid(SID, LAST, EPOCH, new Election.Vote(leader, zxid, EPOCH, 1));
-    }
-
-    private long withdraw() {
-        candidacy.withdraw();
-        return afterFailureOf(SID, LAST);
+    @Test
+    void aReachableServerLeadsAfterEachFailover() {
+        Ensemble ensemble = new Ensemble(5, 0);
+        ensemble.unreachable.addAll(List.of(4L, 5L));
+        for (long sid = 5; sid >= 1; sid--) {
+            ensemble.start(sid, 0, 0);
+        }
+        for (int left = 5; left >= 3; left--) {
+            ensemble.run(10_000);
+            assertThat(ensemble.serving()).hasSize(left);
+            assertThat(ensemble.leader().log).hasSize(5 - left);
+            ensemble.leader().propose();
+            ensemble.settle();
+            ensemble.stop(ensemble.leader().sid);
+        }
     }
 
     @Test
-    void staysWithdrawnWhenAnotherWithdrawnServerFails() {
-        long withdrawn = withdraw();
-        assertThat(afterFailureOf(5, withdrawn)).isEqualTo(withdrawn).isNegative();
+    void theOthersLeadWithoutItsUncommittedTransaction() {
+        Ensemble ensemble = new Ensemble(3, 0);
+        ensemble.unreachable.add(3L);
+        Ensemble.Server ahead = ensemble.start(3, 1, 1, FIRST, SECOND);
+        ensemble.start(2, 1, 1, FIRST);
+        ensemble.start(1, 1, 1, FIRST);
+        ensemble.run(10_000);
+        assertThat(ensemble.serving()).hasSize(3);
+        assertThat(ahead.zxids()).containsExactly(FIRST);
     }
 
+    /** Server 2 is down, and may have acknowledged the second transaction. */
     @Test
-    void withdrawnServersTakeTurns() {
-        long withdrawn = withdraw();
-        assertThat(afterFailureOf(SID, withdrawn)).isLessThan(withdrawn);
+    void nobodyLeadsWithoutATransactionThatMayBeCommitted() {
+        Ensemble ensemble = new Ensemble(3, 0);
+        ensemble.unreachable.add(3L);
+        ensemble.start(3, 1, 1, FIRST, SECOND);
+        Ensemble.Server behind = ensemble.start(1, 1, 1, FIRST);
+        ensemble.run(20_000);
+        assertThat(behind.roles).contains(Role.LEADING);
+        assertThat(ensemble.serving()).isEmpty();
+        ensemble.unreachable.clear();
+        ensemble.run(10_000);
+        assertThat(ensemble.serving()).hasSize(2);
+        assertThat(behind.zxids()).containsExactly(FIRST, SECOND);
     }
 
+    /**
+     * A successor that has just started can take longer than a tick for its first TLS handshakes.
+     */
     @Test
-    void returnsWhenALeaderWithAShorterHistoryFails() {
-        withdraw();
-        assertThat(afterFailureOf(5, LAST - 1)).isEqualTo(LAST);
+    void followersDoNotWaitForASuccessorThatHasGivenUp() {
+        Ensemble ensemble = new Ensemble(3, 0);
+        for (long sid = 3; sid >= 1; sid--) {
+            ensemble.start(sid, 0, 0);
+        }
+        ensemble.run(1_000);
+        ensemble.unreachable.add(2L);
+        ensemble.leader().zab.resign();
+        ensemble.run(Ensemble.TICK / 2);
+        ensemble.stop(3);
+        ensemble.run(Ensemble.TICK);
+        ensemble.unreachable.clear();
+        ensemble.run(3 * Ensemble.TICK);
+        assertThat(ensemble.serving()).containsExactly(1L, 2L);
     }
 }
