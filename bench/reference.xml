@@ -14,7 +14,7 @@
         <dependency>
             <groupId>org.apache.zookeeper</groupId>
             <artifactId>zookeeper</artifactId>
-            <version>3.9.5</version>
+            <version>3.10.0</version>
         </dependency>
         <!-- Provided by its distribution, not by its pom. -->
         <dependency>
@@ -25,7 +25,7 @@
         <dependency>
             <groupId>org.xerial.snappy</groupId>
             <artifactId>snappy-java</artifactId>
-            <version>1.1.10.5</version>
+            <version>1.1.10.12</version>
         </dependency>
     </dependencies>
 

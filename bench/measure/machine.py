@@ -3,6 +3,7 @@
 import os
 import platform
 import re
+import resource
 import statistics
 import subprocess
 import sys
@@ -111,3 +112,15 @@ def live_heap(java, pid):
         text=True,
     ).stdout
     return int(re.search(r"^Total\s+\d+\s+(\d+)", out, re.M).group(1))
+
+
+def prepare(java):
+    env = dict(os.environ, JAVA_HOME=str(java))
+    if not (BENCH / "target" / "reference").is_dir():
+        mvn = HOME / "mvnw" if (HOME / "mvnw").exists() else "mvn"
+        fetch = [mvn, "-q", "-B", "-f", BENCH / "reference.xml", "dependency:copy-dependencies"]
+        subprocess.run(fetch, check=True, env=env, stdout=sys.stderr)
+    subprocess.run([HOME / "bin" / "zabra", "version"], check=True, stdout=sys.stderr)
+    # Thousands of connections need as many file handles, here and in the servers.
+    hard = resource.getrlimit(resource.RLIMIT_NOFILE)[1]
+    resource.setrlimit(resource.RLIMIT_NOFILE, (hard, hard))

@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +30,7 @@ import zabra.server.config.ConfigReader;
 import zabra.tools.dev.FreePorts;
 
 /** Top, who, session and limit, on three servers. */
+@Tag("slow")
 @Timeout(120)
 final class LoadCommandsTest {
     @TempDir Path home;

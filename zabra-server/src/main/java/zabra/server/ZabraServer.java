@@ -127,7 +127,6 @@ public final class ZabraServer implements AutoCloseable {
         X509AuthProvider x509 = new X509AuthProvider(config.auth().x509SuperUser());
         Acls acls = AuthProviders.acls(config.auth(), x509, disks.tree(), lock, events::meant);
         peer = newPeer(lock, acls, memory);
-        AdminZnodes.install(peer, clock, events, config.monitor().administrators());
         loops = new EventLoops(peer, PeerLimits.lanes(config));
         parts.push(loops::stop);
         if (member != null) {
@@ -270,6 +269,7 @@ public final class ZabraServer implements AutoCloseable {
         }
         events.sessionFile().start(config.dirs().snapshotFiles());
         parts.push(events.sessionFile());
+        AdminZnodes.install(peer, environment.clock(), events, config.monitor().administrators());
         ServerBeans beans = new ServerBeans(status, config);
         parts.push(beans);
         ReplicaThread replica = new ReplicaThread(peer.replica(), fatal);

@@ -60,7 +60,7 @@ final class LoadSamplerTest {
             Map<String, Double> counts = counts(window);
             assertThat(
                             counts.keySet().stream()
-                                    .sorted(Comparator.comparing(path -> -counts.get(path)))
+                                    .sorted(Comparator.comparingDouble(path -> -counts.get(path)))
                                     .limit(10))
                     .hasSize(10)
                     .allMatch(path -> path.startsWith("/hot/"));

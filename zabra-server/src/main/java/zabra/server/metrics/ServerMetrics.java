@@ -227,7 +227,7 @@ final class ServerMetrics {
                             limit.rule().name(),
                             new Metric.Count("tenant_limit_exceeded_count", exceeded)));
         }
-        all.add(new Metric.Gauge("load_samples_bytes", peer.accounting().heapBytes()));
+        all.add(new Metric.Gauge("accounting_memory_bytes", peer.accounting().heapBytes()));
     }
 
     private void requestsTo(List<Metric> all) {

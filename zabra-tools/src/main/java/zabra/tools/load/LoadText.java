@@ -41,68 +41,10 @@ public record LoadText(Row report, int rowsMax, boolean byBytes) {
                             List.of(
                                     rates("paths", "path"),
                                     rates("subtrees", "SUBTREE", row -> List.of(row.text("path"))));
-                    case SUBTREES ->
-                            List.of(
-                                    table(
-                                            sorted("largest"),
-                                            2,
-                                            "ZNODES|DATA|LARGEST SUBTREES",
-                                            row ->
-                                                    List.of(
-                                                            count(row, "znodes"),
-                                                            bytes(row.number("bytes")),
-                                                            row.text("path"))),
-                                    table(
-                                            report.rows("watched"),
-                                            1,
-                                            "WATCHES|MOST WATCHED SUBTREES",
-                                            row ->
-                                                    List.of(
-                                                            count(row, "watches"),
-                                                            row.text("path"))));
-                    case SLOW ->
-                            List.of(
-                                    table(
-                                            report.rows("slow"),
-                                            2,
-                                            "TIME|MS|SLOWEST STAGE|REQUEST|" + CLIENT,
-                                            row ->
-                                                    join(
-                                                            List.of(
-                                                                    time(row),
-                                                                    count(row, "millis"),
-                                                                    row.text("stage")
-                                                                            + " "
-                                                                            + count(
-                                                                                    row,
-                                                                                    "stageMillis"),
-                                                                    request(row)),
-                                                            client(row))));
-                    case ENDED ->
-                            List.of(
-                                    table(
-                                            ended(),
-                                            0,
-                                            "TIME|" + CLIENT + "|WHY IT ENDED",
-                                            row ->
-                                                    join(
-                                                            join(List.of(time(row)), client(row)),
-                                                            List.of(
-                                                                    row.text("reason")
-                                                                            + ": "
-                                                                            + row.text(
-                                                                                    "detail")))));
-                    case TIMELINE ->
-                            List.of(
-                                    table(
-                                            report.rows("timeline"),
-                                            0,
-                                            "TIME|SEEN BY|EVENT",
-                                            row ->
-                                                    List.of(
-                                                            time(row),
-                                                            row.text("server"),
-                                                            row.text("text"))));
+                    case SUBTREES -> subtreeTables();
+                    case SLOW -> List.of(slowTable());
+                    case ENDED -> List.of(endedTable());
+                    case TIMELINE -> List.of(timelineTable());
                     case LIMITS ->
                             List.of(
                                     table(
@@ -190,6 +132,58 @@ public record LoadText(Row report, int rowsMax, boolean byBytes) {
                                                 orDash(row.text("timeoutMillis")),
                                                 count(row, "ephemeralCount")))),
                 report.list("ephemerals").stream().map(path -> "  " + path).toList());
+    }
+
+    private List<List<String>> subtreeTables() {
+        return List.of(
+                table(
+                        sorted("largest"),
+                        2,
+                        "ZNODES|DATA|LARGEST SUBTREES",
+                        row ->
+                                List.of(
+                                        count(row, "znodes"),
+                                        bytes(row.number("bytes")),
+                                        row.text("path"))),
+                table(
+                        report.rows("watched"),
+                        1,
+                        "WATCHES|MOST WATCHED SUBTREES",
+                        row -> List.of(count(row, "watches"), row.text("path"))));
+    }
+
+    private List<String> slowTable() {
+        return table(
+                report.rows("slow"),
+                2,
+                "TIME|MS|SLOWEST STAGE|REQUEST|" + CLIENT,
+                row ->
+                        join(
+                                List.of(
+                                        time(row),
+                                        count(row, "millis"),
+                                        row.text("stage") + " " + count(row, "stageMillis"),
+                                        request(row)),
+                                client(row)));
+    }
+
+    private List<String> endedTable() {
+        return table(
+                ended(),
+                0,
+                "TIME|" + CLIENT + "|WHY IT ENDED",
+                row ->
+                        join(
+                                join(List.of(time(row)), client(row)),
+                                List.of(row.text("reason") + ": " + row.text("detail"))));
+    }
+
+    private List<String> timelineTable() {
+        return table(
+                report.rows("timeline"),
+                0,
+                "TIME|SEEN BY|EVENT",
+                row -> List.of(time(row), row.text("server"), row.text("text")));
     }
 
     private List<String> servers() {
