@@ -12,11 +12,20 @@
     <name>zabra-client</name>
     <description>Asynchronous client for Zabra and ZooKeeper</description>
 
+    <properties>
+        <maven.compiler.release>17</maven.compiler.release>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.zabra</groupId>
-            <artifactId>zabra-protocol</artifactId>
+            <artifactId>zabra-wire</artifactId>
             <version>${project.version}</version>
+        </dependency>
+        <dependency>
+            <groupId>org.jspecify</groupId>
+            <artifactId>jspecify</artifactId>
+            <scope>provided</scope>
         </dependency>
     </dependencies>
 </project>

@@ -10,5 +10,13 @@
     </parent>
     <artifactId>zabra-protocol</artifactId>
     <name>zabra-protocol</name>
-    <description>The words of the protocol and their exact bytes</description>
+    <description>Transactions, snapshot records and messages between servers</description>
+
+    <dependencies>
+        <dependency>
+            <groupId>io.zabra</groupId>
+            <artifactId>zabra-wire</artifactId>
+            <version>${project.version}</version>
+        </dependency>
+    </dependencies>
 </project>

@@ -15,8 +15,18 @@
     <dependencies>
         <dependency>
             <groupId>io.zabra</groupId>
+            <artifactId>zabra-client</artifactId>
+            <version>${project.version}</version>
+        </dependency>
+        <dependency>
+            <groupId>io.zabra</groupId>
             <artifactId>zabra-peer</artifactId>
             <version>${project.version}</version>
+        </dependency>
+        <dependency>
+            <groupId>org.jspecify</groupId>
+            <artifactId>jspecify</artifactId>
+            <scope>test</scope>
         </dependency>
     </dependencies>
 </project>

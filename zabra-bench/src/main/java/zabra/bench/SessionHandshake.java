@@ -3,9 +3,9 @@ package zabra.bench;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
-import javax.security.sasl.SaslClient;
 import javax.security.sasl.SaslException;
 import zabra.client.ConnectString;
+import zabra.client.session.SaslExchange;
 import zabra.protocol.ConnectRequest;
 import zabra.protocol.ConnectResponse;
 import zabra.protocol.ErrorCode;
@@ -16,13 +16,12 @@ import zabra.protocol.ReplyHeader;
 
 /** Opens or resumes a session on a new connection, and then logs in if the target has a login. */
 public final class SessionHandshake {
-    private static final byte[] EMPTY = {};
 
     private final BenchTarget target;
     private final InetSocketAddress server;
     private final StreamChannel channel;
     private ConnectResponse response;
-    private SaslClient sasl;
+    private SaslExchange sasl;
 
     public SessionHandshake(BenchTarget target, InetSocketAddress server, StreamChannel channel) {
         this.target = target;
@@ -67,8 +66,8 @@ public final class SessionHandshake {
         if (response.isRefused() || target.login().isEmpty()) {
             return null;
         }
-        sasl = target.login().get().begin(server);
-        return sasl.hasInitialResponse() ? sasl.evaluateChallenge(EMPTY) : EMPTY;
+        sasl = new SaslExchange(target.login().get().begin(server));
+        return sasl.firstToken();
     }
 
     private byte[] nextToken(JuteReader in) throws SaslException {
@@ -77,12 +76,6 @@ public final class SessionHandshake {
             throw new SaslException("authentication failed");
         }
         // A server without SASL sends no challenge, and serves the session anyway.
-        byte[] challenge = error == 0 ? in.readBuffer() : null;
-        byte[] token =
-                challenge == null || sasl.isComplete() ? null : sasl.evaluateChallenge(challenge);
-        if (token == null) {
-            sasl.dispose();
-        }
-        return token;
+        return sasl.nextToken(error == 0 ? in.readBuffer() : null);
     }
 }

@@ -70,6 +70,13 @@ final class SimulateCommand implements Callable<Integer> {
                     "flip bits in logs and snapshots, so that servers must copy the leader's state")
     private boolean damageFiles;
 
+    @Option(
+            names = "--recipes",
+            description =
+                    "run applications with the Java client, and check its locks, caches and"
+                            + " counters")
+    private boolean recipes;
+
     @Option(names = "--trace", description = "print everything that happens")
     private boolean trace;
 
@@ -80,6 +87,11 @@ final class SimulateCommand implements Callable<Integer> {
         if (seeds < 1 || servers < 0 || servers > 9 || millis < 0) {
             throw new CommandLine.ParameterException(
                     spec.commandLine(), "--seeds from 1, --servers 0 to 9, --millis from 0");
+        }
+        if (recipes && loseDisks) {
+            throw new CommandLine.ParameterException(
+                    spec.commandLine(),
+                    "--recipes excludes --lose-disks: no lock survives the loss of its data");
         }
         PrintWriter out = spec.commandLine().getOut();
         long steps = 0;
@@ -113,6 +125,7 @@ final class SimulateCommand implements Callable<Integer> {
                         .withServers(servers)
                         .withFaultyMillis(millis)
                         .withLostDisks(loseDisks)
+                        .withRecipes(recipes)
                         .withDamagedFiles(damageFiles);
         return trace ? options.withTrace(out::println) : options;
     }

@@ -1,101 +1,160 @@
 package zabra.client;
 
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.IntConsumer;
-import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import zabra.client.session.Request;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.JuteReader;
 import zabra.protocol.JuteWriter;
 import zabra.protocol.MarshallingException;
 import zabra.protocol.OpCode;
-import zabra.protocol.RequestHeader;
+import zabra.protocol.Paths;
 
-/** A request, from its bytes to its reply. */
-final class Call<T> {
-    private static final int XID_AT = 4;
+/** A request that decodes its reply, registers its watcher, and completes a {@link Reply}. */
+final class Call<T extends @Nullable Object> extends Request {
+    /** An estimate of the objects that a request needs besides its frame. */
+    private static final int OVERHEAD_BYTES = 256;
 
-    private final OpCode op;
-    private final String path;
-    private final JuteWriter frame = new JuteWriter();
-    private final Function<JuteReader, T> result;
-    private final Reply<T> reply = new Reply<>();
-    private Supplier<T> absent;
-    private IntConsumer onAnswer = _ -> {};
-    private int xid;
+    private final ClientSession session;
+    private final Delivery delivery;
+    private final @Nullable String path;
+    private final Function<JuteReader, T> decoder;
 
-    /**
-     * @param path as the caller named it, for messages; null where the request is of none
-     * @param body writes the record behind the header
-     * @param result reads the reply's record
-     */
-    Call(OpCode op, String path, Consumer<JuteWriter> body, Function<JuteReader, T> result) {
-        this.op = op;
+    /** Either sending or cancelling sets it, whichever comes first. */
+    private final AtomicBoolean claimed = new AtomicBoolean();
+
+    private final Reply<T> reply;
+    private @Nullable T absent;
+    private WatchRegistry.Table table = WatchRegistry.Table.DATA;
+    private @Nullable Watcher watcher;
+
+    /** The path is the caller's, or null if the request has none. */
+    Call(
+            ClientSession session,
+            Delivery delivery,
+            OpCode op,
+            @Nullable String path,
+            Consumer<JuteWriter> body,
+            Function<JuteReader, T> decoder) {
+        super(op, body);
+        this.session = session;
+        this.delivery = delivery;
         this.path = path;
-        this.result = result;
-        int mark = frame.beginFrame();
-        new RequestHeader(0, op.code()).write(frame);
-        body.accept(frame);
-        frame.endFrame(mark);
+        this.decoder = decoder;
+        // The session keeps credentials from the moment of the call, so they cannot be cancelled.
+        reply = new Reply<>(op == OpCode.AUTH ? new AtomicBoolean(true) : claimed);
     }
 
-    /** What a znode that is not there gives instead of an error. */
-    Call<T> whenAbsent(Supplier<T> value) {
+    /** Sets the result for a missing znode, which is otherwise an error. */
+    Call<T> whenAbsent(T value) {
         absent = value;
         return this;
     }
 
-    /** Is told the error, or 0, before the reply is. On the reading thread. */
-    Call<T> then(IntConsumer action) {
-        onAnswer = action;
+    Call<T> watching(WatchRegistry.Table kind, Watcher value) {
+        table = kind;
+        watcher = delivery.wrap(value);
         return this;
     }
 
-    OpCode op() {
-        return op;
+    boolean watches(String znode) {
+        return watcher != null && znode.equals(path);
     }
 
-    Reply<T> reply() {
-        return reply;
-    }
-
-    int xid() {
-        return xid;
-    }
-
-    /** Bytes of the request, as a server counts them. */
-    int length() {
-        return frame.position() - XID_AT;
-    }
-
-    void writeTo(JuteWriter out, int number) {
-        xid = number;
-        frame.patchInt(XID_AT, number);
-        out.writeBytes(frame.array(), 0, frame.position());
-    }
-
-    /** The reply is there: {@code in} stands behind its header. */
-    void answer(int error, JuteReader in) {
-        onAnswer.accept(error);
-        try {
-            if (error == 0) {
-                reply.complete(result.apply(in));
-            } else if (error == ErrorCode.NONODE.code() && absent != null) {
-                reply.complete(absent.get());
-            } else {
-                reply.completeExceptionally(ClientException.refused(error, path));
-            }
-        } catch (ClientException e) {
-            reply.completeExceptionally(e);
-        } catch (MarshallingException e) {
-            reply.completeExceptionally(
-                    new ClientException(
-                            ErrorCode.MARSHALLINGERROR, path, "a reply that we cannot read: " + e));
+    void removeWatcher(String znode, Watcher removed) {
+        if (watches(znode) && removed.equals(watcher)) {
+            watcher = null;
         }
     }
 
-    /** There will be no reply. */
-    void fail(ErrorCode code, String why) {
-        reply.completeExceptionally(new ClientException(code, path, why));
+    /** Submits the request, unless its path is invalid. */
+    Reply<T> send() {
+        return path == null || Paths.isValid(path) ? submit() : refusePath(path);
+    }
+
+    Reply<T> refusePath(String invalid) {
+        return refuse(ClientException.refused(op(), ErrorCode.BADARGUMENTS.code(), invalid));
+    }
+
+    Reply<T> submit() {
+        // No request may run without credentials that were added before it.
+        if (!delivery.reserve(cost(), op() == OpCode.AUTH)) {
+            return refuse(
+                    new ClientException(
+                            op(),
+                            ErrorCode.THROTTLEDOP,
+                            path,
+                            "too many requests wait for replies: send fewer at once, or raise"
+                                    + " maxPendingBytes",
+                            false));
+        }
+        session.submit(this);
+        return reply;
+    }
+
+    private Reply<T> refuse(ClientException failure) {
+        reply.completeExceptionally(failure);
+        return reply;
+    }
+
+    private long cost() {
+        return (long) length() + OVERHEAD_BYTES;
+    }
+
+    @Override
+    protected boolean onSend() {
+        boolean wanted =
+                op() == OpCode.AUTH || (!reply.isDone() && claimed.compareAndSet(false, true));
+        if (!wanted) {
+            delivery.release(cost());
+        }
+        return wanted;
+    }
+
+    @Override
+    protected boolean onReply(int error, JuteReader body) {
+        try {
+            if (error == 0) {
+                succeed(decoder.apply(body), table);
+                return true;
+            }
+            if (error == ErrorCode.NONODE.code() && absent != null) {
+                succeed(absent, WatchRegistry.Table.EXIST);
+            } else {
+                fail(ClientException.refused(op(), error, path));
+            }
+        } catch (ClientException e) {
+            fail(e);
+        } catch (MarshallingException e) {
+            onFailure(
+                    ErrorCode.MARSHALLINGERROR,
+                    "the reply cannot be decoded: " + e.getMessage(),
+                    true);
+        }
+        return false;
+    }
+
+    @Override
+    protected void onFailure(ErrorCode code, String reason, boolean sent) {
+        fail(new ClientException(op(), code, path, reason, sent && code != ErrorCode.AUTHFAILED));
+    }
+
+    private void succeed(T value, WatchRegistry.Table kind) {
+        if (watcher != null && path != null) {
+            session.watchRegistry().add(kind, path, watcher);
+        }
+        delivery.reply(() -> {
+            delivery.release(cost());
+            reply.complete(value);
+        });
+    }
+
+    private void fail(ClientException failure) {
+        delivery.reply(() -> {
+            delivery.release(cost());
+            reply.completeExceptionally(failure);
+        });
     }
 }

@@ -2,97 +2,201 @@ package zabra.client;
 
 import java.net.Socket;
 import java.time.Duration;
-import java.util.Optional;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Executor;
+import javax.net.SocketFactory;
 import javax.net.ssl.SSLContext;
+import org.jspecify.annotations.Nullable;
+import zabra.client.session.Address;
+import zabra.client.session.Driver;
+import zabra.client.session.SessionKey;
+import zabra.client.session.SessionOptions;
+import zabra.client.socket.SocketDriver;
 
-/** How a {@link ZabraClient} is to be. Not thread-safe. */
+/** The settings of a {@link ZabraClient}. Not thread-safe. */
 public final class ClientBuilder {
-    private static final Duration TIMEOUT = Duration.ofSeconds(30);
-    private static final int REPLY_MAX = 64 << 20;
+    private static final Duration LONGEST = Duration.ofMillis(Integer.MAX_VALUE);
+    private static final long REPLY_MILLIS_DEFAULT = 60_000;
 
     private final ConnectString servers;
-    private Duration timeout = TIMEOUT;
-    private Duration connectionWait;
+    private int sessionTimeoutMillis = 30_000;
+    private @Nullable Duration connectionWait;
+    private int requestTimeoutMillis;
+    private int silenceMillis;
+    private long pendingBytesMax = 256L << 20;
     private boolean readOnly;
     private Sockets sockets = Socket::new;
-    private Optional<Login> login = Optional.empty();
-    private SessionListener listener = (_, _) -> {};
-    private Optional<Executor> events = Optional.empty();
+    private SessionOptions.@Nullable SaslSource sasl;
+    private boolean saslRequired;
+    private SessionKey key = SessionKey.NONE;
+    private SessionListener listener = (state, reason) -> {};
+    private @Nullable Executor events;
 
     ClientBuilder(ConnectString servers) {
         this.servers = servers;
     }
 
     /**
-     * The servers end the session when they did not hear from it for so long; 30 s unless set. They
-     * may choose another one: {@link ZabraClient#timeoutMillis}.
+     * The servers expire the session after this time without a message; 30 s by default. They may
+     * choose another value: see {@link ZabraClient#sessionTimeout}.
      */
+    public ClientBuilder sessionTimeout(Duration value) {
+        sessionTimeoutMillis = positiveMillis("sessionTimeout", value);
+        return this;
+    }
+
+    /** The older name of {@link #sessionTimeout}. */
     public ClientBuilder timeout(Duration value) {
-        timeout = value;
+        sessionTimeoutMillis = millis(value);
         return this;
     }
 
     /**
-     * So long a request waits for a connection before it fails; the timeout unless set. All servers
-     * are tried at least once.
+     * How long a request waits for a connection; the session timeout by default. The client tries
+     * every server at least once.
      */
-    public ClientBuilder patience(Duration value) {
+    public ClientBuilder connectionWait(Duration value) {
         connectionWait = value;
         return this;
     }
 
-    /** A server without quorum will do; it only answers reads. */
+    /** The older name of {@link #connectionWait}. */
+    public ClientBuilder patience(Duration value) {
+        return connectionWait(value);
+    }
+
+    /**
+     * A request fails if it has no reply this long after the call. If it was sent, the client also
+     * reconnects. The default is one minute more than {@link #connectionWait}.
+     */
+    public ClientBuilder requestTimeout(Duration value) {
+        requestTimeoutMillis = positiveMillis("requestTimeout", value);
+        return this;
+    }
+
+    /**
+     * The client leaves a server that owes an answer and sends nothing for this time. The default
+     * is 1 s if the client knows several servers. The time doubles while servers are slow. It is at
+     * most two thirds of the session timeout, which is also the default for a single server.
+     */
+    public ClientBuilder silenceTimeout(Duration value) {
+        silenceMillis = positiveMillis("silenceTimeout", value);
+        return this;
+    }
+
+    /**
+     * Limits the requests without a reply; 256 MiB by default. Each counts its size plus 256 bytes.
+     * Further requests fail at once with {@code THROTTLEDOP}.
+     */
+    public ClientBuilder maxPendingBytes(long value) {
+        if (value <= 0) {
+            throw new IllegalArgumentException("maxPendingBytes must be positive: " + value);
+        }
+        pendingBytesMax = value;
+        return this;
+    }
+
+    /** Also accepts a server without a quorum, which only answers reads. */
     public ClientBuilder readOnly(boolean value) {
         readOnly = value;
         return this;
     }
 
-    /** Connects by TLS; the server's certificate must name the host that is connected. */
+    /** Connects by TLS. The server's certificate must name the host of the connect string. */
     public ClientBuilder tls(SSLContext context) {
         return sockets(Sockets.tls(context, true));
     }
 
-    /** Where connections come from, for other rules than those of {@link #tls}. */
+    /**
+     * Takes unconnected sockets from this factory. Unlike {@link #tls}, it adds no check of host
+     * names.
+     */
+    public ClientBuilder socketFactory(SocketFactory factory) {
+        return sockets(factory::createSocket);
+    }
+
+    /** Like {@link #socketFactory}, for a lambda. */
     public ClientBuilder sockets(Sockets value) {
         sockets = value;
         return this;
     }
 
-    /** Logs in by SASL. A server that does not know it serves the client all the same. */
+    /**
+     * Logs in by SASL. If a server refuses the login or has no SASL, the state becomes {@link
+     * SessionState#AUTH_FAILED}.
+     */
     public ClientBuilder login(Login value) {
-        login = Optional.of(value);
+        sasl = value::begin;
+        saslRequired = true;
         return this;
     }
 
-    /** Is told how the session fares. */
+    /** Like {@link #login}, but the client stays anonymous on a server that has no SASL. */
+    public ClientBuilder loginIfOffered(Login value) {
+        sasl = value::begin;
+        saslRequired = false;
+        return this;
+    }
+
+    /** Continues the session of another client, which must no longer run. */
+    public ClientBuilder resume(long sessionId, byte[] password) {
+        key = new SessionKey(sessionId, password.clone());
+        return this;
+    }
+
+    /** Sets the listener for changes of the session's state. */
     public ClientBuilder listener(SessionListener value) {
         listener = value;
         return this;
     }
 
     /**
-     * Calls the listener and watchers; unless set, a thread of the client does. With {@code
-     * Runnable::run} they are called before any later reply is there, by the thread that reads:
-     * they must not wait.
+     * Calls the listener and the watchers on this executor instead of the client's event thread.
+     * Replies then do not wait for them. With {@code Runnable::run} they run on the reply thread,
+     * in strict order, and must not wait.
      */
     public ClientBuilder events(Executor value) {
-        events = Optional.of(value);
+        events = Objects.requireNonNull(value);
         return this;
     }
 
-    /** Begins to connect; requests may follow at once. */
+    /** Starts to connect, and returns at once. Requests wait for the connection. */
     public ZabraClient connect() {
-        return new ZabraClient(
+        return connect(new SocketDriver(sockets::make, events));
+    }
+
+    ZabraClient connect(Driver driver) {
+        long waitMillis = connectionWait == null ? sessionTimeoutMillis : millis(connectionWait);
+        List<Address> addresses =
+                servers.servers().stream()
+                        .map(server -> new Address(ConnectString.name(server), server, false))
+                        .toList();
+        SessionOptions options =
                 new SessionOptions(
-                        servers,
-                        timeout,
+                        addresses,
+                        sessionTimeoutMillis,
+                        waitMillis,
+                        requestTimeoutMillis > 0
+                                ? requestTimeoutMillis
+                                : waitMillis + REPLY_MILLIS_DEFAULT,
+                        silenceMillis,
                         readOnly,
-                        sockets,
-                        login,
-                        connectionWait == null ? timeout : connectionWait,
-                        REPLY_MAX,
-                        listener,
-                        events));
+                        sasl,
+                        saslRequired,
+                        key);
+        return new ClientSession(options, driver, new Chroot(servers.chroot()), listener)
+                .start(pendingBytesMax);
+    }
+
+    private static int millis(Duration value) {
+        return (int) (value.compareTo(LONGEST) > 0 ? LONGEST : value).toMillis();
+    }
+
+    private static int positiveMillis(String name, Duration value) {
+        if (value.isNegative() || millis(value) == 0) {
+            throw new IllegalArgumentException(name + " must be at least 1 ms: " + value);
+        }
+        return millis(value);
     }
 }

@@ -1,45 +1,98 @@
 package zabra.client;
 
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 import zabra.protocol.ErrorCode;
+import zabra.protocol.OpCode;
 
-/** A request that was not done, or, where {@link #isUncertain}, may have been done. */
+/** A request has failed. It had no effect, unless {@link #isUncertain} is true. */
 public class ClientException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
+    private final String operation;
     private final ErrorCode code;
-    private final String path;
+    private final @Nullable String path;
+    private final boolean uncertain;
 
-    ClientException(ErrorCode code, String path, String message) {
-        super(message);
-        this.code = code;
-        this.path = path;
+    ClientException(
+            OpCode op, ErrorCode code, @Nullable String path, String message, boolean uncertain) {
+        this(methodName(op), code, path, message, uncertain);
     }
 
-    /**
-     * @param path the request's; null where it has none
-     */
-    static ClientException refused(int error, String path) {
+    ClientException(
+            String operation,
+            ErrorCode code,
+            @Nullable String path,
+            String message,
+            boolean uncertain) {
+        super(message);
+        this.operation = operation;
+        this.code = code;
+        this.path = path;
+        this.uncertain = uncertain;
+    }
+
+    static ClientException refused(OpCode op, int error, @Nullable String path) {
         ErrorCode code = ErrorCode.of(error);
         String word = code == null ? "error " + error : word(code);
         return new ClientException(
+                op,
                 code == null ? ErrorCode.SYSTEMERROR : code,
                 path,
-                path == null ? word : path + ": " + word);
+                path == null ? word : path + ": " + word,
+                code == ErrorCode.CONNECTIONLOSS || code == ErrorCode.OPERATIONTIMEOUT);
     }
 
-    /** Why. */
+    /** The name of the method that made the request, such as {@code create}. */
+    public String operation() {
+        return operation;
+    }
+
+    /** Why the request failed. */
     public ErrorCode code() {
         return code;
     }
 
-    /** The znode of the request, as the client names it; null where the request is of none. */
-    public String path() {
+    /** The path of the request, without the chroot; null if it has none. */
+    public @Nullable String path() {
         return path;
     }
 
-    /** Whether the connection broke before the reply came: nobody knows if it was done. */
+    /** Whether the request was sent and got no reply. A write may then have happened. */
     public boolean isUncertain() {
-        return code == ErrorCode.CONNECTIONLOSS;
+        return uncertain;
+    }
+
+    /**
+     * The message with the operation, the path, and whether the request may have been executed.
+     * Stack traces show this text.
+     */
+    @Override
+    public String getLocalizedMessage() {
+        String message = getMessage();
+        String subject =
+                path == null ? ": " : message.contains(path + ": ") ? " " : " " + path + ": ";
+        return operation + subject + message + (uncertain ? " (it may have been executed)" : "");
+    }
+
+    private static String methodName(OpCode op) {
+        return switch (op) {
+            case CREATE2, CREATE_CONTAINER, CREATE_TTL -> "create";
+            case GET_DATA -> "get";
+            case MULTI_READ -> "getAll";
+            case SET_DATA -> "set";
+            case GET_CHILDREN2 -> "children";
+            case GET_ALL_CHILDREN_NUMBER -> "countBelow";
+            case GET_EPHEMERALS -> "ephemerals";
+            case GET_ACL -> "getAcl";
+            case SET_ACL -> "setAcl";
+            case RECONFIG -> "reconfigure";
+            case ADD_WATCH -> "addWatch";
+            case REMOVE_WATCHES -> "removeWatches";
+            case AUTH -> "addAuth";
+            case WHO_AM_I -> "whoAmI";
+            default -> op.name().toLowerCase(Locale.ROOT);
+        };
     }
 
     private static String word(ErrorCode code) {

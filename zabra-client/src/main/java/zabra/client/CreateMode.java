@@ -45,4 +45,10 @@ public record CreateMode(int flags, long ttlMillis) {
     boolean isContainer() {
         return flags == CONTAINER_FLAGS;
     }
+
+    boolean isSequential() {
+        return flags == PERSISTENT_SEQUENTIAL.flags
+                || flags == EPHEMERAL_SEQUENTIAL.flags
+                || flags == SEQUENTIAL_TTL_FLAGS;
+    }
 }

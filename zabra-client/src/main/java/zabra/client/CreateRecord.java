@@ -1,6 +1,7 @@
 package zabra.client;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import zabra.protocol.Acl;
 import zabra.protocol.JuteWriter;
 import zabra.protocol.OpCode;
@@ -17,7 +18,8 @@ final class CreateRecord {
         return mode.isContainer() ? OpCode.CREATE_CONTAINER : OpCode.CREATE2;
     }
 
-    static void write(JuteWriter out, String path, byte[] data, CreateMode mode, List<Acl> acl) {
+    static void write(
+            JuteWriter out, String path, byte @Nullable [] data, CreateMode mode, List<Acl> acl) {
         out.writeString(path).writeBuffer(data);
         Acl.writeList(out, acl);
         out.writeInt(mode.flags());

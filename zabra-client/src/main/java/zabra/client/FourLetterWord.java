@@ -3,6 +3,7 @@ package zabra.client;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 
 /** The questions of operators, such as {@code ruok} and {@code mntr}. */
@@ -20,7 +21,19 @@ public final class FourLetterWord {
             throws IOException {
         InetSocketAddress resolved =
                 new InetSocketAddress(server.getHostString(), server.getPort());
-        try (Socket socket = FrameSocket.connect(resolved, timeoutMillis, sockets)) {
+        if (resolved.isUnresolved()) {
+            throw new UnknownHostException(server.getHostString());
+        }
+        try (Socket socket = sockets.make()) {
+            try {
+                socket.setTcpNoDelay(true);
+                socket.connect(resolved, timeoutMillis);
+            } catch (IOException e) {
+                throw new IOException(
+                        "cannot connect to " + ConnectString.name(resolved) + ": " + e.getMessage(),
+                        e);
+            }
+            socket.setSoTimeout(timeoutMillis);
             socket.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         }

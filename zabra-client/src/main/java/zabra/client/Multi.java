@@ -2,7 +2,9 @@ package zabra.client;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.JuteReader;
 import zabra.protocol.JuteWriter;
@@ -21,23 +23,18 @@ final class Multi {
     static void write(JuteWriter out, List<Operation> operations, UnaryOperator<String> absolute) {
         for (Operation operation : operations) {
             String path = absolute.apply(operation.path());
-            switch (operation) {
-                case Operation.Create(_, byte[] data, CreateMode mode, var acl) -> {
-                    begin(out, CreateRecord.op(mode));
-                    CreateRecord.write(out, path, data, mode, acl);
-                }
-                case Operation.Delete(_, int version) -> {
-                    begin(out, OpCode.DELETE);
-                    out.writeString(path).writeInt(version);
-                }
-                case Operation.SetData(_, byte[] data, int version) -> {
-                    begin(out, OpCode.SET_DATA);
-                    out.writeString(path).writeBuffer(data).writeInt(version);
-                }
-                case Operation.Check(_, int version) -> {
-                    begin(out, OpCode.CHECK);
-                    out.writeString(path).writeInt(version);
-                }
+            if (operation instanceof Operation.Create create) {
+                begin(out, CreateRecord.op(create.mode()));
+                CreateRecord.write(out, path, create.data(), create.mode(), create.acl());
+            } else if (operation instanceof Operation.Delete delete) {
+                begin(out, OpCode.DELETE);
+                out.writeString(path).writeInt(delete.version());
+            } else if (operation instanceof Operation.SetData set) {
+                begin(out, OpCode.SET_DATA);
+                out.writeString(path).writeBuffer(set.data()).writeInt(set.version());
+            } else {
+                begin(out, OpCode.CHECK);
+                out.writeString(path).writeInt(((Operation.Check) operation).version());
             }
         }
         MultiHeader.END.write(out);
@@ -72,13 +69,12 @@ final class Multi {
 
     private static Operation.Result result(
             int type, JuteReader in, UnaryOperator<String> relative) {
-        return switch (OpCode.of(type)) {
+        return switch (Objects.requireNonNullElse(OpCode.of(type), OpCode.ERROR)) {
             case CREATE -> new Operation.Result(relative.apply(in.readString()), null);
             case CREATE2 -> new Operation.Result(relative.apply(in.readString()), Stat.read(in));
             case SET_DATA -> new Operation.Result(null, Stat.read(in));
             case DELETE, CHECK -> new Operation.Result(null, null);
-            case null, default ->
-                    throw new MarshallingException("a result of type " + type + " in a multi");
+            default -> throw new MarshallingException("a result of type " + type + " in a multi");
         };
     }
 
@@ -92,15 +88,15 @@ final class Multi {
     }
 
     /** The znodes in their order; null for one that is not there. */
-    static List<Znode> readReads(JuteReader in) {
-        List<Znode> znodes = new ArrayList<>();
+    static List<@Nullable Znode> readReads(JuteReader in) {
+        List<@Nullable Znode> znodes = new ArrayList<>();
         for (MultiHeader header = MultiHeader.read(in);
                 !header.done();
                 header = MultiHeader.read(in)) {
             if (header.type() == OpCode.ERROR.code()) {
                 int error = in.readInt();
                 if (error != ErrorCode.NONODE.code()) {
-                    throw ClientException.refused(error, null);
+                    throw ClientException.refused(OpCode.MULTI_READ, error, null);
                 }
                 znodes.add(null);
             } else {

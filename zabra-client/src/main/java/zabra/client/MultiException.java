@@ -1,7 +1,9 @@
 package zabra.client;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import zabra.protocol.ErrorCode;
+import zabra.protocol.OpCode;
 
 /** A multi of which nothing was done, because one of its operations was refused. */
 public final class MultiException extends ClientException {
@@ -9,8 +11,8 @@ public final class MultiException extends ClientException {
 
     private final int index;
 
-    private MultiException(ErrorCode code, String path, int index, String message) {
-        super(code, path, message);
+    private MultiException(ErrorCode code, @Nullable String path, int index, String message) {
+        super(OpCode.MULTI, code, path, message, false);
         this.index = index;
     }
 
@@ -20,7 +22,7 @@ public final class MultiException extends ClientException {
             index++;
         }
         String path = index < operations.size() ? operations.get(index).path() : null;
-        ClientException cause = refused(errors.get(index), path);
+        ClientException cause = refused(OpCode.MULTI, errors.get(index), path);
         return new MultiException(
                 cause.code(), path, index, "operation " + (index + 1) + ": " + cause.getMessage());
     }

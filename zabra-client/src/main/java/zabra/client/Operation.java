@@ -1,6 +1,7 @@
 package zabra.client;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import zabra.protocol.Acl;
 import zabra.protocol.Stat;
 
@@ -10,13 +11,14 @@ public sealed interface Operation {
     String path();
 
     /** Creates a znode. */
-    record Create(String path, byte[] data, CreateMode mode, List<Acl> acl) implements Operation {}
+    record Create(String path, byte @Nullable [] data, CreateMode mode, List<Acl> acl)
+            implements Operation {}
 
     /** Deletes a znode without children; -1 stands for any version. */
     record Delete(String path, int version) implements Operation {}
 
     /** Replaces the data; -1 stands for any version. */
-    record SetData(String path, byte[] data, int version) implements Operation {}
+    record SetData(String path, byte @Nullable [] data, int version) implements Operation {}
 
     /** Changes nothing, and is refused where the znode has another version; -1 for any. */
     record Check(String path, int version) implements Operation {}
@@ -27,5 +29,5 @@ public sealed interface Operation {
      * @param path of a created znode; null for other operations
      * @param stat of a created or changed znode; null for other operations
      */
-    record Result(String path, Stat stat) {}
+    record Result(@Nullable String path, @Nullable Stat stat) {}
 }

@@ -1,14 +1,12 @@
 package zabra.client;
 
-/** Is told how a session fares. */
+/** Receives the changes of a session's state. */
 @FunctionalInterface
 public interface SessionListener {
-
     /**
-     * The state changed; called on the client's thread for events.
+     * Called on the client's event thread, in order with watch events.
      *
-     * @param reason why a connection was lost or a session ended, in words; empty where there is
-     *     nothing to say
+     * @param reason why the connection was lost or the session has ended; otherwise empty
      */
     void onState(SessionState state, String reason);
 }

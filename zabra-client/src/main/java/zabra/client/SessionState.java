@@ -9,11 +9,11 @@ public enum SessionState {
     /** A server without quorum answers reads. The client looks for one that also takes writes. */
     READ_ONLY,
     /**
-     * The servers have ended the session, because they did not hear from it for its timeout. Its
-     * ephemeral znodes are gone; this client is of no more use.
+     * The servers have expired the session, or none has answered for 4/3 of its timeout. The
+     * application needs a new client.
      */
     EXPIRED,
-    /** The servers do not believe who this client is; it is of no more use. */
+    /** A server has refused the login or the credentials. The application needs a new client. */
     AUTH_FAILED,
     /** Ended by {@link ZabraClient#close}. */
     CLOSED;

@@ -1,5 +1,7 @@
 package zabra.client;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * A change of a znode.
  *
@@ -28,7 +30,7 @@ public record WatchEvent(Type type, String path, long zxid) {
         }
 
         /** Null where there is none with this number. */
-        static Type of(int code) {
+        static @Nullable Type of(int code) {
             for (Type type : values()) {
                 if (type.code == code) {
                     return type;

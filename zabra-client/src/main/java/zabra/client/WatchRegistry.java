@@ -3,7 +3,7 @@ package zabra.client;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.EnumSet;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +14,7 @@ import zabra.protocol.SetWatches;
 
 /**
  * The watchers of a client, by the client's paths. A server forgets watches with their connection,
- * so the client sets these again when it reconnects. Thread-safe.
+ * so the client sets these again when it reconnects.
  */
 final class WatchRegistry {
     /** So many characters of paths go into one request: the servers limit its length. */
@@ -34,16 +34,16 @@ final class WatchRegistry {
 
     WatchRegistry() {
         for (Table table : Table.values()) {
-            tables.put(table, new HashMap<>());
+            tables.put(table, new LinkedHashMap<>());
         }
     }
 
-    synchronized void add(Table table, String path, Watcher watcher) {
-        tables.get(table).computeIfAbsent(path, _ -> new LinkedHashSet<>()).add(watcher);
+    void add(Table table, String path, Watcher watcher) {
+        tables.get(table).computeIfAbsent(path, key -> new LinkedHashSet<>()).add(watcher);
     }
 
     /** Those who are told of it, each once; those who wanted to be told once are forgotten. */
-    synchronized Set<Watcher> fire(WatchEvent event) {
+    Set<Watcher> fire(WatchEvent event) {
         Set<Watcher> told = new LinkedHashSet<>();
         String path = event.path();
         switch (event.type()) {
@@ -79,7 +79,7 @@ final class WatchRegistry {
     }
 
     /** Forgets them; the kinds of those that there were. */
-    synchronized Set<WatchKind> remove(String path, WatchKind kind) {
+    Set<WatchKind> remove(String path, WatchKind kind) {
         Set<WatchKind> removed = EnumSet.noneOf(WatchKind.class);
         for (Table table : Table.values()) {
             boolean meant = kind == WatchKind.ANY || kind == kind(table);
@@ -88,6 +88,25 @@ final class WatchRegistry {
             }
         }
         return removed;
+    }
+
+    void removeWatcher(String path, Watcher watcher) {
+        for (Map<String, Set<Watcher>> table : tables.values()) {
+            Set<Watcher> watchers = table.get(path);
+            if (watchers != null && watchers.remove(watcher) && watchers.isEmpty()) {
+                table.remove(path);
+            }
+        }
+    }
+
+    boolean isWatched(String path) {
+        return tables.values().stream().anyMatch(table -> table.containsKey(path));
+    }
+
+    Set<Watcher> all() {
+        Set<Watcher> all = new LinkedHashSet<>();
+        tables.values().forEach(table -> table.values().forEach(all::addAll));
+        return all;
     }
 
     private static WatchKind kind(Table table) {
@@ -105,7 +124,7 @@ final class WatchRegistry {
      * @param zxid the last one of which this client knows the changes
      * @param absolute makes the path of a client that of the server
      */
-    synchronized List<SetWatches> requests(long zxid, UnaryOperator<String> absolute) {
+    List<SetWatches> requests(long zxid, UnaryOperator<String> absolute) {
         List<SetWatches> requests = new ArrayList<>();
         Map<Table, List<String>> lists = lists();
         int length = 0;

@@ -1,12 +1,17 @@
 package zabra.client;
 
-/** Is told of a change that somebody wanted to know of. */
+/** Receives changes of znodes. */
 @FunctionalInterface
 public interface Watcher {
-
     /**
-     * Something changed. Called on the client's thread for events, one event after the other, in
-     * the order of the changes. It may wait for replies.
+     * A znode has changed. The client's event thread calls this in the order of the changes, and
+     * before it completes later replies. The method may wait for replies.
      */
     void onEvent(WatchEvent event);
+
+    /**
+     * The session's state has changed while this watcher was set. After a {@linkplain
+     * SessionState#isFinal final} state no event will come.
+     */
+    default void onSessionState(SessionState state) {}
 }

@@ -1,15 +1,20 @@
 package zabra.client;
 
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
+import zabra.client.session.Address;
+import zabra.client.socket.ClientThread;
 import zabra.protocol.Acl;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.JuteReader;
@@ -19,35 +24,31 @@ import zabra.protocol.Paths;
 import zabra.protocol.Stat;
 
 /**
- * A session with an ensemble. Requests are sent in the order of the calls and answered in that
- * order. Without a connection they wait for one; those on a connection that breaks fail with {@link
- * ErrorCode#CONNECTIONLOSS}, because nobody knows if they were done. The client connects again by
- * itself and keeps its session, its watches and its identities.
+ * A session with an ensemble. Requests are sent and answered in the order of the calls. Without a
+ * connection they wait for one. If the connection breaks, those that were sent fail with {@link
+ * ErrorCode#CONNECTIONLOSS}. The client reconnects by itself, and keeps its session, watches and
+ * identities.
  *
- * <p>Any number of requests may be on their way, and each takes memory: who sends very many waits
- * for the first replies in between.
+ * <p>A request with an invalid path fails with {@link ErrorCode#BADARGUMENTS}.
  *
- * <p>Thread-safe. No method but {@link #close} waits for the network.
+ * <p>Thread-safe. Only {@link #close} waits for the network.
  */
 public final class ZabraClient implements AutoCloseable {
     /** Stands for any version of a znode. */
     public static final int ANY_VERSION = -1;
 
-    private static final int FAREWELL_SECONDS = 5;
+    private final ClientSession session;
+    private final Delivery delivery;
+    private final Chroot chroot;
 
-    private final ConnectString servers;
-    private final Outbox outbox = new Outbox();
-    private final WatchRegistry watches = new WatchRegistry();
-    private final Session session;
-
-    ZabraClient(SessionOptions options) {
-        servers = options.servers();
-        session = new Session(options, outbox, watches, this::absolute, this::relative);
-        session.start();
+    ZabraClient(ClientSession session, Delivery delivery, Chroot chroot) {
+        this.session = session;
+        this.delivery = delivery;
+        this.chroot = chroot;
     }
 
     /**
-     * Says where to connect.
+     * Starts to build a client of these servers.
      *
      * @param servers {@code host:port,host:port/chroot}
      * @throws IllegalArgumentException where it does not name a server
@@ -56,13 +57,13 @@ public final class ZabraClient implements AutoCloseable {
         return to(ConnectString.parse(servers));
     }
 
-    /** Says where to connect. */
+    /** Starts to build a client of these servers. */
     public static ClientBuilder to(ConnectString servers) {
         return new ClientBuilder(servers);
     }
 
     /** Creates a persistent znode that is open to everybody. */
-    public Reply<Created> create(String path, byte[] data) {
+    public Reply<Created> create(String path, byte @Nullable [] data) {
         return create(path, data, CreateMode.PERSISTENT, Acl.OPEN);
     }
 
@@ -71,12 +72,17 @@ public final class ZabraClient implements AutoCloseable {
      *
      * @param data may be null
      */
-    public Reply<Created> create(String path, byte[] data, CreateMode mode, List<Acl> acl) {
-        return call(
-                CreateRecord.op(mode),
-                path,
-                out -> CreateRecord.write(out, absolute(path), data, mode, acl),
-                in -> new Created(relative(in.readString()), Stat.read(in)));
+    public Reply<Created> create(
+            String path, byte @Nullable [] data, CreateMode mode, List<Acl> acl) {
+        Call<Created> call =
+                request(
+                        CreateRecord.op(mode),
+                        path,
+                        out -> CreateRecord.write(out, chroot.toServer(path), data, mode, acl),
+                        in -> new Created(chroot.toClient(in.readString()), Stat.read(in)));
+        return Paths.isValid(mode.isSequential() ? path + "0" : path)
+                ? call.submit()
+                : call.refusePath(path);
     }
 
     /** Deletes a znode that has no children, if it has this version. */
@@ -84,41 +90,33 @@ public final class ZabraClient implements AutoCloseable {
         return call(
                 OpCode.DELETE,
                 path,
-                out -> out.writeString(absolute(path)).writeInt(version),
-                _ -> null);
+                out -> out.writeString(chroot.toServer(path)).writeInt(version),
+                in -> null);
     }
 
     /** The stat; empty where there is no such znode. */
     public Reply<Optional<Stat>> exists(String path) {
-        return send(exists(path, false));
+        return exists(path, false).send();
     }
 
-    /** The same; {@code watcher} is told once, when the znode is created, changed or deleted. */
+    /** Also sets a watch. It fires once, when the znode is created, changed or deleted. */
     public Reply<Optional<Stat>> exists(String path, Watcher watcher) {
-        return send(
-                exists(path, true)
-                        .then(error -> {
-                            if (error == 0) {
-                                watches.add(WatchRegistry.Table.DATA, path, watcher);
-                            } else if (error == ErrorCode.NONODE.code()) {
-                                watches.add(WatchRegistry.Table.EXIST, path, watcher);
-                            }
-                        }));
+        return exists(path, true).watching(WatchRegistry.Table.DATA, watcher).send();
     }
 
     private Call<Optional<Stat>> exists(String path, boolean watch) {
         return read(OpCode.EXISTS, path, watch, in -> Optional.of(Stat.read(in)))
-                .whenAbsent(Optional::empty);
+                .whenAbsent(Optional.empty());
     }
 
     /** Reads a znode. */
     public Reply<Znode> get(String path) {
-        return send(get(path, false));
+        return get(path, false).send();
     }
 
-    /** The same; {@code watcher} is told once, when the znode is changed or deleted. */
+    /** Also sets a watch. It fires once, when the znode is changed or deleted. */
     public Reply<Znode> get(String path, Watcher watcher) {
-        return send(get(path, true).then(whenRead(WatchRegistry.Table.DATA, path, watcher)));
+        return get(path, true).watching(WatchRegistry.Table.DATA, watcher).send();
     }
 
     private Call<Znode> get(String path, boolean watch) {
@@ -126,29 +124,38 @@ public final class ZabraClient implements AutoCloseable {
     }
 
     /** The znodes in the order of their paths, null for those that are not there. */
-    public Reply<List<Znode>> getAll(List<String> paths) {
-        List<String> absolute = paths.stream().map(this::absolute).toList();
-        return call(
-                OpCode.MULTI_READ, null, out -> Multi.writeReads(out, absolute), Multi::readReads);
+    public Reply<List<@Nullable Znode>> getAll(List<String> paths) {
+        List<String> absolute = paths.stream().map(chroot::toServer).toList();
+        Call<List<@Nullable Znode>> call =
+                request(
+                        OpCode.MULTI_READ,
+                        null,
+                        out -> Multi.writeReads(out, absolute),
+                        Multi::readReads);
+        return paths.stream()
+                .filter(path -> !Paths.isValid(path))
+                .findFirst()
+                .map(call::refusePath)
+                .orElseGet(call::submit);
     }
 
     /** Replaces the data, if the znode has this version. */
-    public Reply<Stat> set(String path, byte[] data, int version) {
+    public Reply<Stat> set(String path, byte @Nullable [] data, int version) {
         return call(
                 OpCode.SET_DATA,
                 path,
-                out -> out.writeString(absolute(path)).writeBuffer(data).writeInt(version),
+                out -> out.writeString(chroot.toServer(path)).writeBuffer(data).writeInt(version),
                 Stat::read);
     }
 
     /** Lists the children. */
     public Reply<Children> children(String path) {
-        return send(children(path, false));
+        return children(path, false).send();
     }
 
-    /** The same; {@code watcher} is told once, when a child comes or goes, or the znode does. */
+    /** Also sets a watch. It fires once, when a child comes or goes, or the znode does. */
     public Reply<Children> children(String path, Watcher watcher) {
-        return send(children(path, true).then(whenRead(WatchRegistry.Table.CHILD, path, watcher)));
+        return children(path, true).watching(WatchRegistry.Table.CHILD, watcher).send();
     }
 
     private Call<Children> children(String path, boolean watch) {
@@ -164,25 +171,30 @@ public final class ZabraClient implements AutoCloseable {
         return call(
                 OpCode.GET_ALL_CHILDREN_NUMBER,
                 path,
-                out -> out.writeString(absolute(path)),
+                out -> out.writeString(chroot.toServer(path)),
                 JuteReader::readInt);
     }
 
     /** The ephemeral znodes of this session whose paths begin with {@code prefix}. */
     public Reply<List<String>> ephemerals(String prefix) {
-        return call(
-                OpCode.GET_EPHEMERALS,
-                prefix,
-                out -> out.writeString(absolute(prefix)),
-                in -> in.readStrings().stream().map(this::relative).toList());
+        return request(
+                        OpCode.GET_EPHEMERALS,
+                        prefix,
+                        out -> out.writeString(chroot.toServer(prefix)),
+                        in ->
+                                in.readStrings().stream()
+                                        .filter(chroot::contains)
+                                        .map(chroot::toClient)
+                                        .toList())
+                .submit();
     }
 
-    /** Who may do what with a znode. */
+    /** Reads the ACL of a znode. */
     public Reply<Permissions> getAcl(String path) {
         return call(
                 OpCode.GET_ACL,
                 path,
-                out -> out.writeString(absolute(path)),
+                out -> out.writeString(chroot.toServer(path)),
                 in -> new Permissions(Acl.readList(in), Stat.read(in)));
     }
 
@@ -192,16 +204,16 @@ public final class ZabraClient implements AutoCloseable {
                 OpCode.SET_ACL,
                 path,
                 out -> {
-                    out.writeString(absolute(path));
+                    out.writeString(chroot.toServer(path));
                     Acl.writeList(out, acl);
                     out.writeInt(version);
                 },
                 Stat::read);
     }
 
-    /** What is read after it has all that was written anywhere before. */
+    /** Lets the server catch up with the leader, so that later reads see all earlier writes. */
     public Reply<Void> sync(String path) {
-        return call(OpCode.SYNC, path, out -> out.writeString(absolute(path)), _ -> null);
+        return call(OpCode.SYNC, path, out -> out.writeString(chroot.toServer(path)), in -> null);
     }
 
     /** Does all of it or nothing; fails with a {@link MultiException} where one is refused. */
@@ -210,8 +222,8 @@ public final class ZabraClient implements AutoCloseable {
         return call(
                 OpCode.MULTI,
                 null,
-                out -> Multi.write(out, all, this::absolute),
-                in -> Multi.read(in, all, this::relative));
+                out -> Multi.write(out, all, chroot::toServer),
+                in -> Multi.read(in, all, chroot::toClient));
     }
 
     /**
@@ -223,7 +235,11 @@ public final class ZabraClient implements AutoCloseable {
      * @param version of the present configuration, or -1
      * @return the new configuration
      */
-    public Reply<Znode> reconfigure(String joining, String leaving, String members, long version) {
+    public Reply<Znode> reconfigure(
+            @Nullable String joining,
+            @Nullable String leaving,
+            @Nullable String members,
+            long version) {
         return call(
                 OpCode.RECONFIG,
                 null,
@@ -244,13 +260,13 @@ public final class ZabraClient implements AutoCloseable {
                 mode == WatchMode.PERSISTENT
                         ? WatchRegistry.Table.PERSISTENT
                         : WatchRegistry.Table.RECURSIVE;
-        return send(
-                new Call<Void>(
-                                OpCode.ADD_WATCH,
-                                path,
-                                out -> out.writeString(absolute(path)).writeInt(mode.code()),
-                                _ -> null)
-                        .then(whenRead(table, path, watcher)));
+        return this.<Void>request(
+                        OpCode.ADD_WATCH,
+                        path,
+                        out -> out.writeString(chroot.toServer(path)).writeInt(mode.code()),
+                        in -> null)
+                .watching(table, watcher)
+                .send();
     }
 
     /**
@@ -262,111 +278,125 @@ public final class ZabraClient implements AutoCloseable {
         return call(
                 OpCode.REMOVE_WATCHES,
                 path,
-                out -> out.writeString(absolute(path)).writeInt(kind.code()),
-                _ -> watches.remove(path, kind));
+                out -> out.writeString(chroot.toServer(path)).writeInt(kind.code()),
+                in -> session.onWatchesRemoved(path, kind));
     }
 
-    /** Proves who we are, on this connection and all to come. */
+    /**
+     * Removes one watcher from a znode, and keeps the others. This needs no connection. The watcher
+     * still gets the events that have already arrived.
+     */
+    public void removeWatcher(String path, Watcher watcher) {
+        Objects.requireNonNull(path, "path");
+        Watcher registered = delivery.wrap(watcher);
+        session.driver().execute(() -> session.removeWatcher(path, registered));
+    }
+
+    /**
+     * Adds an identity to this connection and all later ones, even if the reply is lost. If a
+     * server refuses it, the state becomes {@link SessionState#AUTH_FAILED}.
+     */
     public Reply<Void> addAuth(String scheme, byte[] secret) {
-        Auth auth = new Auth(scheme, secret);
-        return send(
-                new Call<Void>(OpCode.AUTH, null, auth::write, _ -> null)
-                        .then(error -> {
-                            if (error == 0) {
-                                session.add(auth);
-                            }
-                        }));
+        return call(
+                OpCode.AUTH,
+                null,
+                out -> out.writeInt(0).writeString(scheme).writeBuffer(secret),
+                in -> null);
     }
 
-    /** Who the server takes us for. */
+    /** Lists the identities of this connection. */
     public Reply<List<Identity>> whoAmI() {
         return call(
                 OpCode.WHO_AM_I,
                 null,
-                _ -> {},
+                out -> {},
                 in -> in.readVector(each -> new Identity(each.readString(), each.readString())));
-    }
-
-    private IntConsumer whenRead(WatchRegistry.Table table, String path, Watcher watcher) {
-        return error -> {
-            if (error == 0) {
-                watches.add(table, path, watcher);
-            }
-        };
     }
 
     private <T> Call<T> read(
             OpCode op, String path, boolean watch, Function<JuteReader, T> result) {
-        return new Call<>(
-                op, path, out -> out.writeString(absolute(path)).writeBoolean(watch), result);
+        return request(
+                op,
+                path,
+                out -> out.writeString(chroot.toServer(path)).writeBoolean(watch),
+                result);
     }
 
     private <T> Reply<T> call(
-            OpCode op, String path, Consumer<JuteWriter> body, Function<JuteReader, T> result) {
-        return send(new Call<>(op, path, body, result));
+            OpCode op,
+            @Nullable String path,
+            Consumer<JuteWriter> body,
+            Function<JuteReader, T> result) {
+        return request(op, path, body, result).send();
     }
 
-    private <T> Reply<T> send(Call<T> call) {
-        outbox.submit(call);
-        return call.reply();
+    private <T> Call<T> request(
+            OpCode op,
+            @Nullable String path,
+            Consumer<JuteWriter> body,
+            Function<JuteReader, T> result) {
+        return new Call<>(session, delivery, op, path, body, result);
     }
 
-    /** As the server knows it. */
-    private String absolute(String path) {
-        if (servers.chroot().isEmpty()) {
-            return path;
-        }
-        if (!path.startsWith(Paths.ROOT)) {
-            throw new IllegalArgumentException("the path '" + path + "' does not begin with /");
-        }
-        return path.equals(Paths.ROOT) ? servers.chroot() : servers.chroot() + path;
+    ClientSession session() {
+        return session;
     }
 
-    /** As this client knows it. */
-    private String relative(String path) {
-        if (servers.chroot().isEmpty() || !path.startsWith(servers.chroot())) {
-            return path;
-        }
-        String rest = path.substring(servers.chroot().length());
-        return rest.isEmpty() ? Paths.ROOT : rest;
-    }
-
-    /** How the session is. */
+    /** The current state. The listener may not have received it yet. */
     public SessionState state() {
         return session.state();
     }
 
     /** The session's number; 0 before the first connection. */
     public long sessionId() {
-        return session.id();
+        return session.machine().key().id();
     }
 
-    /** What the server made of the wanted timeout. */
+    /** The password for {@link ClientBuilder#resume}. */
+    public byte[] sessionPassword() {
+        return session.machine().key().password().clone();
+    }
+
+    /** The session timeout that the server has chosen. */
+    public Duration sessionTimeout() {
+        return Duration.ofMillis(timeoutMillis());
+    }
+
+    /** The {@link #sessionTimeout} in milliseconds. */
     public int timeoutMillis() {
-        return session.timeoutMillis();
+        return session.machine().timeoutMillis();
     }
 
     /** Which server has answered last; empty before the first connection. */
     public Optional<InetSocketAddress> server() {
-        return Optional.ofNullable(session.server());
+        return Optional.ofNullable(session.machine().server()).map(Address::socket);
+    }
+
+    /** Like {@link #close}, but does not wait. The result completes after all other replies. */
+    public Reply<Void> closeAsync() {
+        return (Reply<Void>) session.close().copy();
     }
 
     /**
-     * Ends the session, and with it its ephemeral znodes. Waits a few seconds for the server to say
-     * so; without a connection the session lasts until its timeout.
+     * Closes the session, which deletes its ephemeral znodes. Waits up to five seconds for the
+     * server. Without a connection the session lasts until its timeout.
      */
     @Override
     public void close() {
-        if (outbox.isOpen()) {
-            try {
-                call(OpCode.CLOSE_SESSION, null, _ -> {}, _ -> null)
-                        .get(FAREWELL_SECONDS, TimeUnit.SECONDS);
-            } catch (TimeoutException | ExecutionException e) {
-                // It ends by its timeout.
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
+        Future<?> drained = session.close();
+        if (ClientThread.isCurrent(ClientThread.Role.TASK)) {
+            // This is the callback of a lost lock, and the session waits for it.
+            return;
         }
-        session.end(SessionState.CLOSED, ErrorCode.SESSIONEXPIRED, "the client is closed");
+        try {
+            session.ended().get();
+            if (!ClientThread.isCurrent(ClientThread.Role.REPLIES)) {
+                drained.get(ClientSession.CLOSE_MILLIS, TimeUnit.MILLISECONDS);
+            }
+        } catch (TimeoutException | ExecutionException e) {
+            // A stage of the application blocks. The other replies complete when it returns.
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 }

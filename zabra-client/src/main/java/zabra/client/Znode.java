@@ -1,5 +1,6 @@
 package zabra.client;
 
+import org.jspecify.annotations.Nullable;
 import zabra.protocol.Stat;
 
 /**
@@ -7,4 +8,4 @@ import zabra.protocol.Stat;
  *
  * @param data null where it was created without
  */
-public record Znode(byte[] data, Stat stat) {}
+public record Znode(byte @Nullable [] data, Stat stat) {}

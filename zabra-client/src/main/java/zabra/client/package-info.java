@@ -1,7 +1,7 @@
 /**
- * An asynchronous client for Zabra and ZooKeeper. {@link zabra.client.ZabraClient} keeps one
- * session over any number of connections; each request returns a {@link zabra.client.Reply}, which
- * is a {@link java.util.concurrent.CompletableFuture}.
+ * A client for Zabra and ZooKeeper. {@link zabra.client.ZabraClient} keeps one session over any
+ * number of connections. Each request returns a {@link zabra.client.Reply}: use it as a future, or
+ * block with {@code await()}.
  *
  * <pre>{@code
  * try (ZabraClient client = ZabraClient.to("zk1:2181,zk2:2181/app").connect()) {
@@ -9,8 +9,8 @@
  *     Znode znode = client.get("/greeting", event -> reload()).await();
  * }
  * }</pre>
- *
- * <p>A client has three threads: one that connects and reads, one that writes and pings, and one
- * that calls watchers.
  */
+@NullMarked
 package zabra.client;
+
+import org.jspecify.annotations.NullMarked;

@@ -246,7 +246,7 @@ final class ZabraClientTest {
     @Test
     void aSilentServerIsGivenUp() throws Exception {
         try (FakeServer server = new FakeServer(this::answer)) {
-            server.accept(30, 77);
+            server.accept(1_500, 77);
             server.fallSilent();
             try (ZabraClient client = ZabraClient.to(server.address()).connect()) {
                 server.greeting();

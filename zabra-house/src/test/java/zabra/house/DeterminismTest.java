@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -35,6 +36,16 @@ final class DeterminismTest {
                                                 Bans.violations(type, Bans.THREADS),
                                                 Bans.locks(type))))
                 .isEmpty();
+    }
+
+    @Test
+    void theSessionAndTheRecipesAreDeterministic() {
+        List<JavaClass> replayed =
+                in(Set.of("client"))
+                        .filter(type -> type.getPackageName().matches(".*\\.(session|recipes)"))
+                        .toList();
+        assertThat(replayed).isNotEmpty();
+        assertThat(replayed.stream().flatMap(type -> Bans.violations(type, Bans.WORLD))).isEmpty();
     }
 
     @Test

@@ -66,7 +66,12 @@ final class ModulesTest {
                                     "javax.management")),
                     Map.entry(
                             "client",
-                            List.of("zabra.protocol", "javax.net.ssl", "javax.security.sasl")),
+                            List.of(
+                                    "zabra.protocol",
+                                    "javax.net",
+                                    "javax.security",
+                                    "org.ietf.jgss",
+                                    "org.jspecify")),
                     Map.entry(
                             "bench",
                             List.of(
@@ -79,6 +84,7 @@ final class ModulesTest {
                     Map.entry(
                             "simulator",
                             List.of(
+                                    "zabra.client",
                                     "zabra.protocol",
                                     "zabra.consensus",
                                     "zabra.tree",

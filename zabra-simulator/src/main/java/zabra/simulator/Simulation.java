@@ -6,6 +6,7 @@ import java.util.Map;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.peer.ensemble.RareBranch;
+import zabra.simulator.application.Applications;
 import zabra.simulator.check.Checks;
 import zabra.simulator.check.Violation;
 import zabra.simulator.client.SimulatedClient;
@@ -44,6 +45,9 @@ public final class Simulation {
     private final Nemesis nemesis;
     private final DiskLoss diskLoss;
 
+    /** Null unless the options ask for recipes. */
+    private final Applications applications;
+
     /** Null for a single server, and without the fast failover. */
     private final RecoveryTimes recoveryTimes;
 
@@ -53,7 +57,8 @@ public final class Simulation {
         trace = new Trace(time, options.trace());
         Dice shape = dice.named("shape");
         World world = new World(time, trace, dice, network(dice.named("network"), shape));
-        MachineOptions machineOptions = options.tampering().options(MachineOptions.draw(shape));
+        MachineOptions drawn = options.tampering().options(MachineOptions.draw(shape));
+        MachineOptions machineOptions = options.runsRecipes() ? drawn.withEphemerals() : drawn;
         int servers = options.servers() == 0 ? shape.pick(SIZES) : options.servers();
         Membership membership = servers == 1 ? null : Ensembles.draw(servers, shape);
         if (membership != null) {
@@ -83,7 +88,7 @@ public final class Simulation {
             MachineOptions own = sid == older ? machineOptions.withoutFailover() : machineOptions;
             machines.add(new Machine(place, world, own, checks, options.tampering()));
         }
-        int count = shape.between(1, 6);
+        int count = options.runsRecipes() ? 1 : shape.between(1, 6);
         for (int i = 1; i <= count; i++) {
             clients.add(
                     new SimulatedClient(
@@ -93,11 +98,16 @@ public final class Simulation {
                             addresses,
                             (shape.oneIn(3) ? 2 : shape.between(2, 20))
                                     * machineOptions.tickMillis(),
-                            shape.between(2_000L, 400_000L),
+                            options.runsRecipes() ? 400_000L : shape.between(2_000L, 400_000L),
                             shape.oneIn(2),
                             candidates));
         }
-        List<String> clientNames = clients.stream().map(SimulatedClient::name).toList();
+        applications =
+                options.runsRecipes()
+                        ? new Applications(
+                                world, checks.history(), names, machineOptions.tickMillis())
+                        : null;
+        List<String> clientNames = clientNames();
         nemesis = new Nemesis(world, dice, machines, clientNames);
         Dice loss = dice.named("loss");
         Nemesis afterLoss = new Nemesis(world, loss, machines, clientNames);
@@ -105,6 +115,13 @@ public final class Simulation {
 
         recoveryTimes =
                 fast ? new RecoveryTimes(world, machines, machineOptions, this::runFor) : null;
+    }
+
+    private List<String> clientNames() {
+        List<String> names =
+                new ArrayList<>(applications == null ? List.of() : applications.hosts());
+        clients.forEach(client -> names.add(client.name()));
+        return names;
     }
 
     private Network network(Dice dice, Dice shape) {
@@ -128,7 +145,8 @@ public final class Simulation {
                 time.steps(),
                 time.nowMillis(),
                 checks.history().size(),
-                clients.stream().mapToLong(SimulatedClient::answered).sum(),
+                clients.stream().mapToLong(SimulatedClient::answered).sum()
+                        + (applications == null ? 0 : applications.completed()),
                 clients.stream().mapToLong(SimulatedClient::acknowledged).sum(),
                 machines.stream().mapToLong(Machine::starts).sum(),
                 trace.tail());
@@ -143,6 +161,9 @@ public final class Simulation {
         machines.forEach(Machine::start);
         clients.forEach(SimulatedClient::start);
         nemesis.start();
+        if (applications != null) {
+            applications.start();
+        }
         if (options.losesDisks() && machines.size() > 1) {
             diskLoss.run(nemesis, options.faultyMillis(), this::runFor);
             return;
@@ -157,6 +178,11 @@ public final class Simulation {
         runUntil(options.faultyMillis());
         trace.line("simulation", "heals");
         nemesis.stop();
+        if (applications != null) {
+            clients.forEach(SimulatedClient::walkAway);
+            applications.finish(this::runFor);
+            return;
+        }
 
         long served = time.nowMillis() + SERVES_WITHIN_MILLIS;
         List<Long> before = clients.stream().map(SimulatedClient::acknowledged).toList();
@@ -241,6 +267,9 @@ public final class Simulation {
         while (time.nowMillis() < millis) {
             if (!time.step()) {
                 throw new Violation("servers live", "nothing is left to happen");
+            }
+            if (applications != null) {
+                applications.check();
             }
             if (time.steps() > STEPS_MAX) {
                 throw new Violation("work ends", "more than " + STEPS_MAX + " events");

@@ -11,6 +11,7 @@ import zabra.simulator.machine.Tampering;
  * @param faultyMillis how long faults happen, in virtual time; then all is healed
  * @param losesDisks whether some servers of an ensemble lose their disks during that time
  * @param damagesFiles whether their files are damaged instead; the members then never change
+ * @param runsRecipes whether applications run the client library and its recipes
  * @param tampering stands between the servers and their world
  * @param trace gets every line of the trace; null for nobody
  */
@@ -20,6 +21,7 @@ public record SimulationOptions(
         long faultyMillis,
         boolean losesDisks,
         boolean damagesFiles,
+        boolean runsRecipes,
         Tampering tampering,
         Consumer<String> trace) {
     public static final long FAULTY_MILLIS_DEFAULT = 30_000;
@@ -27,37 +29,49 @@ public record SimulationOptions(
     /** Of a seed, with the defaults of all else. */
     public static SimulationOptions of(long seed) {
         return new SimulationOptions(
-                seed, 0, FAULTY_MILLIS_DEFAULT, false, false, Tampering.NONE, null);
+                seed, 0, FAULTY_MILLIS_DEFAULT, false, false, false, Tampering.NONE, null);
     }
 
     public SimulationOptions withServers(int count) {
         return new SimulationOptions(
-                seed, count, faultyMillis, losesDisks, damagesFiles, tampering, trace);
+                seed, count, faultyMillis, losesDisks, damagesFiles, runsRecipes, tampering, trace);
     }
 
     public SimulationOptions withFaultyMillis(long millis) {
         return new SimulationOptions(
-                seed, servers, millis, losesDisks, damagesFiles, tampering, trace);
+                seed, servers, millis, losesDisks, damagesFiles, runsRecipes, tampering, trace);
     }
 
     public SimulationOptions withLostDisks(boolean loses) {
         return new SimulationOptions(
-                seed, servers, faultyMillis, loses, damagesFiles, tampering, trace);
+                seed, servers, faultyMillis, loses, damagesFiles, runsRecipes, tampering, trace);
     }
 
     public SimulationOptions withDamagedFiles(boolean damages) {
         return new SimulationOptions(
-                seed, servers, faultyMillis, losesDisks, damages, tampering, trace);
+                seed, servers, faultyMillis, losesDisks, damages, runsRecipes, tampering, trace);
+    }
+
+    public SimulationOptions withRecipes(boolean runs) {
+        return new SimulationOptions(
+                seed, servers, faultyMillis, losesDisks, damagesFiles, runs, tampering, trace);
     }
 
     public SimulationOptions withTampering(Tampering planted) {
         return new SimulationOptions(
-                seed, servers, faultyMillis, losesDisks, damagesFiles, planted, trace);
+                seed, servers, faultyMillis, losesDisks, damagesFiles, runsRecipes, planted, trace);
     }
 
     public SimulationOptions withTrace(Consumer<String> sink) {
         return new SimulationOptions(
-                seed, servers, faultyMillis, losesDisks, damagesFiles, tampering, sink);
+                seed,
+                servers,
+                faultyMillis,
+                losesDisks,
+                damagesFiles,
+                runsRecipes,
+                tampering,
+                sink);
     }
 
     /** The command that does this again. */
@@ -65,6 +79,7 @@ public record SimulationOptions(
         return "bin/zabra simulate --seed "
                 + seed
                 + (losesDisks ? " --lose-disks" : "")
+                + (runsRecipes ? " --recipes" : "")
                 + (damagesFiles ? " --damage-files" : "")
                 + (servers == 0 ? "" : " --servers " + servers)
                 + (faultyMillis == FAULTY_MILLIS_DEFAULT ? "" : " --millis " + faultyMillis);

@@ -105,6 +105,10 @@ class ScriptedEnsemble extends TamperedLinks {
         return machines;
     }
 
+    World world() {
+        return world;
+    }
+
     Network network() {
         return world.network();
     }

@@ -45,6 +45,20 @@ class SimulationTest {
         hold(1, 300, options -> options.withServers(5));
     }
 
+    @Tag("slow")
+    @Test
+    void recipesHoldTheirPromises() {
+        hold(1, 150, options -> options.withRecipes(true).withFaultyMillis(10_000));
+    }
+
+    @Tag("slow")
+    @Test
+    void oneSeedGivesOneTraceWithRecipes() {
+        SimulationOptions options = SimulationOptions.of(3).withRecipes(true);
+        assertThat(new Simulation(options).run().traceHash())
+                .isEqualTo(new Simulation(options).run().traceHash());
+    }
+
     @Tag("soak")
     @Test
     void manySeedsHoldAndReachEveryRareBranch() {

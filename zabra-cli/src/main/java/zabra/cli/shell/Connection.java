@@ -73,9 +73,11 @@ final class Connection {
         ClientBuilder builder =
                 options.connector()
                         .client(to, options.timeout())
-                        .patience(TIMEOUT)
+                        .connectionWait(TIMEOUT)
                         .readOnly(options.readOnly())
                         .listener((state, reason) -> onState(state, reason, first));
+        // The shell prints SaslAuthenticated, so it must not continue without the login.
+        options.connector().login().ifPresent(builder::login);
         if (!output.isAttended()) {
             // An event is printed before the reply that follows it. At a terminal it may have to
             // wait for somebody's keys, and must not keep replies from being read.

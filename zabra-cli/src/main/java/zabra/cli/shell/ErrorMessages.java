@@ -28,7 +28,7 @@ final class ErrorMessages {
                             + " commmitted config - try invoking reconfiguration after new servers"
                             + " are connected and synced";
             // It says which server does not answer, and why.
-            case CONNECTIONLOSS, AUTHFAILED, SESSIONEXPIRED -> refusal.getMessage();
+            case CONNECTIONLOSS, REQUESTTIMEOUT, AUTHFAILED, SESSIONEXPIRED -> refusal.getMessage();
             default ->
                     "KeeperErrorCode = "
                             + name(refusal.code())

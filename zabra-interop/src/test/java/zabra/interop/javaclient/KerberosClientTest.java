@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import zabra.client.Identity;
+import zabra.client.Login;
 import zabra.client.ZabraClient;
 import zabra.interop.server.Await;
 import zabra.interop.server.Kdc;
@@ -192,6 +193,19 @@ final class KerberosClientTest {
         try (ZabraClient eve =
                 ZabraClient.to(server.connectString()).login(_ -> login.begin(SERVICE)).connect()) {
             assertThat(eve.whoAmI().await()).contains(new Identity("sasl", "eve@EXAMPLE.COM"));
+        }
+    }
+
+    @Test
+    void ourClientLogsInWithASubject() throws Exception {
+        LoginContext context = new LoginContext("ann");
+        context.login();
+        String byName = server.connectString().replace("127.0.0.1", "localhost");
+        try (ZabraClient ann =
+                ZabraClient.to(byName)
+                        .login(Login.kerberos(context::getSubject, "zookeeper"))
+                        .connect()) {
+            assertThat(ann.whoAmI().await()).contains(new Identity("sasl", "ann@EXAMPLE.COM"));
         }
     }
 

@@ -21,6 +21,9 @@ final class SequencesAreNew implements Check {
         if (txn instanceof Txn.Multi multi && !multi.isFailed()) {
             multi.parts().forEach(part -> look(zxid, part));
         }
+        if (txn instanceof Txn.Delete delete) {
+            newest.remove(delete.path());
+        }
         if (txn instanceof Txn.Create create) {
             String path = create.path();
             int dash = path.length() - DIGITS - 1;

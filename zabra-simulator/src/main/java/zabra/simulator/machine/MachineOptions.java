@@ -104,8 +104,19 @@ public record MachineOptions(
                 dice.named("failover").pick(List.of(0, 300, 500, 500, 1000)));
     }
 
+    /** Lets local sessions create ephemeral znodes, which locks need. */
+    public MachineOptions withEphemerals() {
+        MemberOptions upgrading =
+                new MemberOptions(clients.localSessions(), true, clients.readOnly());
+        return with(upgrading, failoverMillis);
+    }
+
     /** For a server that offers no heartbeats, like an older release. */
     public MachineOptions withoutFailover() {
+        return with(clients, 0);
+    }
+
+    private MachineOptions with(MemberOptions sessions, int failover) {
         return new MachineOptions(
                 tickMillis,
                 snapCount,
@@ -113,10 +124,10 @@ public record MachineOptions(
                 compression,
                 syncMicrosMax,
                 window,
-                clients,
+                sessions,
                 lastCounter,
                 isShortOfMemory,
-                0);
+                failover);
     }
 
     /** After which questions on an election connection had no answer for too long. */

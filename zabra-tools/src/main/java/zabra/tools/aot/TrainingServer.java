@@ -101,7 +101,9 @@ final class TrainingServer implements AutoCloseable {
         while (true) {
             // Use a new client each time, because a client backs off between attempts.
             try (ZabraClient client =
-                    ZabraClient.to(ConnectString.of(server)).patience(Duration.ZERO).connect()) {
+                    ZabraClient.to(ConnectString.of(server))
+                            .connectionWait(Duration.ZERO)
+                            .connect()) {
                 client.get("/").await();
                 return;
             } catch (ClientException e) {

@@ -307,7 +307,7 @@ public final class ChangeRunner {
             } catch (RefusedException e) {
                 boolean again =
                         switch (e.code()) {
-                            case CONNECTIONLOSS, SESSIONEXPIRED -> true;
+                            case CONNECTIONLOSS, REQUESTTIMEOUT, SESSIONEXPIRED -> true;
                             case NEWCONFIGNOQUORUM, RECONFIGINPROGRESS -> !isOver(retryDeadline);
                             default -> false;
                         };

@@ -345,7 +345,9 @@ public final class RemoteEnsemble implements EnsembleAdmin, AutoCloseable {
             return true;
         } catch (ClientException e) {
             // The change itself gets any other error, too, and explains it.
-            return e.code() != ErrorCode.NEWCONFIGNOQUORUM && !e.isUncertain();
+            return e.code() != ErrorCode.NEWCONFIGNOQUORUM
+                    && e.code() != ErrorCode.CONNECTIONLOSS
+                    && !e.isUncertain();
         }
     }
 

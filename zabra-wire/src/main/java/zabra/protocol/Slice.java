@@ -29,8 +29,8 @@ public record Slice(byte[] array, int offset, int length) {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof Slice(byte[] others, int from, int count)
-                && Arrays.equals(array, offset, end(), others, from, from + count);
+        return other instanceof Slice that
+                && Arrays.equals(array, offset, end(), that.array, that.offset, that.end());
     }
 
     @Override

@@ -27,7 +27,9 @@ public final class HeapBytes {
         if (bytes <= region / 8) {
             return bytes;
         }
-        return bytes <= region ? region / (region / bytes) : Math.ceilDiv(bytes, region) * region;
+        return bytes <= region
+                ? region / (region / bytes)
+                : -Math.floorDiv(-bytes, region) * region;
     }
 
     /** A string; 0 for null. */

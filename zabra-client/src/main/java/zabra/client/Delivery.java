@@ -1,0 +1,55 @@
+package zabra.client;
+
+import java.util.Objects;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * Where replies and events go, and how many bytes of requests may be pending. The application has
+ * one, and the recipes have another. Thread-safe.
+ */
+final class Delivery {
+    private final Executor replies;
+    private final Executor events;
+    private final long pendingBytesMax;
+    private final AtomicLong pendingBytes = new AtomicLong();
+
+    /** A record, so that a watcher that is added twice is called once. */
+    private record QueuedWatcher(Executor events, Watcher target) implements Watcher {
+        @Override
+        public void onEvent(WatchEvent event) {
+            events.execute(() -> target.onEvent(event));
+        }
+
+        @Override
+        public void onSessionState(SessionState state) {
+            events.execute(() -> target.onSessionState(state));
+        }
+    }
+
+    Delivery(Executor replies, Executor events, long pendingBytesMax) {
+        this.replies = replies;
+        this.events = events;
+        this.pendingBytesMax = pendingBytesMax;
+    }
+
+    boolean reserve(long bytes, boolean force) {
+        if (pendingBytes.addAndGet(bytes) > pendingBytesMax && !force) {
+            release(bytes);
+            return false;
+        }
+        return true;
+    }
+
+    void release(long bytes) {
+        pendingBytes.addAndGet(-bytes);
+    }
+
+    void reply(Runnable completion) {
+        replies.execute(completion);
+    }
+
+    Watcher wrap(Watcher watcher) {
+        return new QueuedWatcher(events, Objects.requireNonNull(watcher, "watcher"));
+    }
+}

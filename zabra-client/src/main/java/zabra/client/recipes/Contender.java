@@ -1,0 +1,341 @@
+package zabra.client.recipes;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import zabra.client.ClientException;
+import zabra.client.CreateMode;
+import zabra.client.Created;
+import zabra.client.Operation;
+import zabra.client.Reply;
+import zabra.client.WatchEvent;
+import zabra.client.Watcher;
+import zabra.client.ZabraClient;
+import zabra.protocol.ErrorCode;
+import zabra.protocol.Paths;
+
+/**
+ * One attempt to get a lock. It creates a ticket, waits for the tickets before it, holds the lock,
+ * and deletes the ticket.
+ */
+final class Contender extends Recipe {
+    static final long NEVER = Long.MAX_VALUE;
+
+    private enum Phase {
+        WAITING,
+        HOLDING,
+        LOST,
+        LEAVING
+    }
+
+    private final byte[] data;
+    private final Reply<Grant> acquired = new Reply<>();
+    private final Reply<Void> left = new Reply<>();
+    private final Watcher watcher = this::onEvent;
+    private final String prefix;
+    private Phase phase = Phase.WAITING;
+    private @Nullable Ticket ticket;
+    private long ticketZxid;
+    private @Nullable Grant grant;
+    private @Nullable String watched;
+
+    /** A create got no reply, so more tickets with this prefix may exist. */
+    private boolean uncertain;
+
+    /** Whether another ticket was in the way. Until then a short timeout does not apply. */
+    private boolean blocked;
+
+    /** Whether the requests in flight are those that delete the tickets. */
+    private boolean deleting;
+
+    /** When to stop waiting, or when to delete the ticket of a lost lock. */
+    private long leaveMillis;
+
+    private Contender(Location location, Ticket.Kind kind, byte[] data, long waitMillis) {
+        super(location, kind == Ticket.Kind.LEADER ? "campaign" : "acquire");
+
+        this.data = data;
+        prefix = kind.newPrefix(driver.random());
+        long now = driver.nowMillis();
+        leaveMillis = now + Math.min(waitMillis, NEVER - now);
+    }
+
+    /** The result fails with {@code OPERATIONTIMEOUT} after the wait. Any thread. */
+    static Reply<Grant> acquire(Location location, Ticket.Kind kind, byte[] data, long waitMillis) {
+        Contender contender = new Contender(location, kind, data, waitMillis);
+        contender.acquired.whenComplete((grant, failure) -> {
+            if (grant == null) {
+                contender.release();
+            }
+        });
+        contender.start();
+        return contender.acquired;
+    }
+
+    /** Any thread. */
+    Reply<Void> release() {
+        driver.execute(this::leave);
+        return left;
+    }
+
+    private void leave() {
+        if (phase != Phase.LEAVING) {
+            phase = Phase.LEAVING;
+            wake();
+        }
+    }
+
+    @Override
+    void step() {
+        switch (phase) {
+            case WAITING -> {
+                if (ticket == null) {
+                    create();
+                }
+                ask(
+                        client.children(path),
+                        children -> onQueue(children.names()),
+                        () -> onQueue(List.of()));
+            }
+            case HOLDING -> maintain();
+            case LOST -> {}
+            case LEAVING -> deleteTickets();
+        }
+    }
+
+    private String znode() {
+        return Paths.child(path, Objects.requireNonNull(ticket).name());
+    }
+
+    private void create() {
+        String child = Paths.child(path, prefix);
+        handle(
+                client.create(child, data, CreateMode.EPHEMERAL_SEQUENTIAL, acl),
+                this::onCreated,
+                error -> {
+                    uncertain |= error.isUncertain();
+                    if (error.code() == ErrorCode.NONODE) {
+                        createParent(child);
+                    } else {
+                        retryOrFail(error);
+                    }
+                });
+    }
+
+    private void onCreated(Created created) {
+        ticket = Ticket.parse(Paths.name(created.path()));
+        ticketZxid = created.stat().czxid();
+        if (ticket == null || !ticket.isOrdered()) {
+            uncertain = true;
+            onFailure(
+                    failure(
+                            ErrorCode.BADARGUMENTS,
+                            "the sequence numbers are used up: delete this znode"));
+        }
+    }
+
+    private void onQueue(List<String> names) {
+        if (phase != Phase.WAITING || ticket == null) {
+            return;
+        }
+        if (!names.contains(ticket.name())) {
+            ticket = null;
+            wake();
+            return;
+        }
+        if (uncertain && deleteStrays(names)) {
+            return;
+        }
+        Ticket blocker = ticket.blocker(names);
+        if (blocker != null) {
+            blocked = true;
+            if (driver.nowMillis() >= leaveMillis) {
+                timeOut();
+            } else {
+                watch(Paths.child(path, blocker.name()), this::wake);
+            }
+        } else if (!tryGrant()) {
+            renew(
+                    () -> {
+                        if (!tryGrant()) {
+                            retry();
+                        }
+                    },
+                    this::wake);
+        }
+    }
+
+    /** Deletes the tickets of lost creates. Returns whether there were any. */
+    private boolean deleteStrays(List<String> names) {
+        List<String> strays =
+                names.stream()
+                        .filter(name ->
+                                name.startsWith(prefix)
+                                        && (ticket == null || !name.equals(ticket.name())))
+                        .toList();
+        strays.forEach(name -> delete(Paths.child(path, name), this::wake));
+        return !strays.isEmpty();
+    }
+
+    private void delete(String znode, Runnable next) {
+        ask(client.delete(znode, ZabraClient.ANY_VERSION), done -> next.run(), next);
+    }
+
+    private void watch(String znode, Runnable onMissing) {
+        ask(client.get(znode, watcher), found -> watched = znode, onMissing);
+    }
+
+    private void onEvent(WatchEvent event) {
+        if (event.path().equals(watched)) {
+            watched = null;
+        }
+        if (phase == Phase.HOLDING
+                && event.type() == WatchEvent.Type.DELETED
+                && event.path().equals(znode())) {
+            onTicketDeleted();
+        }
+        wake();
+    }
+
+    /** Extends the session's lease. The write must be sent after the answer to the sync. */
+    private void renew(Runnable onRenewed, Runnable onMissing) {
+        List<Operation> check = List.of(new Operation.Check(znode(), ZabraClient.ANY_VERSION));
+        ask(
+                client.sync(path),
+                synced -> ask(client.multi(check), results -> onRenewed.run(), onMissing),
+                onMissing);
+    }
+
+    private boolean tryGrant() {
+        long endMillis = session.machine().leaseEndMillis();
+        if (phase != Phase.WAITING || endMillis - driver.nowMillis() < client.timeoutMillis() / 4) {
+            return false;
+        }
+        Grant granted = new Grant(this, znode(), ticketZxid, endMillis);
+        grant = granted;
+        phase = Phase.HOLDING;
+        watched = null;
+        leaveMillis = NEVER;
+        complete(acquired, granted);
+        return true;
+    }
+
+    /** First runs at a tick, so a lock that is held only briefly needs no watch. */
+    private void maintain() {
+        if (watched == null) {
+            watch(znode(), this::onTicketDeleted);
+        }
+        if (session.claimRenewal()) {
+            renew(this::checkLease, this::onTicketDeleted);
+        }
+    }
+
+    private void checkLease() {
+        if (grant != null && !grant.extend(session.machine().leaseEndMillis())) {
+            lose("the servers have not confirmed the session in time");
+        }
+    }
+
+    private void onTicketDeleted() {
+        lose("the znode of the lock was deleted");
+    }
+
+    private void lose(String reason) {
+        if (phase != Phase.HOLDING) {
+            return;
+        }
+        phase = Phase.LOST;
+        List<Consumer<String>> callbacks = Objects.requireNonNull(grant).lose(reason);
+        // If the session survives, the ticket stays a little, so that the application can stop.
+        Runnable leaveLater = () -> leaveMillis = driver.nowMillis() + client.timeoutMillis() / 4;
+        if (callbacks.isEmpty()) {
+            leaveLater.run();
+        } else {
+            session.alarm(
+                    callbacks.stream()
+                            .<Runnable>map(callback -> () -> callback.accept(reason))
+                            .toList(),
+                    leaveLater);
+        }
+    }
+
+    @Override
+    public void onTick() {
+        long overdueMillis = driver.nowMillis() - leaveMillis;
+        if (phase == Phase.HOLDING) {
+            checkLease();
+            wake();
+        } else if (phase == Phase.LOST && overdueMillis >= 0) {
+            leave();
+        } else if (phase == Phase.WAITING
+                && overdueMillis >= (blocked ? 0 : Lock.FIRST_ANSWER_MILLIS)) {
+            timeOut();
+        }
+        super.onTick();
+    }
+
+    private void timeOut() {
+        onFailure(failure(ErrorCode.OPERATIONTIMEOUT, "the lock was not free in time"));
+    }
+
+    @Override
+    public void onRefresh() {
+        if (phase == Phase.HOLDING) {
+            watched = null;
+        }
+        super.onRefresh();
+    }
+
+    private void deleteTickets() {
+        deleting = true;
+        if (ticket != null) {
+            delete(
+                    znode(),
+                    () -> {
+                        ticket = null;
+                        wake();
+                    });
+        } else if (uncertain) {
+            afterEarlierWrites(() ->
+                    ask(
+                            client.children(path),
+                            children -> {
+                                if (!deleteStrays(children.names())) {
+                                    onLeft();
+                                }
+                            },
+                            this::onLeft));
+        } else {
+            onLeft();
+        }
+    }
+
+    private void onLeft() {
+        if (watched != null) {
+            client.removeWatcher(watched, watcher);
+        }
+        finish();
+        complete(left, null);
+    }
+
+    @Override
+    void onFailure(ClientException failure) {
+        if (phase == Phase.WAITING) {
+            fail(acquired, failure);
+            leave();
+        } else if (deleting) {
+            finish();
+            fail(left, failure);
+        } else {
+            lose(failure.getMessage());
+        }
+    }
+
+    @Override
+    void onSessionEnded(ClientException failure) {
+        lose(failure.getMessage());
+        fail(acquired, failure);
+        complete(left, null);
+    }
+}

@@ -1,0 +1,139 @@
+package zabra.client.recipes;
+
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import zabra.client.ClientException;
+import zabra.client.ClientSession;
+import zabra.client.CreateMode;
+import zabra.client.Reply;
+import zabra.client.ZabraClient;
+import zabra.client.Znode;
+import zabra.protocol.Acl;
+import zabra.protocol.ErrorCode;
+
+/**
+ * A shared 64-bit number, which starts at 0 and wraps like a {@code long}. It can share its znode
+ * with Curator's {@code DistributedAtomicLong}.
+ */
+public final class Counter {
+    private final Location location;
+    private final AtomicReference<CompletableFuture<?>> last =
+            new AtomicReference<>(CompletableFuture.completedFuture(null));
+
+    /** A counter whose znode is open to everybody. */
+    public Counter(ZabraClient client, String path) {
+        this(client, path, Acl.OPEN);
+    }
+
+    /** A counter whose znode has this ACL. */
+    public Counter(ZabraClient client, String path, List<Acl> acl) {
+        location = Location.of(client, path, acl);
+    }
+
+    /** Reads the value, including all additions that have completed. */
+    public Reply<Long> get() {
+        return new Addition(location, "get", 0).run();
+    }
+
+    /**
+     * Adds to the value at most once, and returns the sum. If the reply is lost, the result fails
+     * and is {@linkplain ClientException#isUncertain uncertain}.
+     */
+    public Reply<Long> add(long delta) {
+        Addition addition = new Addition(location, "add", delta);
+        // Concurrent additions would make each other repeat.
+        last.getAndSet(addition.result).whenComplete((value, failure) -> addition.start());
+        return addition.result;
+    }
+
+    private static final class Addition extends Query<Long> {
+        private final long delta;
+        private boolean writing;
+
+        Addition(Location location, String operation, long delta) {
+            super(location, operation);
+            this.delta = delta;
+        }
+
+        @Override
+        void step() {
+            if (result.isDone()) {
+                finish();
+            } else if (delta == 0) {
+                afterEarlierWrites(this::read);
+            } else {
+                read();
+            }
+        }
+
+        private void read() {
+            ask(
+                    client.get(path),
+                    this::onRead,
+                    () ->
+                            write(
+                                    0,
+                                    bytes ->
+                                            client.create(
+                                                    path, bytes, CreateMode.PERSISTENT, acl)));
+        }
+
+        private void onRead(Znode znode) {
+            byte[] data =
+                    znode.data() == null || znode.data().length == 0
+                            ? new byte[Long.BYTES]
+                            : znode.data();
+            if (data.length == Long.BYTES) {
+                write(
+                        ByteBuffer.wrap(data).getLong(),
+                        bytes -> client.set(path, bytes, znode.stat().version()));
+            } else {
+                onFailure(
+                        failure(
+                                ErrorCode.BADARGUMENTS,
+                                "a counter has 8 bytes, but this znode has " + data.length));
+            }
+        }
+
+        private void write(long value, Function<byte[], Reply<?>> request) {
+            long sum = value + delta;
+            if (delta == 0) {
+                succeed(sum);
+                return;
+            }
+            writing = true;
+            handle(
+                    request.apply(ByteBuffer.allocate(Long.BYTES).putLong(sum).array()),
+                    written -> succeed(sum),
+                    this::onWriteFailed);
+        }
+
+        private void onWriteFailed(ClientException error) {
+            writing = false;
+            if (error.isUncertain()) {
+                onFailure(error);
+            } else if (error.code() == ErrorCode.NONODE && error.operation().equals("create")) {
+                createParent(path);
+            } else {
+                switch (error.code()) {
+                    case BADVERSION, NODEEXISTS, NONODE -> wake();
+                    default -> retryOrFail(error);
+                }
+            }
+        }
+
+        @Override
+        void onSessionEnded(ClientException failure) {
+            onFailure(
+                    ClientSession.failure(
+                            failure.operation(),
+                            failure.code(),
+                            path,
+                            failure.getMessage(),
+                            writing));
+        }
+    }
+}

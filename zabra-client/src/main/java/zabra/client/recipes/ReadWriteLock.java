@@ -1,0 +1,35 @@
+package zabra.client.recipes;
+
+import java.util.List;
+import zabra.client.ZabraClient;
+import zabra.protocol.Acl;
+
+/**
+ * A lock for many readers or one writer, in the order of their requests. A holder that asks for the
+ * other side waits for itself.
+ *
+ * <p>It can share its path with Curator's {@code InterProcessReadWriteLock}.
+ */
+public final class ReadWriteLock {
+    private final Location location;
+
+    /** A lock whose znodes are open to everybody. */
+    public ReadWriteLock(ZabraClient client, String path) {
+        this(client, path, Acl.OPEN);
+    }
+
+    /** A lock whose znodes have this ACL. */
+    public ReadWriteLock(ZabraClient client, String path, List<Acl> acl) {
+        location = Location.of(client, path, acl);
+    }
+
+    /** The side that excludes writers. */
+    public Lock readLock() {
+        return new Lock(location, Ticket.Kind.READ, "");
+    }
+
+    /** The side that excludes everybody else. */
+    public Lock writeLock() {
+        return new Lock(location, Ticket.Kind.WRITE, "");
+    }
+}

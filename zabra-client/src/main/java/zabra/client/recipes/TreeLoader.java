@@ -1,0 +1,150 @@
+package zabra.client.recipes;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import zabra.client.ClientException;
+import zabra.client.Reply;
+import zabra.client.WatchEvent;
+import zabra.client.WatchMode;
+import zabra.client.Watcher;
+import zabra.client.Znode;
+import zabra.protocol.ErrorCode;
+import zabra.protocol.Paths;
+
+/**
+ * Fills a {@link TreeCache}. A recursive watch names the znodes to read again. That watch misses
+ * changes between connections, so each new connection reads everything.
+ */
+final class TreeLoader extends Recipe {
+    private static final int BATCH = 256;
+
+    final Map<String, Znode> znodes = new ConcurrentSkipListMap<>();
+    final Reply<Void> loaded = new Reply<>();
+    final Reply<Void> stopped = new Reply<>();
+    private final TreeCache.Listener listener;
+    private final Watcher watcher = this::onEvent;
+
+    /** Znodes to read, with their children. */
+    private final Set<String> toWalk = new LinkedHashSet<>();
+
+    /** Znodes to read after an event. */
+    private final Set<String> changed = new LinkedHashSet<>();
+
+    private boolean reload = true;
+
+    TreeLoader(Location location, TreeCache.Listener listener) {
+        super(location, "cache");
+        this.listener = listener;
+    }
+
+    @Override
+    public void onRefresh() {
+        reload = true;
+        super.onRefresh();
+    }
+
+    private void onEvent(WatchEvent event) {
+        changed.add(event.path());
+        wake();
+    }
+
+    @Override
+    void step() {
+        if (reload) {
+            reload = false;
+            toWalk.add(path);
+            // The walk does not find those that were deleted.
+            toWalk.addAll(znodes.keySet());
+            handle(
+                    client.addWatch(path, WatchMode.PERSISTENT_RECURSIVE, watcher),
+                    added -> wake(),
+                    this::restart);
+            handle(client.sync(path), synced -> {}, this::syncFailed);
+            return;
+        }
+        if (toWalk.isEmpty() && !loaded.isDone()) {
+            complete(loaded, null);
+        }
+        takeBatch(toWalk).forEach(znode -> read(znode, true));
+        takeBatch(changed).forEach(znode -> read(znode, false));
+    }
+
+    private void restart(ClientException error) {
+        reload = true;
+        retryOrFail(error);
+    }
+
+    private void syncFailed(ClientException error) {
+        if (error.code() != ErrorCode.NOTREADONLY) {
+            restart(error);
+        }
+    }
+
+    private static List<String> takeBatch(Set<String> paths) {
+        List<String> batch = paths.stream().limit(BATCH).toList();
+        batch.forEach(paths::remove);
+        return batch;
+    }
+
+    private void read(String znode, boolean walk) {
+        Consumer<ClientException> onError =
+                error -> {
+                    if (error.code() == ErrorCode.NONODE || error.code() == ErrorCode.NOAUTH) {
+                        update(znode, null);
+                    } else {
+                        toWalk.add(znode);
+                        retryOrFail(error);
+                    }
+                };
+        handle(
+                client.get(znode),
+                found -> {
+                    boolean isNew = !znodes.containsKey(znode);
+                    update(znode, found);
+                    if ((walk || isNew) && found.stat().numChildren() > 0) {
+                        handle(
+                                client.children(znode),
+                                children -> addUnknown(znode, children.names()),
+                                onError);
+                    }
+                },
+                onError);
+    }
+
+    private void addUnknown(String parent, List<String> names) {
+        names.stream()
+                .map(name -> Paths.child(parent, name))
+                .filter(child -> !znodes.containsKey(child))
+                .forEach(toWalk::add);
+    }
+
+    private void update(String znode, @Nullable Znode after) {
+        Znode before = after == null ? znodes.remove(znode) : znodes.put(znode, after);
+        if (modifiedZxid(before) != modifiedZxid(after)) {
+            session.deliverEvent(() -> listener.onChange(znode, before, after));
+        }
+        wake();
+    }
+
+    private static long modifiedZxid(@Nullable Znode znode) {
+        return znode == null ? -1 : znode.stat().mzxid();
+    }
+
+    void close() {
+        complete(stopped, null);
+        onFailure(failure(ErrorCode.APIERROR, "the cache is closed"));
+    }
+
+    @Override
+    void onFailure(ClientException failure) {
+        finish();
+        client.removeWatcher(path, watcher);
+        fail(loaded, failure);
+        fail(stopped, failure);
+    }
+}

@@ -1,0 +1,9 @@
+/**
+ * The rules of a session, without sockets, threads or a clock. A {@link
+ * zabra.client.session.Driver} supplies those, so the simulator runs the same code as an
+ * application. All calls run inside {@code Driver.execute}. This package is internal.
+ */
+@NullMarked
+package zabra.client.session;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,83 @@
+package zabra.simulator.application;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import zabra.client.recipes.Grant;
+import zabra.protocol.Paths;
+import zabra.simulator.check.History;
+import zabra.simulator.check.Violation;
+
+/** Checks the grants of all applications against each other and against the history. */
+final class Holders {
+    private record Holder(Application owner, String znode, boolean shared, Grant grant) {
+        String lock() {
+            return Paths.parent(znode);
+        }
+
+        @Override
+        public String toString() {
+            return owner + " with " + znode;
+        }
+    }
+
+    private final History history;
+
+    /** Those that have neither released their grant nor been told of its loss. */
+    private final List<Holder> holders = new ArrayList<>();
+
+    private final Map<String, Long> lastNumber = new TreeMap<>();
+    private final Map<String, Long> lastExclusiveNumber = new TreeMap<>();
+    private int checkedSize;
+
+    Holders(History history) {
+        this.history = history;
+    }
+
+    void add(Application owner, boolean shared, Grant grant) {
+        Holder next = new Holder(owner, grant.guard().path(), shared, grant);
+        for (Holder other : holders) {
+            if (other.lock().equals(next.lock())
+                    && !(shared && other.shared())
+                    && other.grant().isHeld()) {
+                throw new Violation("a lock has one holder", other + " and " + next);
+            }
+        }
+        long before = (shared ? lastExclusiveNumber : lastNumber).getOrDefault(next.lock(), 0L);
+        if (grant.fencingNumber() <= before) {
+            throw new Violation("fencing numbers grow", next + " after " + before);
+        }
+        lastNumber.merge(next.lock(), grant.fencingNumber(), Math::max);
+        if (!shared) {
+            lastExclusiveNumber.put(next.lock(), grant.fencingNumber());
+        }
+        holders.add(next);
+        check(next);
+    }
+
+    void remove(Grant grant) {
+        holders.removeIf(holder -> holder.grant().equals(grant));
+    }
+
+    /** Runs after each event of the simulation. */
+    void check() {
+        if (history.size() != checkedSize) {
+            checkedSize = history.size();
+            holders.forEach(this::check);
+        }
+    }
+
+    /** Another client can get the lock as soon as any server has deleted its znode. */
+    private void check(Holder holder) {
+        if (history.model().at(holder.znode(), history.last()).exists()) {
+            return;
+        }
+        if (holder.grant().isHeld()) {
+            throw new Violation("a grant ends before its znode", holder.toString());
+        }
+        if (holder.owner().isRunning()) {
+            throw new Violation("a holder is told before its znode goes", holder.toString());
+        }
+    }
+}
