@@ -1,11 +1,22 @@
 # What both images have of Java: a small runtime, and the jars. Sourced by deploy/image/build.
 # shellcheck shell=bash
 
-# small_runtime DIRECTORY MODULES PROGRAM...: with these programs alone.
+# unused_classes: prints what the lean image leaves out of Java: the engines for XSLT and XPath, and the code of keytool.
+# That image runs only Zabra, which needs java.xml just to parse logback.xml. The parser loads a class of xsltc/trax.
+# One file of each package stays, because jlink refuses a module that lacks a package.
+unused_classes() {
+    "$jdk/bin/jimage" list "$jdk/lib/modules" | awk '/^Module:/ { module = $2 } /^ / { print "/" module "/" $1 }' |
+        grep -E -e '^/java.xml/com/sun/org/apache/(xalan|bcel|xpath|xml/internal/(dtm|serializer))/.*\.class$' \
+            -e '^/java.base/sun/security/tools/keytool/.*\.class$' | grep -v /xsltc/trax/ | sort |
+        awk '{ package = $0; sub("[^/]*$", "", package) } seen[package]++'
+}
+
+# small_runtime DIRECTORY MODULES EXCLUDED PROGRAM...: with only these programs, and without the classes in the file EXCLUDED.
 small_runtime() {
-    local runtime=$1 modules=$2 program
-    shift 2
-    java_runtime "$jdk" "$modules" "$runtime" --compress zip-9 >"$work/jlink.log" 2>&1 ||
+    local runtime=$1 modules=$2 excluded=$3 program
+    shift 3
+    java_runtime "$jdk" "$modules" "$runtime" --compress zip-9 ${excluded:+"--exclude-resources=@$excluded"} \
+        >"$work/jlink.log" 2>&1 ||
         die "jlink failed" "$(tail -3 "$work/jlink.log")"
     mkdir "$runtime/programs"
     for program in "$@"; do mv "$runtime/bin/$program" "$runtime/programs/"; done
