@@ -15,6 +15,9 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import zabra.client.CreateMode;
+import zabra.client.ZabraClient;
+import zabra.protocol.Acl;
 import zabra.server.ZabraServer;
 import zabra.server.config.ConfigException;
 
@@ -169,5 +172,51 @@ zookeeper.ssl.keyStore.password=s3cr3t
                     assertThat(Run.of(true, args).out()).contains(shown).doesNotContain("\u001b");
                     assertThat(Run.of(false, args).out()).contains(text);
                 });
+    }
+
+    private static Run text(String line) {
+        return Run.of(
+                ("shell --server 127.0.0.1:" + server.clientPort() + " " + line).split(" ", -1));
+    }
+
+    @Test
+    void treeFindAndDuShowASubtree() throws InterruptedException {
+        for (String znode : List.of("/t", "/t/a 1", "/t/a/x.y 22", "/t/b", "/t/b/xzy 55555")) {
+            text("create " + znode);
+        }
+        try (ZabraClient owner = ZabraClient.to("127.0.0.1:" + server.clientPort()).connect()) {
+            owner.create("/t/b/e", null, CreateMode.EPHEMERAL, Acl.OPEN).await();
+            assertThat(text("tree /t").out().lines())
+                    .endsWith(
+                            "/t",
+                            "|-- a  (1 B)",
+                            "|   `-- x.y  (2 B)",
+                            "`-- b",
+                            "    |-- e  (ephemeral)",
+                            "    `-- xzy  (5 B)");
+            assertThat(json("find", "/t", "-e").out()).contains("[\"/t/b/e\"]");
+        }
+        assertThat(text("tree -d 1 /t").out())
+                .endsWith("|-- a  (1 B, 1 child)\n`-- b  (1 child)\n");
+        assertThat(json("find", "/t", "-name", "?.*").out()).contains("[\"/t/a/x.y\"]");
+        assertThat(json("find", "/t", "-size", "2").out()).contains("[\"/t/a/x.y\",\"/t/b/xzy\"]");
+        assertThat(text("du /t").out().replaceAll(" +", " ").lines())
+                .endsWith(" 8 5 /t", " 5 2 /t/b", " 3 2 /t/a");
+        for (String wrong : List.of("tree /none", "du -d -1 /t", "find /t x", "tree -d 0 /t")) {
+            assertThat(text(wrong).code()).as(wrong).isEqualTo(1);
+        }
+        assertThat(text("nonsense").err()).contains("\tdeleteall ").doesNotContain("\ttree ");
+    }
+
+    @Test
+    void anUnreadableZnodeFailsTheCommandButHidesNoOther() {
+        for (String znode : List.of("/u", "/u/a x world:anyone:c", "/u/b")) {
+            text("create " + znode);
+        }
+        for (String command : List.of("tree", "find", "du")) {
+            Run run = json(command, "/u");
+            assertThat(run.code()).isEqualTo(1);
+            assertThat(run.out()).contains("\"unreadable\":[\"/u/a\"]", "/u/b");
+        }
     }
 }

@@ -23,6 +23,8 @@ final class Output {
     /** Prints above the line that somebody is typing; null where nobody is. */
     private Consumer<String> above;
 
+    private boolean incomplete;
+
     /**
      * @param attended whether somebody reads it at a terminal
      */
@@ -82,12 +84,23 @@ final class Output {
         facts.put(key, value);
     }
 
+    /** The command prints a result, but a part of it is missing. */
+    void incomplete(String why) {
+        note(why);
+        incomplete = true;
+    }
+
+    boolean isIncomplete() {
+        return incomplete;
+    }
+
     /** The command is done: its line of JSON is whole. */
     synchronized void end() {
         if (json) {
             out.println(JsonFormat.COMPACT.write(facts));
         }
         facts.clear();
+        incomplete = false;
     }
 
     /** The command was refused. */

@@ -35,6 +35,7 @@ final class Shell {
         this.output = output;
         Stream.of(
                         ReadCommands.ALL,
+                        SubtreeCommands.ALL,
                         WriteCommands.ALL,
                         AclCommands.ALL,
                         QuotaCommands.ALL,
@@ -84,6 +85,9 @@ final class Shell {
                         Arguments.parse(command.options(), words.subList(1, words.size()));
                 exitCode = 0;
                 command.action().run(new Request(command, arguments, connection, output));
+                if (output.isIncomplete()) {
+                    exitCode = FAILED;
+                }
             }
         } catch (ShellException e) {
             exitCode = FAILED;
@@ -106,14 +110,16 @@ final class Shell {
                 : usage() + "\nCommand not found: Command not found " + name;
     }
 
-    /** All commands, each on a line. */
+    /** What scripts get for an unknown command. As in ZooKeeper, it has no subtree commands. */
     private String usage() {
         StringBuilder text =
                 new StringBuilder(
                         "ZooKeeper -server host:port -client-configuration properties-file cmd"
                                 + " args");
         for (Command command : commands.values()) {
-            text.append("\n\t").append(command.synopsis());
+            if (!SubtreeCommands.ALL.contains(command)) {
+                text.append("\n\t").append(command.synopsis());
+            }
         }
         return text.toString();
     }

@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import zabra.client.Children;
 import zabra.client.ClientException;
@@ -11,82 +12,148 @@ import zabra.client.Reply;
 import zabra.client.ZabraClient;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.Paths;
+import zabra.protocol.Stat;
 
-/** A znode and all below it. Not thread-safe. */
+/**
+ * Walks through a znode and all below it. It skips znodes that are deleted meanwhile. Not
+ * thread-safe.
+ */
 final class Subtree {
-    /** So many questions are asked before the first answer is needed. */
+    /** So many requests are sent before the first reply is needed. */
     private static final int AHEAD = 200;
 
-    private final ZabraClient client;
+    /**
+     * A visited znode.
+     *
+     * @param depth 0 for the root of the walk
+     * @param last whether it is the last of its siblings
+     * @param stat empty if the client may not read it
+     * @param children their sorted paths; none at the deepest level of the walk
+     */
+    record Node(String path, int depth, boolean last, Optional<Stat> stat, List<String> children) {}
 
-    /** Those whose children are not shown yet, the next one first. */
-    private final Deque<Parent> parents = new ArrayDeque<>();
-
-    private static final class Parent {
+    private static final class Pending {
         private final String path;
-        private Reply<Children> reply;
+        private final int depth;
+        private final boolean last;
 
-        Parent(String path) {
+        /** Null until the request is sent. */
+        private Answer answer;
+
+        Pending(String path, int depth, boolean last) {
             this.path = path;
+            this.depth = depth;
+            this.last = last;
         }
     }
 
-    private Subtree(ZabraClient client) {
+    private interface Answer {
+        /** Empty if the znode does not exist. */
+        Optional<Children> await() throws InterruptedException;
+    }
+
+    private final ZabraClient client;
+    private final int depthMax;
+    private final boolean skipsUnreadable;
+
+    /** The next one is first. */
+    private final Deque<Pending> pending = new ArrayDeque<>();
+
+    private Subtree(ZabraClient client, int depthMax, boolean skipsUnreadable) {
         this.client = client;
+        this.depthMax = depthMax;
+        this.skipsUnreadable = skipsUnreadable;
     }
 
     /**
-     * Shows each path: the children of a znode in alphabetical order, then what is below the first
-     * one, and so on. Znodes that go meanwhile are passed over.
+     * Visits each path in the order of ZooKeeper's {@code ls -R}: the children of a znode in
+     * alphabetical order, then what is below the first one, and so on.
      *
-     * @throws ClientException where the root is not there, or a znode must not be listed
+     * @throws ClientException if the root does not exist, or the client may not read a znode
      */
     static void visit(ZabraClient client, String root, Consumer<String> visitor)
             throws InterruptedException {
-        new Subtree(client).visit(root, visitor);
+        new Subtree(client, Integer.MAX_VALUE, false)
+                .run(
+                        root,
+                        node -> {
+                            if (node.depth() == 0) {
+                                visitor.accept(root);
+                            }
+                            node.children().forEach(visitor);
+                        });
     }
 
-    private void visit(String root, Consumer<String> visitor) throws InterruptedException {
-        parents.push(new Parent(root));
-        boolean first = true;
-        while (!parents.isEmpty()) {
+    /**
+     * Visits each znode directly before its subtree.
+     *
+     * @throws ClientException if the root does not exist, or the client may not read it
+     */
+    static void walk(ZabraClient client, String root, int depthMax, Consumer<Node> visitor)
+            throws InterruptedException {
+        new Subtree(client, depthMax, true).run(root, visitor);
+    }
+
+    private void run(String root, Consumer<Node> visitor) throws InterruptedException {
+        pending.push(new Pending(root, 0, true));
+        while (!pending.isEmpty()) {
             askAhead();
-            Parent parent = parents.pop();
-            List<String> children = children(parent, first);
-            if (first) {
-                visitor.accept(root);
-                first = false;
-            }
-            children.forEach(visitor);
-            children.reversed().forEach(child -> parents.push(new Parent(child)));
+            await(pending.pop())
+                    .ifPresent(node -> {
+                        visitor.accept(node);
+                        int last = node.children().size() - 1;
+                        for (int i = last; i >= 0; i--) {
+                            pending.push(
+                                    new Pending(
+                                            node.children().get(i), node.depth() + 1, i == last));
+                        }
+                    });
         }
     }
 
-    /** Where the next one was not asked for, it and others are. */
+    /** Sends the next requests, unless the first of them is already sent. */
     private void askAhead() {
-        if (parents.peek().reply != null) {
-            return;
-        }
         int asked = 0;
-        for (Parent parent : parents) {
-            if (parent.reply != null || asked == AHEAD) {
+        for (Pending next : pending) {
+            if (next.answer != null || asked == AHEAD) {
                 return;
             }
-            parent.reply = client.children(parent.path);
+            next.answer = ask(next);
             asked++;
         }
     }
 
-    private static List<String> children(Parent parent, boolean mustExist)
-            throws InterruptedException {
+    /** The deepest level needs only the stat, however many children it has. */
+    private Answer ask(Pending znode) {
+        if (znode.depth == depthMax) {
+            Reply<Optional<Stat>> reply = client.exists(znode.path);
+            return () -> reply.await().map(stat -> new Children(List.of(), stat));
+        }
+        Reply<Children> reply = client.children(znode.path);
+        return () -> Optional.of(reply.await());
+    }
+
+    private Optional<Node> await(Pending znode) throws InterruptedException {
         try {
-            return parent.reply.await().names().stream()
-                    .sorted()
-                    .map(name -> Paths.child(parent.path, name))
-                    .toList();
+            return znode.answer
+                    .await()
+                    .map(found ->
+                            new Node(
+                                    znode.path,
+                                    znode.depth,
+                                    znode.last,
+                                    Optional.of(found.stat()),
+                                    found.names().stream()
+                                            .sorted()
+                                            .map(name -> Paths.child(znode.path, name))
+                                            .toList()));
         } catch (ClientException e) {
-            if (e.code() == ErrorCode.NONODE && !mustExist) {
-                return List.of();
+            if (znode.depth > 0 && e.code() == ErrorCode.NONODE) {
+                return Optional.empty();
+            }
+            if (znode.depth > 0 && e.code() == ErrorCode.NOAUTH && skipsUnreadable) {
+                return Optional.of(
+                        new Node(znode.path, znode.depth, znode.last, Optional.empty(), List.of()));
             }
             throw e;
         }
