@@ -49,6 +49,7 @@ import zabra.tools.dev.ServerFiles;
         })
 final class DevCommand implements Callable<Integer> {
     private static final int USUAL_PORT = 2181;
+    private static final int USUAL_CONSOLE_PORT = 8181;
     private static final int USUAL_SERVERS = 3;
     private static final int PORT_MAX = 65535;
 
@@ -107,7 +108,9 @@ final class DevCommand implements Callable<Integer> {
         Path directory =
                 data == null ? Files.createTempDirectory("zabra-dev-") : data.toAbsolutePath();
 
-        EnsembleLayout layout = EnsembleLayout.of(directory, host, ports);
+        EnsembleLayout layout =
+                EnsembleLayout.of(directory, host, ports)
+                        .withConsoles(ports.getFirst() == USUAL_PORT ? USUAL_CONSOLE_PORT : 0);
         layout.write();
         out.println(
                 "Starting " + (count == 1 ? "a server" : count + " servers") + " in " + directory);
@@ -238,9 +241,11 @@ final class DevCommand implements Callable<Integer> {
         out.printf(
                 """
 
+                The console is at %s
                 The data is in %s%s. %sCtrl-C stops %s.
 
                 """,
+                layout.consoleUrl(first),
                 layout.directory(),
                 data == null ? " and will be deleted with " + them(layout) : "",
                 layout.servers().size() == 1 ? "" : "Kill one to see another take over. ",

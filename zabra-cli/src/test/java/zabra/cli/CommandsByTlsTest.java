@@ -25,7 +25,7 @@ class CommandsByTlsTest {
 
     @BeforeEach
     void start() throws Exception {
-        Path own = certified("server", authority());
+        Path own = certified(directory.resolve("server"), authority());
         server =
                 TestServer.start(
                         directory.resolve("data"),
@@ -40,7 +40,7 @@ class CommandsByTlsTest {
         server.close();
     }
 
-    private static X509Bundle authority() throws Exception {
+    static X509Bundle authority() throws Exception {
         return named("authority").setIsCertificateAuthority(true).buildSelfSigned();
     }
 
@@ -49,9 +49,12 @@ class CommandsByTlsTest {
     }
 
     /** A directory as Kubernetes makes it of a secret. */
-    private Path certified(String name, X509Bundle authority) throws Exception {
-        X509Bundle own = named(name).addSanDnsName("localhost").buildIssuedBy(authority);
-        Path files = Files.createDirectory(directory.resolve(name));
+    static Path certified(Path files, X509Bundle authority) throws Exception {
+        X509Bundle own =
+                named(files.getFileName().toString())
+                        .addSanDnsName("localhost")
+                        .buildIssuedBy(authority);
+        Files.createDirectory(files);
         Files.writeString(files.resolve("tls.crt"), own.getCertificatePEM());
         Files.writeString(files.resolve("tls.key"), own.getPrivateKeyPEM());
         Files.writeString(files.resolve("ca.crt"), authority.getCertificatePEM());
@@ -107,7 +110,7 @@ class CommandsByTlsTest {
 
     @Test
     void theLoadGeneratorSaysWhyItIsRefused() throws Exception {
-        certified("server-of-others", authority());
+        certified(directory.resolve("server-of-others"), authority());
         Run run =
                 Run.of(
                         "bench",
@@ -126,7 +129,7 @@ class CommandsByTlsTest {
         assertThat(address.code()).isEqualTo(ExitCode.FAILED);
         assertThat(address.err()).contains("127.0.0.1");
 
-        certified("stranger", authority());
+        certified(directory.resolve("stranger"), authority());
         Run stranger = run("localhost", "stranger", "get", "/");
         assertThat(stranger.code()).isEqualTo(ExitCode.FAILED);
         assertThat(stranger.err()).contains("PKIX path");

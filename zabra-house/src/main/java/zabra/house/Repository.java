@@ -67,6 +67,6 @@ public record Repository(Path root) {
         }
         String name = directory.getFileName().toString();
         boolean hidden = name.startsWith(".") && !name.matches("\\.(ci|github|mvn)");
-        return !hidden && !name.equals("target");
+        return !hidden && !name.equals("target") && !name.equals("node_modules");
     }
 }

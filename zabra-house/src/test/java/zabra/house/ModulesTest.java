@@ -20,6 +20,7 @@ final class ModulesTest {
     private static final Map<String, List<String>> ALLOWED =
             Map.ofEntries(
                     Map.entry("protocol", List.of()),
+                    Map.entry("console", List.of()),
                     Map.entry("json", List.of("zabra.protocol", "tools.jackson.core")),
                     Map.entry("consensus", List.of("zabra.protocol")),
                     Map.entry("tree", List.of("zabra.protocol", "javax.security.auth.x500")),
@@ -61,6 +62,8 @@ final class ModulesTest {
                                     "org.slf4j",
                                     "ch.qos.logback",
                                     "zabra.json",
+                                    "zabra.console",
+                                    "javax.security.sasl",
                                     "io.prometheus",
                                     "com.sun.management",
                                     "javax.management")),

@@ -21,6 +21,8 @@ import zabra.server.admin.AdminAccess;
 import zabra.server.admin.AdminPages;
 import zabra.server.config.EnsembleConfig;
 import zabra.server.config.ServerConfig;
+import zabra.server.console.Console;
+import zabra.server.console.TreeBrowser;
 import zabra.server.data.AdminSnapshots;
 import zabra.server.data.DirectoryIdentity;
 import zabra.server.data.DirectoryLocks;
@@ -77,6 +79,7 @@ public final class ZabraServer implements AutoCloseable {
     private final LiveServerStatus status;
     private final Optional<ClientRebalancer> rebalancer;
     private final AdminPages admin;
+    private final Optional<Console> console;
     private boolean closed;
 
     /**
@@ -145,12 +148,9 @@ public final class ZabraServer implements AutoCloseable {
         parts.push(listener::stop);
         ports = new ClientPorts(config.clientPort(), config.tls(), certificates);
         status.connect(loops, listener, ports);
-        rebalancer =
-                config.ensemble()
-                        .map(own ->
-                                new ClientRebalancer(
-                                        listener, peer, events.membership(), clock, own.spread()));
+        rebalancer = config.ensemble().map(this::newRebalancer);
         admin = newAdmin(words, acls, x509);
+        console = newConsole(acls, certificates);
     }
 
     /**
@@ -250,6 +250,11 @@ public final class ZabraServer implements AutoCloseable {
                         events));
     }
 
+    private ClientRebalancer newRebalancer(EnsembleConfig own) {
+        return new ClientRebalancer(
+                listener, peer, events.membership(), environment.clock(), own.spread());
+    }
+
     private AdminPages newAdmin(FourLetterWords words, Acls acls, X509AuthProvider x509) {
         return new AdminPages(
                 config,
@@ -260,6 +265,22 @@ public final class ZabraServer implements AutoCloseable {
                 status.adminCounts(),
                 rebalancer.map(clients -> clients::ask),
                 events.audit());
+    }
+
+    private Optional<Console> newConsole(Acls acls, Certificates certificates) {
+        if (!config.http().console().port().isListening()) {
+            return Optional.empty();
+        }
+        TreeBrowser browser = new TreeBrowser(peer.tree(), peer.treeLock(), acls);
+        return Optional.of(
+                new Console(
+                        config,
+                        status,
+                        listener,
+                        browser,
+                        events.timeline(),
+                        certificates,
+                        environment.clock()));
     }
 
     /** Starts the threads and opens the ports. Each step pushes what undoes it. */
@@ -313,6 +334,11 @@ public final class ZabraServer implements AutoCloseable {
         if (environment.jmx()) {
             beans.begin();
         }
+        if (console.isPresent()) {
+            console.get().start();
+            parts.push(console.get());
+            pages.startConsole(config, console.get().pages());
+        }
         pages.startAdmin(admin);
         parts.push(() -> stop.awaitOtherVoters(scaling, pages));
         parts.push(events.audit()::stopping);
@@ -359,6 +385,11 @@ public final class ZabraServer implements AutoCloseable {
     /** The admin server's port; -1 if there is none. */
     public int adminPort() {
         return pages.adminPort();
+    }
+
+    /** The console's port; -1 if there is none. */
+    public int consolePort() {
+        return pages.consolePort();
     }
 
     /** Completes with the process's exit code when the server must end, as after a disk error. */

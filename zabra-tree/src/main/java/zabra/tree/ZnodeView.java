@@ -93,6 +93,42 @@ public final class ZnodeView {
         return directory == null ? 0 : directory.nameBytes;
     }
 
+    /**
+     * Visits one slice of the children: some hundreds, in no order. The tree may change between two
+     * slices. A child that exists all the time is visited exactly once.
+     *
+     * @param cursor 0 for the first slice, then the result of the call before
+     * @return the cursor of the next slice; -1 after the last
+     */
+    public long childSlice(long cursor, ChildVisitor visitor) {
+        Directory directory = znodes.directory(node);
+        if (directory == null) {
+            return -1;
+        }
+        for (long slot : directory.slotsAt(cursor)) {
+            int child = Slots.ref(slot);
+            // After many deletes, the table may also hold the children of earlier slices.
+            if (child != Chunks.NONE && Integer.toUnsignedLong(Slots.hash(slot)) >= cursor) {
+                byte[] packed = chunks().array(child);
+                int at = chunks().offset(child);
+                visitor.child(
+                        packed,
+                        ZnodePacking.nameFrom(packed, at),
+                        ZnodePacking.nameTo(packed, at),
+                        znodes.childCount(child) > 0);
+            }
+        }
+        long next = directory.hashAfter(cursor);
+        return directory.slotsAt(next) == null ? -1 : next;
+    }
+
+    /**
+     * Receives a child, whose name is the range of {@code utf8} from {@code from} to {@code to}.
+     */
+    public interface ChildVisitor {
+        void child(byte[] utf8, int from, int to, boolean hasChildren);
+    }
+
     public List<Acl> acl() {
         return acl;
     }

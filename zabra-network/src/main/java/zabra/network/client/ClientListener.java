@@ -5,6 +5,7 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.EventExecutor;
 import java.io.IOException;
 import java.net.BindException;
@@ -196,6 +197,20 @@ public final class ClientListener {
 
     private static int port(Channel listening) {
         return listening == null ? -1 : ((InetSocketAddress) listening.localAddress()).getPort();
+    }
+
+    /**
+     * Connects a client of this process, without a socket. The caller limits the number of such
+     * connections. Any thread.
+     */
+    public LocalConnection connect(LocalConnection.Client client) {
+        EventLoop loop = loops.group().next();
+        return LocalConnection.open(this, loop, loops.context(loop), client);
+    }
+
+    /** Whether clients can log in by SASL with a password. */
+    public boolean takesSaslPasswords() {
+        return sasl != null && !sasl.isKerberos();
     }
 
     SaslServers sasl() {

@@ -58,14 +58,7 @@ public final class SaslLogin {
      */
     public SaslClient begin(String service) throws SaslException {
         if (kerberos == null) {
-            String user = section.option("username");
-            return Sasl.createSaslClient(
-                    new String[] {"DIGEST-MD5"},
-                    user,
-                    digest.protocol(),
-                    digest.server(),
-                    null,
-                    callbacks -> answer(callbacks, user, section.option("password")));
+            return byPassword(digest, section.option("username"), section.option("password"));
         }
         kerberos.renew();
         PrincipalName asked = PrincipalName.service(service);
@@ -80,6 +73,22 @@ public final class SaslLogin {
                                 asked.host(),
                                 null,
                                 null)));
+    }
+
+    /** Begins the login of a client that has a password, and no JAAS file. */
+    public static SaslClient byPassword(String user, String password) throws SaslException {
+        return byPassword(SaslServers.DIGEST, user, password);
+    }
+
+    private static SaslClient byPassword(Acceptor.Digest digest, String user, String password)
+            throws SaslException {
+        return Sasl.createSaslClient(
+                new String[] {"DIGEST-MD5"},
+                user,
+                digest.protocol(),
+                digest.server(),
+                null,
+                callbacks -> answer(callbacks, user, password));
     }
 
     boolean isVerified() {

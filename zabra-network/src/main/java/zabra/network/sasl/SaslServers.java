@@ -88,6 +88,11 @@ public final class SaslServers {
         return acceptor.hasUsers();
     }
 
+    /** Whether clients log in with Kerberos tickets instead of passwords. */
+    public boolean isKerberos() {
+        return acceptor.isKerberos();
+    }
+
     boolean toleratesFailures() {
         return options.toleratesFailures();
     }

@@ -59,7 +59,7 @@ final class ConfigAssembly {
                 words(),
                 reaper(),
                 purge(),
-                http(certificates),
+                http(certificates).withConsole(OwnKeys.console(settings)),
                 new MonitorConfig(
                         settings.get(AppliedKeys.AUDIT),
                         pauses(),

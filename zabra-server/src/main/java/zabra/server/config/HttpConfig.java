@@ -11,12 +11,14 @@ import zabra.network.tls.TlsOptions;
  * @param metrics the port for Prometheus ({@code metricsProvider.httpPort})
  * @param admin ZooKeeper's commands ({@code admin.serverPort})
  * @param secureMetrics the TLS port for Prometheus ({@code metricsProvider.httpsPort})
+ * @param console the web console ({@code console.port})
  */
 public record HttpConfig(
         HttpPortOptions health,
         HttpPortOptions metrics,
         AdminConfig admin,
-        Optional<SecurePort> secureMetrics) {
+        Optional<SecurePort> secureMetrics,
+        ConsoleConfig console) {
     public static final HttpConfig DEFAULT =
             new HttpConfig(HttpPortOptions.OFF, HttpPortOptions.OFF);
 
@@ -28,6 +30,19 @@ public record HttpConfig(
     /** Without a separate TLS port for metrics. */
     public HttpConfig(HttpPortOptions health, HttpPortOptions metrics, AdminConfig admin) {
         this(health, metrics, admin, Optional.empty());
+    }
+
+    /** Without a console. */
+    public HttpConfig(
+            HttpPortOptions health,
+            HttpPortOptions metrics,
+            AdminConfig admin,
+            Optional<SecurePort> secureMetrics) {
+        this(health, metrics, admin, secureMetrics, ConsoleConfig.OFF);
+    }
+
+    public HttpConfig withConsole(ConsoleConfig changed) {
+        return new HttpConfig(health, metrics, admin, secureMetrics, changed);
     }
 
     /** An HTTP port with its own TLS settings. */

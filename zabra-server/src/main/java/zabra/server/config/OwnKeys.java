@@ -2,9 +2,11 @@ package zabra.server.config;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.stream.Stream;
 import zabra.network.http.HttpPortOptions;
 import zabra.peer.limits.MemoryLimits;
 import zabra.protocol.Id;
@@ -26,6 +28,30 @@ final class OwnKeys {
     static final Applied<Integer> HEALTH_PORT =
             key("health.port", Values.whole(0, 65535, ""), HttpPortOptions.NONE);
     static final Applied<String> HEALTH_ADDRESS = key("health.address", Values.text(), "");
+    private static final Applied<Integer> CONSOLE_PORT =
+            key("console.port", Values.whole(0, 65535, ""), HttpPortOptions.NONE);
+    private static final Applied<String> CONSOLE_ADDRESS =
+            key(
+                    "console.address",
+                    Values.matching("\\S+", "an address, or 0.0.0.0 for all"),
+                    "127.0.0.1");
+    private static final Applied<Boolean> CONSOLE_WRITE =
+            key("console.write", Values.trueOrFalse(), false);
+    private static final Applied<Boolean> CONSOLE_IP_IDENTITY =
+            key("console.ipIdentity", Values.trueOrFalse(), false);
+    private static final Applied<String> CONSOLE_HOSTS =
+            key(
+                    "console.hosts",
+                    Values.matching("[-\\w., ]*", "host names without ports, separated by commas"),
+                    "");
+    private static final Applied<String> CONSOLE_LINKS =
+            key(
+                    "console.links",
+                    Values.matching(
+                            "(\\d{1,18}=https?://[^\\s,#]+ *(, *|$))*",
+                            "a list such as 1=https://zk1:8181/,2=https://zk2:8181/"),
+                    "");
+
     static final Applied<String> CLUSTER_NAME =
             key(
                     "cluster.name",
@@ -102,6 +128,27 @@ final class OwnKeys {
         }
         int ordinal = Integer.parseInt(name.substring(name.lastIndexOf('-') + 1));
         return OptionalLong.of((long) settings.get(MEMBER_FIRST) + ordinal);
+    }
+
+    static ConsoleConfig console(Settings settings) {
+        Map<Long, String> links = new HashMap<>();
+        for (String link : items(settings.get(CONSOLE_LINKS))) {
+            String[] parts = link.split("=", 2);
+            links.put(Long.valueOf(parts[0]), parts[1]);
+        }
+        ConsoleConfig console =
+                new ConsoleConfig(
+                        new HttpPortOptions(
+                                settings.get(CONSOLE_PORT), settings.get(CONSOLE_ADDRESS)),
+                        settings.get(CONSOLE_WRITE),
+                        items(settings.get(CONSOLE_HOSTS)),
+                        settings.get(CONSOLE_IP_IDENTITY),
+                        links);
+        return console.port().isListening() ? console : ConsoleConfig.OFF;
+    }
+
+    private static List<String> items(String list) {
+        return Stream.of(list.split("[, ]", -1)).filter(item -> !item.isEmpty()).toList();
     }
 
     private static <T> Applied<T> key(String name, Values<T> values, T fallback) {

@@ -137,7 +137,8 @@ public record ServerConfig(
                         http.health(),
                         http.metrics(),
                         http.admin().withFile(text),
-                        http.secureMetrics()));
+                        http.secureMetrics(),
+                        http.console()));
     }
 
     public ServerConfig withEnsemble(Optional<EnsembleConfig> changed) {

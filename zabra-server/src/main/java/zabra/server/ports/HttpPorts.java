@@ -1,6 +1,7 @@
 package zabra.server.ports;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -16,6 +17,7 @@ import zabra.network.http.HttpBindException;
 import zabra.network.http.HttpCall;
 import zabra.network.http.HttpClient;
 import zabra.network.http.HttpLimits;
+import zabra.network.http.HttpPage;
 import zabra.network.http.HttpPortOptions;
 import zabra.network.http.HttpServer;
 import zabra.network.tls.Caller;
@@ -42,8 +44,8 @@ import zabra.server.run.JournalThread;
 import zabra.server.status.ServerStatus;
 
 /**
- * The HTTP ports: health, metrics and the admin server. The first two open before the data is
- * loaded and close last, so a supervisor always gets an answer.
+ * The HTTP ports: health, metrics, the admin server and the console. The first two open before the
+ * data is loaded and close last, so a supervisor always gets an answer.
  */
 public final class HttpPorts implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(HttpPorts.class);
@@ -71,6 +73,7 @@ public final class HttpPorts implements AutoCloseable {
     private int healthPort = -1;
     private int metricsPort = -1;
     private int adminPort = -1;
+    private int consolePort = -1;
     private volatile ServerStatus status;
 
     /** Opens no port. */
@@ -143,6 +146,40 @@ public final class HttpPorts implements AutoCloseable {
                     "There is no admin server: {}; or set admin.enableServer=false",
                     e.getMessage());
         }
+    }
+
+    /**
+     * Opens the console's port. If clients can use TLS, it has their certificate and their rules
+     * for client certificates. It then accepts plain text only on a loopback address, and only if
+     * the client port does.
+     */
+    public void startConsole(ServerConfig server, Map<String, HttpPage> pages)
+            throws HttpBindException {
+        HttpPortOptions port = config.console().port();
+        InetAddress address = port.address().getAddress();
+        boolean plainToo =
+                address != null
+                        && address.isLoopbackAddress()
+                        && server.clientPort().isListening()
+                        && server.tls().clientPort().takesPlain();
+        Optional<TlsPort> secure =
+                server.tls()
+                        .clients()
+                        .map(options ->
+                                tlsPort(
+                                        certificates.of(options),
+                                        plainToo ? PortMode.BOTH : PortMode.TLS));
+        consolePort = server().start("console.port", port, secure, pages);
+        LOG.info(
+                "Serving the console on {} port {} by {}",
+                port.host(),
+                consolePort,
+                secure.isEmpty() ? "HTTP" : plainToo ? "HTTP or HTTPS" : "HTTPS");
+    }
+
+    /** The console's port; -1 if there is none. */
+    public int consolePort() {
+        return consolePort;
     }
 
     /** The admin server's port; -1 if there is none. */

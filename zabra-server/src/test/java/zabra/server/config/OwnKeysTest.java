@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -197,6 +198,22 @@ final class OwnKeysTest {
                 .isEqualTo("default/zabra");
         for (String bad : List.of("two words", "/x", "a\u00e9")) {
             assertThat(reading("cluster.name=" + bad).problems()).as(bad).hasSize(1);
+        }
+    }
+
+    @Test
+    void theConsoleListensOnlyOnLoopbackUnlessToldOtherwise() {
+        assertThat(reading("console.port=8181").config().http().console())
+                .isEqualTo(
+                        new ConsoleConfig(
+                                new HttpPortOptions(8181, "127.0.0.1"),
+                                false,
+                                List.of(),
+                                false,
+                                Map.of()));
+        for (String wrong :
+                List.of("console.address=", "console.hosts=*", "console.links=1=javascript:x")) {
+            assertThat(reading("console.port=8181", wrong).problems()).as(wrong).hasSize(1);
         }
     }
 }

@@ -4,7 +4,7 @@ import zabra.peer.port.Clock;
 
 /** A clock that a test moves. */
 public final class ManualClock implements Clock {
-    long millis = 5000;
+    public long millis = 5000;
 
     @Override
     public long wallMillis() {

@@ -21,6 +21,7 @@ import zabra.server.data.OwnerProcess;
  */
 final class PortCheck {
     private static final String HEALTH = "health.port";
+    private static final String CONSOLE = "console.port";
 
     private PortCheck() {}
 
@@ -61,7 +62,9 @@ final class PortCheck {
             boolean inUseByServer =
                     starting
                             || occupant.filter(server ->
-                                            !server.isZooKeeper() || !port.name.equals(HEALTH))
+                                            !server.isZooKeeper()
+                                                    || !List.of(HEALTH, CONSOLE)
+                                                            .contains(port.name))
                                     .isPresent();
             if (port.address.isUnresolved()
                     || bindError(new InetSocketAddress(port.address.getAddress(), 0)).isPresent()) {
@@ -94,6 +97,9 @@ final class PortCheck {
         }
         if (http.health().isListening()) {
             ports.add(new Port(HEALTH, http.health().address()));
+        }
+        if (http.console().port().isListening()) {
+            ports.add(new Port(CONSOLE, http.console().port().address()));
         }
         Stream.concat(
                         Stream.of(http.metrics()),

@@ -5,6 +5,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The directories, ports and configuration files of a local ensemble.
@@ -12,8 +15,10 @@ import java.util.List;
  * @param directory holds {@code server-1}, {@code server-2}, …
  * @param host where clients connect
  * @param servers in the order of their numbers, which begin at 1
+ * @param consolePorts one for each server, or none
  */
-public record EnsembleLayout(Path directory, String host, List<Server> servers) {
+public record EnsembleLayout(
+        Path directory, String host, List<Server> servers, List<Integer> consolePorts) {
     private static final String PREFIX = "server-";
 
     /** Quorum and election ports always use the loopback address. */
@@ -42,6 +47,7 @@ public record EnsembleLayout(Path directory, String host, List<Server> servers) 
 
     public EnsembleLayout {
         servers = List.copyOf(servers);
+        consolePorts = List.copyOf(consolePorts);
     }
 
     /**
@@ -63,7 +69,36 @@ public record EnsembleLayout(Path directory, String host, List<Server> servers) 
                             ports.get(2 * i),
                             ports.get(2 * i + 1)));
         }
-        return new EnsembleLayout(directory, host, servers);
+        return new EnsembleLayout(directory, host, servers, List.of());
+    }
+
+    /**
+     * Adds a console to each server, on the loopback address.
+     *
+     * @param first the port of the first one; free ports are used if it is 0, or if a port is taken
+     */
+    public EnsembleLayout withConsoles(int first) throws IOException {
+        List<Integer> used =
+                servers.stream()
+                        .flatMap(each ->
+                                Stream.of(
+                                        each.clientPort(), each.quorumPort(), each.electionPort()))
+                        .toList();
+        List<Integer> ports = IntStream.range(first, first + servers.size()).boxed().toList();
+        boolean free = first > 0;
+        for (int port : ports) {
+            free = free && !used.contains(port) && FreePorts.isFree(LOOPBACK, port);
+        }
+        return new EnsembleLayout(
+                directory,
+                host,
+                servers,
+                free ? ports : FreePorts.find(LOOPBACK, servers.size(), used));
+    }
+
+    /** The URL of a server's console. */
+    public String consoleUrl(Server server) {
+        return "http://" + LOOPBACK + ":" + consolePorts.get(server.sid() - 1) + "/";
     }
 
     /** How many servers keep their data in a directory already; 0 where none does. */
@@ -91,6 +126,14 @@ public record EnsembleLayout(Path directory, String host, List<Server> servers) 
         text.append("preAllocSize=1024\nautopurge.purgeInterval=1\nmaxClientCnxns=0\n");
         text.append("4lw.commands.whitelist=*\nadmin.enableServer=false\n");
         text.append("load.administrators=ip:127.0.0.0/8;ip:::1\n");
+        if (!consolePorts.isEmpty()) {
+            text.append("console.port=").append(consolePorts.get(server.sid() - 1));
+            text.append("\nconsole.write=true\nconsole.ipIdentity=true\nconsole.links=");
+            text.append(
+                    servers.stream()
+                            .map(each -> each.sid() + "=" + consoleUrl(each))
+                            .collect(Collectors.joining(",", "", "\n")));
+        }
         if (servers.size() == 1) {
             text.append("clientPort=").append(server.clientPort()).append('\n');
             text.append("clientPortAddress=").append(host).append('\n');

@@ -1,0 +1,37 @@
+import { useCall } from "../api.js";
+import { moment, visible, whole } from "../ui/format.js";
+import { badge, card, dataTable, loaded, staleNotice } from "../ui/parts.js";
+import { span } from "../ui/tags.js";
+import { clientCell, znodeCell } from "./cells.js";
+
+export function Events() {
+  const result = useCall("events", { of: "" }, 3000);
+  return [
+    staleNotice(result),
+    loaded(result, ({ slow, ended }) => [
+      card(
+        "Slow requests",
+        "newest first",
+        dataTable(slow, "No request was slow", [
+          ["Time", (row) => moment(row.time), "time"],
+          ["Client", clientCell],
+          ["Request", (row) => [span("muted", row.operation, " "), row.path && znodeCell(row)]],
+          ["Slowest stage", (row) => `${row.stage}, ${whole(row.stageMillis)} ms`],
+          ["Total", (row) => `${whole(row.millis)} ms`, "number"],
+        ]),
+      ),
+      card(
+        "Ended sessions",
+        "newest first",
+        dataTable(ended, "No session has ended", [
+          ["Time", (row) => moment(row.time), "time"],
+          ["Client", clientCell],
+          [
+            "Reason",
+            (row) => span("row", badge(row.reason === "closed" ? "plain" : "warn", row.reason), visible(row.detail)),
+          ],
+        ]),
+      ),
+    ]),
+  ];
+}

@@ -1,0 +1,95 @@
+// The client, identity or path whose load is shown, and what an operator can do about it.
+
+import { h } from "preact";
+import { call, useCall } from "../api.js";
+import { link } from "../route.js";
+import { Dialog, useDialog } from "../ui/form.js";
+import { capitalize, duration, plural, visible } from "../ui/format.js";
+import { card, empty, facts, loaded } from "../ui/parts.js";
+import { a, button, details, div, p, span, summary } from "../ui/tags.js";
+import { provedIdentities, znodeCell } from "./cells.js";
+
+/** @param {Pick<ViewProps, "server" | "query">} props */
+export function Selection({ server, query: { session, identity, path, window, by } }) {
+  const all = a({ href: link("load", { window, by }) }, "Show all load");
+  if (session) return h(SessionCard, { key: session, session, write: server.write, all });
+  if (identity) return card(`Identity ${visible(identity)}`, [all, server.write && limitLink({ identity })]);
+  return (
+    path &&
+    card(`Path ${visible(path)}`, [
+      all,
+      a({ class: "button", href: link("tree", { path }) }, "Open in tree"),
+      server.write && limitLink({ path }),
+    ])
+  );
+}
+
+/** @param {ViewProps["query"]} selector */
+function limitLink(selector) {
+  return a({ class: "button primary", href: link("load", { tab: "limits", ...selector }) }, "Set a limit");
+}
+
+/** @param {{session: string, write: boolean, all: Children}} props */
+function SessionCard({ session, write, all }) {
+  const result = useCall("sessions", { of: `/${session}` }, 2000);
+  const [shownDialog, open] = useDialog();
+  const client = result.value;
+  /** @param {"disconnect" | "expire"} name @param {string} effect */
+  function confirmedButton(name, effect) {
+    const action = capitalize(name);
+    const submit = () => call(name, { session }).then(result.reload);
+    return button(
+      {
+        onClick: () =>
+          open((close) =>
+            h(Dialog, { title: `${action} session ${session}?`, action, danger: true, submit, close }, p("", effect)),
+          ),
+      },
+      action,
+    );
+  }
+  const actions = write &&
+    client && [
+      client.connected &&
+        confirmedButton("disconnect", "The client keeps its session, and will probably connect again."),
+      confirmedButton(
+        "expire",
+        `The client loses its session, its watches and ${plural(client.ephemeralCount, "ephemeral znode")}. Another client can take its locks before it notices.`,
+      ),
+      client.address && limitLink(selectorOf(client)),
+    ];
+  return [
+    card(
+      `Session ${visible(session)}`,
+      [all, actions],
+      result.error?.code === "NONODE" ? empty("This session has ended") : loaded(result, sessionFacts),
+    ),
+    shownDialog,
+  ];
+}
+
+/**
+ * A limit must outlast the session, so it names the client's identity or its address.
+ * @param {ClientInfo} client
+ */
+function selectorOf(client) {
+  const [identity] = provedIdentities(client);
+  return identity ? { identity } : { address: client.address.replace(/:\d+$|[[\]]/g, "") };
+}
+
+/** @param {SessionReport} client */
+function sessionFacts(client) {
+  return [
+    facts("facts", {
+      Address: client.connected ? span("mono", client.address) : "Not connected to this server",
+      Identities: span("mono", visible(client.identities.join(", ")) || "–"),
+      Timeout: duration(client.timeoutMillis),
+    }),
+    client.ephemeralCount > 0 &&
+      details(
+        "note",
+        summary("", plural(client.ephemeralCount, "ephemeral znode")),
+        client.ephemerals.map((path) => div("", znodeCell({ path }))),
+      ),
+  ];
+}

@@ -1,0 +1,37 @@
+import { useCall } from "../api.js";
+import { size, whole } from "../ui/format.js";
+import { card, dataTable, loaded, staleNotice } from "../ui/parts.js";
+import { div } from "../ui/tags.js";
+import { barCell, znodeCell } from "./cells.js";
+
+export function Subtrees() {
+  const result = useCall("subtrees", { of: "" }, 10_000);
+  return [
+    staleNotice(result),
+    loaded(result, ({ largest, watched }) => {
+      const bytes = Math.max(...largest.map((row) => row.bytes));
+      const znodes = Math.max(...largest.map((row) => row.znodes));
+      const watches = Math.max(...watched.map((row) => row.watches));
+      return div(
+        "columns",
+        card(
+          "Largest subtrees",
+          null,
+          dataTable(largest, "The tree is empty", [
+            ["Subtree", znodeCell],
+            ["Znodes", (row) => barCell(whole(row.znodes), row.znodes / znodes), "number"],
+            ["Data", (row) => barCell(size(row.bytes), row.bytes / bytes), "number"],
+          ]),
+        ),
+        card(
+          "Most watched subtrees",
+          null,
+          dataTable(watched, "This server has no watches", [
+            ["Subtree", znodeCell],
+            ["Watches", (row) => barCell(whole(row.watches), row.watches / watches), "number"],
+          ]),
+        ),
+      );
+    }),
+  ];
+}

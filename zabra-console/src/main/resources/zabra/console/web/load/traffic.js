@@ -1,0 +1,120 @@
+import { h } from "preact";
+import { useRef } from "preact/hooks";
+import { useCall } from "../api.js";
+import { link } from "../route.js";
+import { decimal, size, visible } from "../ui/format.js";
+import { card, choices, dataTable, facts, loaded, staleNotice } from "../ui/parts.js";
+import { a, div, span } from "../ui/tags.js";
+import { barCell, clientCell } from "./cells.js";
+import { Selection } from "./selection.js";
+
+const WINDOWS = { "": "5 seconds", recent: "5 minutes" };
+const ORDERS = { "": "By requests", bytes: "By bytes" };
+const ROWS_MAX = 10;
+
+/**
+ * The busiest clients, identities and paths, of all or of one of them.
+ * @param {ViewProps} props
+ */
+export function Traffic({ server, query }) {
+  const result = useCall("load", { of: (query.window ? "/recent" : "/now") + filterPath(query) }, 2000);
+  return [
+    staleNotice(result),
+    result.error?.code !== "NOT_ADMINISTRATOR" && h(Selection, { server, query }),
+    loaded(result, (report) => [
+      div(
+        "row spread wide",
+        facts("figures large", {
+          "Requests/s": decimal(report.total.requests),
+          "Writes/s": decimal(report.total.writes),
+          "Bytes/s": size(report.total.bytes),
+        }),
+        div(
+          "row",
+          choices("Order", ORDERS, query.by ?? "", (by) => link("load", { ...query, by })),
+          choices("Time", WINDOWS, query.window ?? "", (window) => link("load", { ...query, window })),
+        ),
+      ),
+      h(Tables, { report, query }),
+    ]),
+  ];
+}
+
+/** @param {ViewProps["query"]} query */
+function filterPath({ session, identity, path }) {
+  if (session) return `/session/${session}`;
+  if (identity) return `/identity/${identity}`;
+  return path && path !== "/" ? `/path${path}` : "";
+}
+
+/**
+ * Rows stand still while a link is pointed at or focused, so that it stays the same link.
+ * @param {{report: LoadReport, query: ViewProps["query"]}} props
+ */
+function Tables({ report, query }) {
+  const shown = useRef(report);
+  const paused = document.querySelector("td a:hover, td a:focus-visible");
+  if (!paused) shown.current = report;
+  const { total, clients, identities, paths, subtrees } = shown.current;
+  const by = query.by ? "bytes" : "requests";
+  const kept = { window: query.window, by: query.by };
+  /** @param {{path: string}} row */
+  const pathCell = ({ path }) =>
+    path ? a({ class: "mono", href: link("load", { ...kept, path }) }, visible(path)) : "–";
+  /**
+   * @template {Rate} T
+   * @param {string} title
+   * @param {T[]} rows
+   * @param {import("../ui/parts.js").Column<T>[]} columns
+   */
+  const ranking = (title, rows, columns) =>
+    card(
+      title,
+      paused && "paused",
+      dataTable(rows.toSorted((one, other) => other[by] - one[by]).slice(0, ROWS_MAX), "No requests in this time", [
+        ...columns,
+        ...rateColumns(total, by),
+      ]),
+    );
+  return [
+    !query.session &&
+      ranking("Clients", clients, [
+        ["Client", (row) => clientCell(row, kept)],
+        ["Mostly", (row) => [span("muted", row.operation, " "), pathCell(row)], "optional"],
+      ]),
+    div(
+      "columns",
+      ranking("Paths", paths, [["Path", pathCell]]),
+      div(
+        "stack",
+        ranking("Subtrees", subtrees, [["Subtree", pathCell]]),
+        !query.session &&
+          ranking("Identities", identities, [
+            [
+              "Identity",
+              ({ identity }) => a({ class: "mono", href: link("load", { ...kept, identity }) }, visible(identity)),
+            ],
+          ]),
+      ),
+    ),
+  ];
+}
+
+/** @param {Rate} total @param {"bytes" | "requests"} by @returns {import("../ui/parts.js").Column<Rate>[]} */
+function rateColumns(total, by) {
+  /** @param {Rate} row @param {typeof by} column @param {string} text */
+  const cell = (row, column, text) => (column === by ? barCell(text, row[by] / total[by]) : text);
+  return [
+    [
+      "Requests/s",
+      (row) =>
+        span(
+          { title: row.error ? `± ${decimal(row.error)}, from a sample` : "exact" },
+          cell(row, "requests", (row.error ? "≈ " : "") + decimal(row.requests)),
+        ),
+      "number",
+    ],
+    ["Writes/s", (row) => decimal(row.writes), "number optional"],
+    ["Bytes/s", (row) => cell(row, "bytes", size(row.bytes)), "number"],
+  ];
+}

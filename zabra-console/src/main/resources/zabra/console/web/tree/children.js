@@ -1,0 +1,157 @@
+import { h } from "preact";
+import { useEffect, useLayoutEffect, useState } from "preact/hooks";
+import { useCall } from "../api.js";
+import { link } from "../route.js";
+import { checkbox } from "../ui/form.js";
+import { plural, size, visible, whole } from "../ui/format.js";
+import { icon } from "../ui/icon.js";
+import { empty, loaded } from "../ui/parts.js";
+import { a, button, div, input, li, ol, p, section, span } from "../ui/tags.js";
+import { childPath, parentPath } from "./paths.js";
+
+/** A longer list is only read again on request, because the server looks at every name for each page. */
+const REFRESHED_MAX = 10_000;
+
+/** @param {{parent: string, query: ViewProps["query"], changes: number}} props */
+export function ChildList({ parent, query, changes }) {
+  const filter = query.find ?? "";
+  const deep = Boolean(query.deep && filter);
+  const result = useCall("children", { path: parent, filter, deep, after: query.after ?? "" }, 0);
+  const live = !filter && (result.value?.matches ?? 0) <= REFRESHED_MAX;
+  useEffect(() => {
+    if (changes) result.reload();
+  }, [changes]);
+  useEffect(() => {
+    if (!live || !(result.value || result.error)) return;
+    const timer = setInterval(() => document.hidden || result.reload(), 3000);
+    return () => clearInterval(timer);
+  }, [live, result.value, result.error]);
+  useEffect(() => {
+    addEventListener("keydown", moveFocus);
+    return () => removeEventListener("keydown", moveFocus);
+  }, []);
+  return section(
+    { class: "card children", "aria-label": "Children" },
+    h(SearchBox, { parent, query }),
+    parent !== "/" &&
+      a(
+        { id: "up", class: "child muted", href: link("tree", { path: parentPath(parent) }) },
+        icon("up"),
+        span("name", `Up to ${visible(parentPath(parent))}`),
+      ),
+    loaded(result, (page) => [
+      page.rows.length === 0 && empty(filter ? "No name matches" : "No children"),
+      ol(
+        "",
+        page.rows.map((row) => li({ key: row.name }, childLink(parent, row, query))),
+      ),
+      !page.complete && p("note", "The search stopped early. Type more, or search in a smaller subtree."),
+      page.unreadable > 0 && p("note", `The search could not read ${plural(page.unreadable, "subtree")}.`),
+      pager(page, query, !live && button({ class: "text", onClick: result.reload }, "Refresh")),
+    ]),
+  );
+}
+
+/**
+ * Filters while the user types. Enter opens a path.
+ * @param {{parent: string, query: ViewProps["query"]}} props
+ */
+function SearchBox({ parent, query }) {
+  const filter = query.find ?? "";
+  const [text, setText] = useState(filter);
+  useLayoutEffect(() => setText(filter), [parent, filter]);
+  useLayoutEffect(() => {
+    if (text === filter || text.startsWith("/")) return;
+    const timer = setTimeout(() => location.replace(link("tree", { ...query, find: text, after: "" })), 300);
+    return () => clearTimeout(timer);
+  }, [text, link("tree", query)]);
+  return div(
+    "search",
+    input({
+      id: "search",
+      type: "search",
+      value: text,
+      placeholder: "Find a name, or go to a /path",
+      "aria-label": "Find a name",
+      autocomplete: "off",
+      onInput: (event) => setText(event.currentTarget.value),
+      onKeyDown: (event) => {
+        if (event.key === "Enter" && text.startsWith("/"))
+          location.assign(link("tree", { path: text.replace(/\/+$/, "") }));
+      },
+    }),
+    checkbox("All levels", {
+      checked: Boolean(query.deep),
+      onChange: () => location.replace(link("tree", { ...query, deep: query.deep ? "" : "1", after: "" })),
+    }),
+  );
+}
+
+/**
+ * A child without children opens beside its siblings.
+ * @param {string} parent
+ * @param {ChildRow} row
+ * @param {ViewProps["query"]} query
+ */
+function childLink(parent, row, query) {
+  const path = childPath(parent, row.name);
+  const [symbol, aside] = describe(row);
+  return a(
+    {
+      class: `child ${symbol}`,
+      title: visible(row.name),
+      href: link("tree", row.children ? { path } : { ...query, path, in: parent, as: "" }),
+      "aria-current": path === query.path,
+    },
+    icon(symbol),
+    span("name mono", visible(row.name)),
+    span("muted", aside),
+  );
+}
+
+/** @param {ChildRow} row @returns {[import("../ui/icon.js").IconName, string]} */
+function describe({ children, bytes, ephemeral }) {
+  if (bytes === undefined) return ["lock", "protected"];
+  if (children) return ["parent", plural(children, "child", "children")];
+  return ephemeral ? ["ephemeral", "ephemeral"] : ["leaf", size(bytes)];
+}
+
+/** @param {ChildPage} page @param {ViewProps["query"]} query @param {Children} refresh */
+function pager({ rows, before, matches }, query, refresh) {
+  const end = before + rows.length;
+  return (
+    matches > 0 &&
+    div(
+      "row spread note",
+      span(
+        "",
+        rows.length === matches
+          ? plural(matches, "znode")
+          : `${whole(Math.min(before + 1, end))}–${whole(end)} of ${whole(matches)}`,
+      ),
+      span(
+        "row",
+        refresh,
+        before > 0 && a({ href: link("tree", { ...query, after: "" }) }, "First"),
+        end < matches && a({ href: link("tree", { ...query, after: rows.at(-1)?.name }) }, "Next"),
+      ),
+    )
+  );
+}
+
+/**
+ * The arrow keys move in the list, open a child, and go up.
+ * @param {KeyboardEvent} event
+ */
+function moveFocus(event) {
+  const focused = /** @type {HTMLElement} */ (document.activeElement);
+  if (!focused.matches("body, .top a, .child, #search") || event.altKey || event.metaKey || event.ctrlKey) return;
+  const rows = /** @type {HTMLElement[]} */ ([...document.querySelectorAll("li > .child")]);
+  const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+  if (step) {
+    event.preventDefault();
+    rows[rows.indexOf(focused) + step]?.focus();
+  }
+  if (event.key === "ArrowRight" && rows.includes(focused)) focused.click();
+  if (event.key === "ArrowLeft" && focused.id !== "search") document.getElementById("up")?.click();
+}

@@ -1,0 +1,80 @@
+// The view Tree. In its URL, `path` is the selected znode. The list shows its children, or those of `in`.
+
+import { h } from "preact";
+import { useState } from "preact/hooks";
+import { useCall } from "../api.js";
+import { link } from "../route.js";
+import { useDialog } from "../ui/form.js";
+import { visible } from "../ui/format.js";
+import { loaded, staleNotice } from "../ui/parts.js";
+import { a, button, div, h1, span } from "../ui/tags.js";
+import { ChildList } from "./children.js";
+import { CreateDialog, DeleteDialog, EditDialog } from "./dialogs.js";
+import { isCut, ZnodeDetails } from "./znode.js";
+
+/** @param {ViewProps} props */
+export function Tree({ server, user, query }) {
+  const path = query.path ?? "/";
+  const listed = query.in ?? path;
+  const result = useCall("get", { path }, 3000);
+  const [shownDialog, open] = useDialog();
+  const [changes, setChanges] = useState(0);
+  const done = () => {
+    result.reload();
+    setChanges((count) => count + 1);
+  };
+  const znode = result.value;
+  return [
+    staleNotice(result),
+    div(
+      "row spread toolbar",
+      breadcrumbs(path),
+      server.write &&
+        znode &&
+        div(
+          "row",
+          button(
+            {
+              disabled: Boolean(znode.stat.owner),
+              onClick: () => open((close) => h(CreateDialog, { znode, user, close, done })),
+            },
+            "New child",
+          ),
+          button(
+            { disabled: isCut(znode), onClick: () => open((close) => h(EditDialog, { znode, close, done })) },
+            "Edit",
+          ),
+          button(
+            {
+              disabled: znode.stat.children > 0,
+              title: znode.stat.children > 0 ? "Delete its children first, or use deleteall in the shell." : undefined,
+              onClick: () => open((close) => h(DeleteDialog, { znode, close, done })),
+            },
+            "Delete",
+          ),
+        ),
+    ),
+    div(
+      "browser",
+      h(ChildList, { parent: listed, query, changes }),
+      div(
+        "stack",
+        loaded(result, (value) => h(ZnodeDetails, { znode: value, query })),
+      ),
+    ),
+    shownDialog,
+  ];
+}
+
+/** @param {string} path */
+function breadcrumbs(path) {
+  const names = path.split("/").filter(Boolean);
+  return h1(
+    "crumbs",
+    a({ href: link("tree") }, "Root"),
+    names.map((name, index) => [
+      span("", "/"),
+      a({ href: link("tree", { path: `/${names.slice(0, index + 1).join("/")}` }) }, visible(name)),
+    ]),
+  );
+}

@@ -1,0 +1,140 @@
+// Small parts that all views use.
+
+import { link } from "../route.js";
+import { icon } from "./icon.js";
+import {
+  a,
+  dd,
+  div,
+  dl,
+  dt,
+  h2,
+  header,
+  nav,
+  p,
+  section,
+  span,
+  strong,
+  table,
+  tbody,
+  td,
+  th,
+  thead,
+  tr,
+} from "./tags.js";
+
+/** @param {string} title @param {Children} aside @param {Children[]} content */
+export function card(title, aside, ...content) {
+  return section(
+    { class: "card", "aria-label": title },
+    header("", h2("", title), div("row muted", aside)),
+    ...content,
+  );
+}
+
+/** @param {Tone} tone @param {string} text */
+export const badge = (tone, text) => span(`badge ${tone}`, text);
+
+/** @param {Tone} tone @param {string} text @param {Children} [actions] */
+export const notice = (tone, text, actions) => div({ class: `notice ${tone}`, role: "alert" }, span("", text), actions);
+
+/** @param {string} title @param {Children} [text] @param {import("./icon.js").IconName} [symbol] */
+export const empty = (title, text, symbol) =>
+  div("empty", symbol && icon(symbol), strong("", title), text && p("", text));
+
+export const loading = () => div({ class: "empty loading", role: "status" }, "Loading…");
+
+/**
+ * Names with values.
+ * @param {string} style
+ * @param {Record<string, Children>} values
+ */
+export function facts(style, values) {
+  return dl(
+    style,
+    Object.entries(values).map(([name, value]) => div("", dt("", name), dd("", value))),
+  );
+}
+
+/**
+ * Links of which one is selected.
+ * @param {string} name
+ * @param {Record<string, string>} titles by value
+ * @param {string} selected
+ * @param {(value: string) => string} href
+ */
+export function choices(name, titles, selected, href) {
+  return nav(
+    { class: "choices", "aria-label": name },
+    Object.entries(titles).map(([value, title]) => a({ href: href(value), "aria-current": value === selected }, title)),
+  );
+}
+
+/**
+ * @template T
+ * @typedef {[title: string, cell: (row: T) => Children, style?: string]} Column
+ */
+
+/**
+ * @template T
+ * @param {T[]} rows
+ * @param {string} ifEmpty
+ * @param {Column<T>[]} columns
+ */
+export function dataTable(rows, ifEmpty, columns) {
+  if (rows.length === 0) return empty(ifEmpty);
+  return div(
+    "scroll",
+    table(
+      "",
+      thead(
+        "",
+        tr(
+          "",
+          columns.map(([title, , style = ""]) => th(style, title)),
+        ),
+      ),
+      tbody(
+        "",
+        rows.map((row) =>
+          tr(
+            "",
+            columns.map(([title, cell, style]) => td({ class: style, "aria-description": title }, cell(row))),
+          ),
+        ),
+      ),
+    ),
+  );
+}
+
+/**
+ * Shows the value of a call, or why there is none.
+ * @template T
+ * @param {import("../api.js").Result<T>} result
+ * @param {(value: T) => Children} content
+ */
+export function loaded({ value, error }, content) {
+  if (value) return content(value);
+  switch (error?.code) {
+    case undefined:
+      return loading();
+    case "NOAUTH":
+      return empty("No permission", error.message, "lock");
+    case "NOT_ADMINISTRATOR":
+      return empty("Only for administrators", error.message, "lock");
+    case "NONODE":
+      return empty("Not found", error.message, "leaf");
+    case "NO_QUORUM":
+      return empty("No quorum", ["The ", a({ href: link("overview") }, "overview"), " says why."], "warn");
+    default:
+      return empty("This could not be loaded", error?.message, "warn");
+  }
+}
+
+/**
+ * Warns if the value of a call is no longer current.
+ * @param {import("../api.js").Result<unknown>} result
+ */
+export function staleNotice({ value, error }) {
+  return Boolean(value) && error && notice("warn", `${error.message} What you see may be out of date.`);
+}

@@ -1,0 +1,119 @@
+// The JSON that zabra.server.console sends and accepts. Times are milliseconds since 1970, and rates are per second.
+
+type Children = import("preact").ComponentChildren;
+type Tone = "good" | "warn" | "bad" | "plain";
+type Identity = { scheme: string; id: string };
+type User = { admitted: boolean; loggedIn: boolean; schemes: string[]; identities: Identity[] };
+type Mode = "leader" | "follower" | "observer" | "standalone" | "read-only" | "looking" | "silent" | "unknown";
+type Server = {
+  id: number;
+  cluster: string;
+  version: string;
+  mode: Mode;
+  write: boolean;
+  links: Record<string, string>;
+};
+
+type Sample = { time: number; connections: number; requests?: number; transactions?: number; writeMillis?: number };
+type MemberReport = { zxid: string; connections: number; requests: number; millis: number };
+type Member = { id: number; address: string; mode: Mode; voter: boolean; lag: number | null; report?: MemberReport };
+type Ensemble = { leader: number | null; whyIdle: string; survivesFailure: boolean; members: Member[] };
+type TimelineEntry = { time: number; kind: string; text: string };
+type OverviewReport = {
+  uptimeMillis: number;
+  refusesGrowth: boolean;
+  samples: Sample[];
+  totals?: { znodes: number; bytes: number; sessions: number; ephemerals: number; watches: number };
+  ensemble?: Ensemble;
+  timeline?: TimelineEntry[];
+};
+
+type AclEntry = Identity & { perms: number };
+type Stat = {
+  czxid: string;
+  mzxid: string;
+  pzxid: string;
+  ctime: number;
+  mtime: number;
+  version: number;
+  cversion: number;
+  aversion: number;
+  owner: string | null;
+  bytes: number;
+  children: number;
+};
+type Znode = { path: string; data: string; stat: Stat; descendants: number; acl: AclEntry[] };
+type ChildRow = { name: string; children?: number; bytes?: number; ephemeral?: boolean };
+type ChildPage = { rows: ChildRow[]; matches: number; before: number; complete: boolean; unreadable: number };
+
+type ClientInfo = { session: string; address: string; identities: string[] };
+type Rate = { requests: number; writes: number; bytes: number; error: number };
+type LoadReport = {
+  seconds: number;
+  total: Rate;
+  clients: (ClientInfo & Rate & { path: string; operation: string })[];
+  identities: (Rate & { identity: string })[];
+  paths: (Rate & { path: string })[];
+  subtrees: (Rate & { path: string })[];
+};
+type SubtreeReport = {
+  largest: { path: string; znodes: number; bytes: number }[];
+  watched: { path: string; watches: number }[];
+};
+type EventReport = {
+  slow: (ClientInfo & {
+    time: number;
+    operation: string;
+    path: string;
+    millis: number;
+    stage: string;
+    stageMillis: number;
+  })[];
+  ended: (ClientInfo & { time: number; reason: string; detail: string })[];
+};
+type ZnodeReport = { owner: ClientInfo | null; watcherCount: number; watchers: (ClientInfo & { kind: string })[] };
+type SessionReport = ClientInfo & {
+  connected: boolean;
+  timeoutMillis: number;
+  ephemeralCount: number;
+  ephemerals: string[];
+};
+type Amounts = Record<string, number | undefined>;
+type Limit = {
+  name: string;
+  path: string | null;
+  identity: string | null;
+  address: string | null;
+  perSession: boolean;
+  mode: "enforce" | "report";
+  max: Amounts;
+  used: Amounts;
+  exceeded: Amounts;
+};
+type LimitReport = { version: number; problems: string[]; limits: Limit[] };
+
+/** Each call with its request and its reply. */
+type Calls = {
+  state: [object, { user: User; server: Server | null }];
+  login: [{ scheme: string; user: string; password: string }, { token: string }];
+  logout: [object, object];
+  overview: [object, OverviewReport];
+  children: [{ path: string; filter: string; after: string; deep: boolean }, ChildPage];
+  get: [{ path: string }, Znode];
+  create: [{ path: string; data: string; sequential: boolean; acl: AclEntry[] }, { path: string }];
+  set: [{ path: string; data: string; mzxid: string }, object];
+  delete: [{ path: string; mzxid: string }, object];
+  load: [{ of: string }, LoadReport];
+  subtrees: [{ of: "" }, SubtreeReport];
+  events: [{ of: "" }, EventReport];
+  znode: [{ of: string }, ZnodeReport];
+  sessions: [{ of: string }, SessionReport];
+  limits: [{ of: "" }, LimitReport];
+  disconnect: [{ session: string }, object];
+  expire: [{ session: string }, object];
+  "set-limit": [{ name: string; fields: Record<string, string>; version: number }, object];
+  "remove-limit": [{ name: string; version: number }, object];
+};
+
+/** What every view gets. */
+type ViewProps = { server: Server; user: User; query: Record<string, string | undefined> };

@@ -1,0 +1,265 @@
+// Uses the console of a follower in Chromium. The tests share three servers, which the last test kills.
+
+import assert from "node:assert/strict";
+import { once } from "node:events";
+import { createServer } from "node:http";
+import { after, afterEach, beforeEach, test } from "node:test";
+import { gzipSync } from "node:zlib";
+import { connect } from "./client.js";
+import { startBrowser, startEnsemble } from "./ensemble.js";
+
+const [{ follower, other, leader, stop }, browser] = await Promise.all([startEnsemble(), startBrowser()]);
+const client = await connect(follower.port);
+const page = await browser.newPage();
+const NO_NODE = /error -101/;
+
+/** @type {string[]} */
+let errors = [];
+page.on("pageerror", (error) => errors.push(String(error.stack)));
+page.on("console", (message) => /Content Security|Trusted/.test(message.text()) && errors.push(message.text()));
+beforeEach(() => {
+  errors = [];
+});
+afterEach(() => assert.deepEqual(errors, []));
+after(() => Promise.all([browser.close(), stop()]));
+
+/** @param {string} route */
+const open = (route) => page.goto(`${follower.url}#/${route}`);
+/** @param {string | RegExp} text @param {string} [card] */
+const see = (text, card) =>
+  (card ? page.getByRole("region", { name: card, exact: true }) : page).getByText(text).first().waitFor();
+/** @param {string} name */
+const click = (name) => page.getByRole("button", { name, exact: true }).last().click();
+/** @param {string} name */
+const follow = (name) => page.getByRole("link", { name }).first().click();
+/** @param {string} name */
+const input = (name) => page.getByRole("dialog").getByRole("textbox", { name, exact: true });
+/** @param {string} name */
+const submit = (name) => click(name).then(() => page.locator("dialog").waitFor({ state: "detached" }));
+
+test("loads at most 200 KB compressed, all from its own server", async () => {
+  /** @type {import("playwright-core").Response[]} */
+  const responses = [];
+  page.on("response", (response) => responses.push(response));
+  await open("");
+  await see("Healthy");
+  await see("Leader", `Server ${leader.id}`);
+  page.removeAllListeners("response");
+  assert.deepEqual(
+    responses.filter((each) => !each.ok() || !each.url().startsWith(follower.url)).map((each) => each.url()),
+    [],
+  );
+  const bodies = await Promise.all(responses.map((each) => each.body()));
+  assert.ok(bodies.reduce((sum, body) => sum + gzipSync(body).length, 0) <= 200_000);
+});
+
+test("browses and searches by keyboard, and a link shows the same again", async () => {
+  await client.create("/a");
+  await Promise.all(
+    Array.from({ length: 250 }, (_, index) => client.create(`/a/job-${1000 + index}`, `{"n":${index}}`)),
+  );
+  await page.keyboard.press("3");
+  await see("250 children");
+  await page.keyboard.press("ArrowDown");
+  await page.keyboard.press("Enter");
+  await follow("Next");
+  await see("101–200 of 250");
+  await page.keyboard.press("/");
+  await page.keyboard.type("JOB-1249");
+  await see("1 znode");
+  await page.keyboard.press("ArrowDown");
+  await page.keyboard.press("Enter");
+  await see('"n": 249');
+  await follow("Hex");
+  await page.reload();
+  await see("7b 22 6e 22 3a 32 34 39 7d");
+  await open("tree?find=1007&deep=1");
+  await see("a/job-1007");
+});
+
+test("creates, edits and deletes a znode", async () => {
+  await click("New child");
+  await input("Name").fill("city");
+  await input("Data").fill("Zürich\n");
+  await submit("Create");
+  await see("Zürich", "Data");
+  assert.equal(String(await client.get("/city")), "Zürich\n");
+  await click("Edit");
+  await page.getByLabel("bytes in hex").check();
+  await input("Data").fill("00 ff");
+  await submit("Save");
+  await see("00 ff", "Data");
+  await click("Delete");
+  await submit("Cancel");
+  assert.deepEqual(await client.get("/city"), Buffer.of(0, 255));
+  await click("Delete");
+  await submit("Delete");
+  await assert.rejects(client.get("/city"), NO_NODE);
+});
+
+test("an edit does not overwrite another client's change, also after the page has refreshed", async () => {
+  await client.create("/shared", "first");
+  await open("tree?path=/shared");
+  await see("first", "Data");
+  await click("Edit");
+  await input("Data").fill("mine");
+  await client.set("/shared", "theirs");
+  await page.locator("section pre", { hasText: "theirs" }).waitFor();
+  await click("Save");
+  await see("Another client has changed this znode");
+  assert.equal(String(await client.get("/shared")), "theirs");
+  await submit("Overwrite version 1");
+  assert.equal(String(await client.get("/shared")), "mine");
+});
+
+test("a delete spares a znode that was created again", async () => {
+  await client.create("/lock", "old owner");
+  await open("tree?path=/lock");
+  await see("old owner");
+  await click("Delete");
+  await client.delete("/lock");
+  await client.create("/lock", "new owner");
+  await click("Delete");
+  await see("Another client has changed this znode");
+  await submit("Cancel");
+});
+
+test("an ACL refuses until the user logs in, and again after the logout", async () => {
+  await client.create("/private", "the secret", { only: "app:pässword" });
+  await open("tree?path=/private");
+  await see("The ACL does not allow this");
+  await click("Log in");
+  await input("User").fill("app");
+  await input("Password").fill("pässword");
+  await click("Log in");
+  await see("the secret");
+  await click("Log out");
+  await see("The ACL does not allow this");
+});
+
+test("markup in names and data stays text", async () => {
+  const markup = `<img src=x onerror=alert(1)>"'&amp;#?%41+`;
+  await client.create(`/${markup}`, `<script>alert(2)</script>${markup}\u202e`);
+  await open("tree");
+  await follow(markup);
+  await see(`<script>alert(2)</script>${markup}\\u202e`, "Data");
+  assert.equal(await page.locator("h1").textContent(), `Root/${markup}`);
+  assert.equal(await page.locator("main img, main script").count(), 0);
+  await assert.rejects(
+    page.evaluate(() => document.body.insertAdjacentHTML("beforeend", "<b>")),
+    /TrustedHTML/,
+  );
+  errors = [];
+});
+
+test("a foreign page can neither call nor frame the console", async (context) => {
+  const site = createServer((_, response) =>
+    response.setHeader("content-type", "text/html").end(`<iframe src="${follower.url}"></iframe>`),
+  );
+  await once(site.listen(0, "127.0.0.1"), "listening");
+  context.after(() => site.close());
+  const body = JSON.stringify({
+    path: "/forged",
+    data: "",
+    sequential: false,
+    acl: [{ scheme: "world", id: "anyone", perms: 31 }],
+  });
+  const send = () =>
+    page.evaluate(
+      async ([url, body]) => {
+        await Promise.allSettled(
+          ["application/json", "text/plain"].map((type) =>
+            fetch(url, { method: "POST", headers: { "content-type": type }, body }),
+          ),
+        );
+      },
+      [`${follower.url}api/create`, body],
+    );
+  await page.goto(`http://127.0.0.1:${/** @type {import("node:net").AddressInfo} */ (site.address()).port}/`);
+  await send();
+  await assert.rejects(client.get("/forged"), NO_NODE);
+  assert.match(errors.splice(0).join(), /frame-ancestors/);
+  await open("tree");
+  await send();
+  await client.get("/forged");
+});
+
+test("leads from a busy client to its path, to a limit, and to the end of its session", async (context) => {
+  const busy = await connect(follower.port, "<b>flood:x");
+  await busy.create("/hot", "", { ephemeral: true });
+  await client.get("/hot", true);
+  const flood = setInterval(() => busy.get("/hot").catch(() => {}), 5);
+  context.after(() => clearInterval(flood));
+  await open("tree?path=/hot");
+  await see("digest:<b>flood", "Owner and watchers");
+  await see(client.session, "Owner and watchers");
+  await open("load");
+  await page
+    .getByRole("region", { name: "Clients" })
+    .getByRole("row", { name: "<b>flood" })
+    .getByRole("link")
+    .first()
+    .click();
+  await see(`Session ${busy.session}`);
+  await see("/hot", "Paths");
+  await follow("Set a limit");
+  await input("Name").fill("flood");
+  await input("Requests/s").fill("many");
+  await click("Save");
+  await page.getByRole("dialog").getByRole("alert").waitFor();
+  await input("Requests/s").fill("10");
+  await submit("Save");
+  await see("exceeded");
+  await click("Remove");
+  await submit("Remove");
+  await see("There are no limits");
+  clearInterval(flood);
+  await open(`load?session=${busy.session}`);
+  await click("Expire");
+  await submit("Expire");
+  await busy.closed;
+  await see("This session has ended");
+  await follow("Events");
+  await see("operator", "Ended sessions");
+});
+
+test("every view fits a narrow screen, and the theme can be switched", async () => {
+  await page.setViewportSize({ width: 360, height: 700 });
+  for (const [route, text] of [
+    ["overview", "Transactions"],
+    ["tree?path=/a", "job-1000"],
+    ["load", "Clients"],
+    ["load?tab=subtrees", "Largest subtrees"],
+  ]) {
+    await open(route);
+    await see(text);
+    assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 360, route);
+  }
+  const background = () => page.evaluate(() => getComputedStyle(document.body).backgroundColor);
+  const light = await background();
+  await click("Switch between light and dark");
+  assert.notEqual(await background(), light);
+  await page.setViewportSize({ width: 1280, height: 720 });
+});
+
+test("follows a killed leader, a lost quorum and the end of its own server", async () => {
+  await open("overview");
+  await see("Healthy");
+  leader.kill();
+  await see("At risk");
+  await see("No answer", `Server ${leader.id}`);
+  await see(new RegExp(`Server [${follower.id}${other.id}] leads`));
+  await see(/epoch 2/, "Timeline");
+  await open("tree?path=/shared");
+  await click("Edit");
+  await input("Data").fill("after the failover");
+  await submit("Save");
+  await see("after the failover", "Data");
+  other.kill();
+  await follow("Overview");
+  await see("1 of 3 voters answer");
+  await follow("Tree");
+  await see("No quorum");
+  follower.kill();
+  await see("This page shows what it knew last");
+});

@@ -1,0 +1,51 @@
+package zabra.network.client;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.function.Supplier;
+import zabra.network.tls.TlsContext;
+import zabra.protocol.quorum.PeerAddress;
+
+/** Sends the four-letter word {@code srvr} to other members. Thread-safe. */
+public final class SrvrClient {
+    private static final int TIMEOUT_MILLIS = 1_000;
+    private static final int ANSWER_BYTES = 4_096;
+
+    private final Optional<Supplier<TlsContext>> tls;
+
+    /**
+     * @param tls empty for plain text
+     */
+    public SrvrClient(Optional<Supplier<TlsContext>> tls) {
+        this.tls = tls;
+    }
+
+    /**
+     * Waits for the answer; empty if the member is unreachable or silent. The text is empty if it
+     * refuses us, for example because of our certificate.
+     */
+    public Optional<String> ask(PeerAddress address) {
+        boolean connected = false;
+        try (Socket socket =
+                tls.isPresent()
+                        ? tls.get().get().context().getSocketFactory().createSocket()
+                        : new Socket()) {
+            socket.connect(new InetSocketAddress(address.host(), address.port()), TIMEOUT_MILLIS);
+            connected = true;
+            socket.setSoTimeout(TIMEOUT_MILLIS);
+            socket.getOutputStream().write("srvr".getBytes(StandardCharsets.US_ASCII));
+            return Optional.of(
+                    new String(
+                            socket.getInputStream().readNBytes(ANSWER_BYTES),
+                            StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            return connected && !(e instanceof SocketTimeoutException)
+                    ? Optional.of("")
+                    : Optional.empty();
+        }
+    }
+}

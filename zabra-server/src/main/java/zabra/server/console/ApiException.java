@@ -1,0 +1,69 @@
+package zabra.server.console;
+
+import zabra.json.JsonObject;
+import zabra.protocol.ErrorCode;
+
+/** A refused call of the console. The page shows its message. */
+final class ApiException extends Exception {
+    private static final long serialVersionUID = 1L;
+
+    private final int status;
+    private final String code;
+
+    ApiException(int status, String code, String message) {
+        super(message, null, false, false);
+        this.status = status;
+        this.code = code;
+    }
+
+    static ApiException invalid(String message) {
+        return new ApiException(400, "INVALID", message);
+    }
+
+    static ApiException busy() {
+        return new ApiException(503, "BUSY", "The console is busy. Try again in a moment.");
+    }
+
+    /** Explains an error of the client protocol. */
+    static ApiException of(ErrorCode error) {
+        int status =
+                switch (error) {
+                    case NONODE -> 404;
+                    case NOAUTH, AUTHFAILED, SESSIONCLOSEDREQUIRESASLAUTH -> 403;
+                    case CONNECTIONLOSS -> 503;
+                    default -> 409;
+                };
+        return new ApiException(status, error.name(), message(error));
+    }
+
+    private static String message(ErrorCode error) {
+        return switch (error) {
+            case NONODE -> "The znode does not exist.";
+            case NOAUTH -> "The ACL does not allow this for your identities.";
+            case AUTHFAILED -> "The server refused this user name or password.";
+            case SESSIONCLOSEDREQUIRESASLAUTH -> "This server requires a login.";
+            case BADVERSION -> "Another client has changed this znode since you read it.";
+            case NODEEXISTS -> "A znode with this name exists already.";
+            case NOTEMPTY -> "The znode has children. Delete them first.";
+            case NOCHILDRENFOREPHEMERALS -> "An ephemeral znode cannot have children.";
+            case INVALIDACL -> "The server does not accept this ACL.";
+            case QUOTAEXCEEDED -> "This change would exceed a quota.";
+            case NOTREADONLY -> "This server has no quorum, and only answers reads.";
+            case CONNECTIONLOSS ->
+                    "The server did not answer. If you sent a change, check whether it was made.";
+            default -> "The server refused the request: " + error + ".";
+        };
+    }
+
+    String code() {
+        return code;
+    }
+
+    int status() {
+        return status;
+    }
+
+    JsonObject json() {
+        return new JsonObject().put("error", code).put("message", getMessage());
+    }
+}

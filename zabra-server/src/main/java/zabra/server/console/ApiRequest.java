@@ -1,0 +1,94 @@
+package zabra.server.console;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import zabra.json.JsonReader;
+import zabra.protocol.Paths;
+
+/** The JSON object that the page sends with a call. */
+record ApiRequest(Map<?, ?> fields) {
+    /** Has room for the largest data that the page can edit, in base64. */
+    private static final int BYTES_MAX = 2 * TreeApi.DATA_BYTES_MAX;
+
+    static ApiRequest read(InputStream body) throws ApiException {
+        try {
+            byte[] bytes = body.readNBytes(BYTES_MAX + 1);
+            if (bytes.length > BYTES_MAX) {
+                throw new ApiException(413, "INVALID", "This is too large for the console.");
+            }
+            return of(JsonReader.read(new String(bytes, StandardCharsets.UTF_8)));
+        } catch (IOException e) {
+            throw ApiException.invalid("The request is not JSON.");
+        }
+    }
+
+    private static ApiRequest of(Object value) throws ApiException {
+        if (value instanceof Map<?, ?> fields) {
+            return new ApiRequest(fields);
+        }
+        throw ApiException.invalid("Expected a JSON object.");
+    }
+
+    String text(String name) throws ApiException {
+        return field(name, String.class);
+    }
+
+    int number(String name) throws ApiException {
+        return field(name, Integer.class);
+    }
+
+    boolean flag(String name) throws ApiException {
+        return field(name, Boolean.class);
+    }
+
+    String path() throws ApiException {
+        String path = text("path");
+        if (!Paths.isValid(path)) {
+            throw ApiException.invalid("This is not a valid path of a znode.");
+        }
+        return path;
+    }
+
+    byte[] base64(String name) throws ApiException {
+        try {
+            return Base64.getDecoder().decode(text(name));
+        } catch (IllegalArgumentException e) {
+            throw ApiException.invalid("The field " + name + " is not base64.");
+        }
+    }
+
+    Map<String, String> texts(String name) throws ApiException {
+        Map<String, String> texts = new HashMap<>();
+        of(fields.get(name))
+                .fields
+                .forEach((key, value) -> texts.put(key.toString(), String.valueOf(value)));
+        return texts;
+    }
+
+    List<ApiRequest> objects(String name) throws ApiException {
+        List<ApiRequest> objects = new ArrayList<>();
+        for (Object item : field(name, List.class)) {
+            objects.add(of(item));
+        }
+        return objects;
+    }
+
+    private <T> T field(String name, Class<T> type) throws ApiException {
+        if (!type.isInstance(fields.get(name))) {
+            throw ApiException.invalid("The field " + name + " is missing or invalid.");
+        }
+        return type.cast(fields.get(name));
+    }
+
+    /** Without the fields, because one may be a password. */
+    @Override
+    public String toString() {
+        return "ApiRequest";
+    }
+}

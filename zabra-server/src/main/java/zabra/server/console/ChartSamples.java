@@ -1,0 +1,80 @@
+package zabra.server.console;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import zabra.json.JsonObject;
+import zabra.peer.port.Clock;
+import zabra.protocol.Zxid;
+import zabra.server.status.Metric;
+import zabra.server.status.ServerStatus;
+
+/** The last five minutes of this server, for the charts. One thread samples; any thread reads. */
+final class ChartSamples {
+    static final Duration PERIOD = Duration.ofSeconds(2);
+
+    private static final int SAMPLES_MAX = 150;
+
+    private record Totals(long millis, long requests, long zxid, long writes, double writeMillis) {}
+
+    private final ServerStatus status;
+    private final Clock clock;
+    private volatile List<JsonObject> samples = List.of();
+
+    /** Null before the first sample, and after a time without a quorum. */
+    private Totals last;
+
+    ChartSamples(ServerStatus status, Clock clock) {
+        this.status = status;
+        this.clock = clock;
+    }
+
+    List<JsonObject> all() {
+        return samples;
+    }
+
+    /** Adds a sample. It has no value for what was not measured. */
+    void take() {
+        Totals now = status.isServing() ? totals() : null;
+        JsonObject sample =
+                new JsonObject()
+                        .put("time", clock.wallMillis())
+                        .put("connections", status.connectionCount());
+        if (now != null && last != null && now.millis > last.millis) {
+            double seconds = (now.millis - last.millis) / 1000.0;
+            // An operator can reset the counters.
+            if (now.requests >= last.requests) {
+                sample.put("requests", (now.requests - last.requests) / seconds);
+            }
+            if (Zxid.epoch(now.zxid) == Zxid.epoch(last.zxid) && now.zxid >= last.zxid) {
+                sample.put("transactions", (now.zxid - last.zxid) / seconds);
+            }
+            if (now.writes > last.writes && now.writeMillis >= last.writeMillis) {
+                sample.put(
+                        "writeMillis",
+                        (now.writeMillis - last.writeMillis) / (now.writes - last.writes));
+            }
+        }
+        last = now;
+        samples =
+                Stream.concat(
+                                samples.stream().skip(samples.size() < SAMPLES_MAX ? 0 : 1),
+                                Stream.of(sample))
+                        .toList();
+    }
+
+    private Totals totals() {
+        Metric.Summary writes =
+                status.metrics().stream()
+                        .filter(metric -> metric.name().equals("updatelatency"))
+                        .map(metric -> ((Metric.Percentiles) metric).summary())
+                        .findFirst()
+                        .orElseThrow();
+        return new Totals(
+                clock.monotonicMillis(),
+                status.packetsReceived(),
+                status.lastZxid(),
+                writes.count(),
+                writes.average() * writes.count());
+    }
+}

@@ -1,0 +1,123 @@
+package zabra.server.console;
+
+import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.List;
+import zabra.json.JsonObject;
+import zabra.network.client.LocalConnection;
+import zabra.network.http.HttpCall;
+import zabra.protocol.ErrorCode;
+import zabra.protocol.Id;
+import zabra.server.config.AuthConfig;
+import zabra.server.config.ServerConfig;
+import zabra.tree.acl.DigestAuthProvider;
+import zabra.tree.acl.IpAuthProvider;
+import zabra.tree.acl.SaslAuthProvider;
+import zabra.tree.acl.X509AuthProvider;
+
+/** Decides who calls the console, and answers the calls that log in and out. Thread-safe. */
+final class LoginApi {
+    private static final int CHARACTERS_MAX = 1024;
+
+    private final AuthConfig auth;
+    private final boolean ipIdentity;
+    private final Logins logins;
+
+    /** The schemes for which a user can type a password. */
+    private final List<String> schemes = new ArrayList<>();
+
+    LoginApi(ServerConfig config, boolean saslPasswords, Logins logins) {
+        this.auth = config.auth();
+        this.ipIdentity = config.http().console().ipIdentity();
+        this.logins = logins;
+        if (saslPasswords) {
+            schemes.add(SaslAuthProvider.SCHEME);
+        }
+        if (auth.digestEnabled()) {
+            schemes.add(DigestAuthProvider.SCHEME);
+        }
+    }
+
+    UserSession user(HttpCall call) throws ApiException {
+        List<Id> identities = new ArrayList<>();
+        if (ipIdentity) {
+            identities.add(new Id(IpAuthProvider.SCHEME, call.remoteHost()));
+        }
+        call.subject()
+                .map(new X509AuthProvider(auth.x509SuperUser())::identities)
+                .ifPresent(identities::addAll);
+        return logins.find(
+                new LocalConnection.Client(
+                        call.remoteHost(), call.secure(), List.copyOf(identities)),
+                call.header("Zabra-Token").orElse(""));
+    }
+
+    /** Whether the user has an identity of a scheme that this server requires. */
+    boolean isAdmitted(UserSession user) {
+        return !auth.enforceEnabled()
+                || user.identities().stream()
+                        .anyMatch(id -> auth.enforceSchemes().contains(id.scheme()));
+    }
+
+    /** Who the user is, and how to log in. */
+    JsonObject describe(UserSession user) {
+        return new JsonObject()
+                .put("admitted", isAdmitted(user))
+                .put("loggedIn", user.hasPassword())
+                .put("schemes", schemes(user))
+                .put(
+                        "identities",
+                        user.identities().stream()
+                                .map(id ->
+                                        new JsonObject()
+                                                .put("scheme", id.scheme())
+                                                .put(
+                                                        "id",
+                                                        id.scheme()
+                                                                        .equals(
+                                                                                DigestAuthProvider
+                                                                                        .SCHEME)
+                                                                ? id.id().split(":", 2)[0]
+                                                                : id.id())));
+    }
+
+    private List<String> schemes(UserSession user) {
+        return schemes.stream()
+                .filter(scheme -> isAdmitted(user) || auth.enforceSchemes().contains(scheme))
+                .filter(scheme ->
+                        !scheme.equals(SaslAuthProvider.SCHEME) || isPrivate(user.client()))
+                .toList();
+    }
+
+    /**
+     * A SASL client never sends its password over the network, so the console must not ask for it
+     * in plain text.
+     */
+    private static boolean isPrivate(LocalConnection.Client client) {
+        return client.secure() || InetAddress.ofLiteral(client.host()).isLoopbackAddress();
+    }
+
+    JsonObject logIn(UserSession user, ApiRequest request) throws ApiException {
+        String scheme = request.text("scheme");
+        Password password =
+                new Password(
+                        scheme.equals(SaslAuthProvider.SCHEME),
+                        request.text("user"),
+                        request.text("password"));
+        if (!schemes(user).contains(scheme)) {
+            throw ApiException.invalid("You cannot log in with this scheme here.");
+        }
+        if (password.user().isEmpty()
+                || password.user().length() + password.secret().length() > CHARACTERS_MAX) {
+            throw ApiException.of(ErrorCode.AUTHFAILED);
+        }
+        return new JsonObject().put("token", logins.logIn(user.client(), password));
+    }
+
+    JsonObject logOut(UserSession user) {
+        if (user.hasPassword()) {
+            logins.logOut(user);
+        }
+        return new JsonObject();
+    }
+}

@@ -1,0 +1,159 @@
+package zabra.server.console;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import zabra.consensus.quorum.Member;
+import zabra.consensus.quorum.Membership;
+import zabra.network.client.SrvrClient;
+import zabra.network.tls.Certificates;
+import zabra.peer.port.Clock;
+import zabra.protocol.quorum.PeerAddress;
+import zabra.server.config.ServerConfig;
+import zabra.server.status.ServerStatus;
+
+/**
+ * Asks the members for their state with {@code srvr}, which ZooKeeper answers too. It asks only
+ * while a page is open, and at most once a second. Thread-safe.
+ */
+final class MemberProbes {
+    private static final long PERIOD_MILLIS = 1_000;
+    private static final Pattern SERVING =
+            Pattern.compile(
+                    "(?s)Received: (\\d{1,18}).*Connections: (\\d{1,9}).*Zxid:"
+                            + " 0x(\\p{XDigit}{1,16})\\sMode: ([a-z-]+)");
+
+    /** What a member said at a moment. The numbers are -1 if it does not serve. */
+    record State(String mode, long zxid, int connections, long requests, long millis) {
+        static final State LOOKING = new State("looking", -1, -1, -1, -1);
+        static final State UNKNOWN = new State("unknown", -1, -1, -1, -1);
+        static final State SILENT = new State("silent", -1, -1, -1, -1);
+    }
+
+    private final ServerStatus status;
+    private final Clock clock;
+    private final SrvrClient client;
+    private final boolean securePort;
+
+    private Map<Long, CompletableFuture<State>> round = Map.of();
+    private long roundMillis;
+
+    MemberProbes(ServerConfig config, ServerStatus status, Certificates certificates, Clock clock) {
+        this.status = status;
+        this.clock = clock;
+        this.securePort =
+                config.tls().securePort().isListening()
+                        && (!config.clientPort().isListening()
+                                || isLoopback(config.clientPort().host()));
+        boolean tls = securePort || !config.tls().clientPort().takesPlain();
+        this.client = new SrvrClient(config.tls().clients().filter(_ -> tls).map(certificates::of));
+    }
+
+    private static boolean isLoopback(String host) {
+        return !host.isEmpty() && new PeerAddress(host, 1).isLoopback();
+    }
+
+    /** The state of this server. */
+    State own() {
+        return status.isServing()
+                ? new State(
+                        status.mode(),
+                        status.lastZxid(),
+                        status.connectionCount(),
+                        status.packetsReceived(),
+                        clock.monotonicMillis())
+                : State.LOOKING;
+    }
+
+    /** The state of each member. Waits for two seconds at most. */
+    Map<Long, State> ask(Membership membership) {
+        Map<Long, State> states = new HashMap<>();
+        round(membership).forEach((sid, state) -> states.put(sid, state.join()));
+        return states;
+    }
+
+    private synchronized Map<Long, CompletableFuture<State>> round(Membership membership) {
+        if (clock.monotonicMillis() - roundMillis >= PERIOD_MILLIS
+                || !round.keySet().equals(membership.members().keySet())) {
+            roundMillis = clock.monotonicMillis();
+            // The leader answers first, so that the time between two answers does not look like
+            // lag.
+            Member leader = membership.members().get(status.member().orElseThrow().leaderId());
+            CompletableFuture<State> first =
+                    leader == null
+                            ? CompletableFuture.completedFuture(State.SILENT)
+                            : start(leader);
+            round =
+                    membership.members().values().stream()
+                            .collect(
+                                    Collectors.toMap(
+                                            Member::sid,
+                                            member ->
+                                                    member.equals(leader)
+                                                            ? first
+                                                            : first.thenCompose(
+                                                                    _ -> start(member))));
+        }
+        return round;
+    }
+
+    private CompletableFuture<State> start(Member member) {
+        return CompletableFuture.supplyAsync(() -> probe(member), Console.THREADS)
+                .completeOnTimeout(State.SILENT, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    private State probe(Member member) {
+        if (member.sid() == status.serverId()) {
+            return own();
+        }
+        return address(member)
+                .map(known -> client.ask(known).map(this::parse).orElse(State.SILENT))
+                .orElse(State.UNKNOWN);
+    }
+
+    private State parse(String answer) {
+        Matcher serving = SERVING.matcher(answer);
+        if (!serving.find()) {
+            return answer.contains("not currently serving") ? State.LOOKING : State.UNKNOWN;
+        }
+        // One of the connections is ours.
+        return new State(
+                serving.group(4),
+                Long.parseUnsignedLong(serving.group(3), 16),
+                Math.max(0, Integer.parseInt(serving.group(2)) - 1),
+                Long.parseLong(serving.group(1)),
+                clock.monotonicMillis());
+    }
+
+    /**
+     * Where a member serves clients. If its line names no port, a member on another host probably
+     * has the same port as this one.
+     */
+    Optional<PeerAddress> address(Member member) {
+        PeerAddress quorum = member.endpoints().getFirst().quorumAddress();
+        Optional<PeerAddress> named = securePort ? member.secureClient() : member.client();
+        if (named.isPresent()) {
+            boolean usable =
+                    !named.get().isWildcard() && (!named.get().isLoopback() || quorum.isLoopback());
+            return usable ? named : Optional.of(new PeerAddress(quorum.host(), named.get().port()));
+        }
+        int port = securePort ? status.secureClientPort() : status.clientPort();
+        boolean sharesHost =
+                quorum.isLoopback()
+                        || status.member().orElseThrow().membership().members().values().stream()
+                                .anyMatch(other ->
+                                        other.sid() != member.sid()
+                                                && other.endpoints()
+                                                        .getFirst()
+                                                        .host()
+                                                        .equals(quorum.host()));
+        return port < 0 || sharesHost
+                ? Optional.empty()
+                : Optional.of(new PeerAddress(quorum.host(), port));
+    }
+}

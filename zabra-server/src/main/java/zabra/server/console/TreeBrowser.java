@@ -1,0 +1,133 @@
+package zabra.server.console;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import zabra.json.JsonObject;
+import zabra.peer.exchange.TreeLock;
+import zabra.peer.tenant.LimitText;
+import zabra.protocol.Acl;
+import zabra.protocol.ErrorCode;
+import zabra.protocol.Id;
+import zabra.protocol.Paths;
+import zabra.protocol.Stat;
+import zabra.tree.DataTree;
+import zabra.tree.ZnodeView;
+import zabra.tree.acl.Acls;
+
+/**
+ * Lists and searches children for the console. The client protocol can only return all children at
+ * once, so this class reads the tree itself. It checks the ACL as {@code getChildren} does, and
+ * holds the tree lock for one slice of children at a time. Thread-safe.
+ */
+public final class TreeBrowser {
+    private final DataTree tree;
+    private final TreeLock lock;
+    private final Acls acls;
+
+    public TreeBrowser(DataTree tree, TreeLock lock, Acls acls) {
+        this.tree = tree;
+        this.lock = lock;
+        this.acls = acls;
+    }
+
+    /**
+     * One page of children. Only one listing or search runs at a time, so they use at most one
+     * core.
+     */
+    synchronized JsonObject list(String path, NameFilter filter, String after, List<Id> identities)
+            throws ApiException {
+        ChildPage page = new ChildPage(filter, after);
+        ZnodeView view = new ZnodeView();
+        if (!visit(path, view, identities, page, () -> false)) {
+            throw ApiException.of(ErrorCode.NONODE);
+        }
+        return new JsonObject()
+                .put("matches", page.matches())
+                .put("before", page.before())
+                .put("complete", true)
+                .put("unreadable", 0)
+                .put(
+                        "rows",
+                        page.names().stream()
+                                .map(name -> row(path, name, view, identities))
+                                .toList());
+    }
+
+    /** The first znodes at any depth whose names match. Their names are relative to the path. */
+    synchronized JsonObject search(String path, NameFilter filter, List<Id> identities) {
+        NameSearch search = new NameSearch(path, filter);
+        ZnodeView view = new ZnodeView();
+        int unreadable = 0;
+        for (String parent = search.nextParent(); parent != null; parent = search.nextParent()) {
+            if (!visit(parent, view, identities, search.childrenOf(parent), search::isFull)) {
+                unreadable++;
+            }
+        }
+        int prefix = Paths.child(path, "").length();
+        List<JsonObject> rows =
+                search.found().stream()
+                        .map(found -> row(path, found.substring(prefix), view, identities))
+                        .toList();
+        return new JsonObject()
+                .put("matches", rows.size())
+                .put("before", 0)
+                .put("complete", search.isComplete())
+                .put("unreadable", unreadable)
+                .put("rows", rows);
+    }
+
+    boolean isReadable(String path, List<Id> identities) {
+        return read(path, new ZnodeView(), identities, () -> true).isPresent();
+    }
+
+    /** Returns false if the znode is gone, or the user may not read it. */
+    @SuppressWarnings("ThreadPriorityCheck") // Health pages share the carrier threads.
+    private boolean visit(
+            String path,
+            ZnodeView view,
+            List<Id> identities,
+            ZnodeView.ChildVisitor visitor,
+            BooleanSupplier enough) {
+        Optional<Long> next = Optional.of(0L);
+        while (next.isPresent() && next.get() >= 0 && !enough.getAsBoolean()) {
+            long cursor = next.get();
+            next = read(path, view, identities, () -> view.childSlice(cursor, visitor));
+
+            Thread.yield();
+        }
+        return next.isPresent();
+    }
+
+    /** Has only the name if the user may not read the child. */
+    private JsonObject row(String parent, String name, ZnodeView view, List<Id> identities) {
+        JsonObject row = new JsonObject().put("name", name);
+        String path = Paths.child(parent, name);
+        if (path.equals(LimitText.PATH)) {
+            // The peer protects this znode, whatever its ACL says.
+            return row;
+        }
+        return read(
+                        path,
+                        view,
+                        identities,
+                        () -> {
+                            Stat stat = view.stat();
+                            return row.put("children", stat.numChildren())
+                                    .put("bytes", stat.dataLength())
+                                    .put("ephemeral", stat.ephemeralOwner() != 0);
+                        })
+                .orElse(row);
+    }
+
+    private <T> Optional<T> read(
+            String path, ZnodeView view, List<Id> identities, Supplier<T> reader) {
+        return lock.read(() ->
+                !tree.isUnloaded()
+                                && tree.find(path, view)
+                                && acls.allows(view.acl(), Acl.READ, identities)
+                        ? Optional.of(reader.get())
+                        : Optional.empty());
+    }
+}
