@@ -61,9 +61,11 @@ function options(box, onPoint) {
       {
         ...axis,
         size: 28,
-        space: 80,
+        space: 60,
+        incrs: [15_000, 30_000, 60_000, 120_000, 300_000],
         grid: { show: false },
-        values: (_, times) => times.map((time) => dateTime(time).slice(11)),
+        values: (_, times, _axis, _space, step) =>
+          times.map((time) => dateTime(time).slice(11, step < 60_000 ? 19 : 16)),
       },
       {
         ...axis,

@@ -43,7 +43,7 @@ function ensembleHealth({ leader, members, survivesFailure }) {
 /** @param {Member} member */
 function problem(member) {
   if (member.mode === "silent") return `Server ${member.id} does not answer.`;
-  if (member.mode === "looking" || member.mode === "read-only")
+  if (["looking", "read-only", "standalone"].includes(member.mode))
     return `Server ${member.id} does not follow the leader.`;
   return lagsBehind(member) ? `Server ${member.id} is far behind.` : [];
 }
