@@ -17,7 +17,7 @@ java_places() {
     local name
     printf '%s\n' "${ZABRA_JAVA_HOME:-}"
     while read -r name; do
-        [[ ! $name =~ ^JAVA[0-9A-Z_]*_HOME$ ]] || printf '%s\n' "${!name}"
+        [[ ! $name =~ ^JAVA[0-9A-Z_]*_HOME(_[0-9A-Z_]+)?$ ]] || printf '%s\n' "${!name}"
     done < <(compgen -v)
     printf '%s\n' /usr/lib/jvm/* /usr/java/* /opt/java/* "${HOME:-}"/.jdks/* "${HOME:-}"/.sdkman/candidates/java/*
 }
@@ -29,17 +29,20 @@ java_major() {
     printf '%s\n' "${major:-0}"
 }
 
-# find_jdk: prints the home of a JDK that can build Zabra.
-find_jdk() {
+# find_jdk_between OLDEST NEWEST: prints the home of a JDK of these versions.
+find_jdk_between() {
     local home
     while IFS= read -r home; do
-        if [[ -x $home/bin/javac && -x $home/bin/jlink && $(java_major "$home") -ge $JAVA_MIN ]]; then
+        if [[ -x $home/bin/javac && -x $home/bin/jlink && $(java_major "$home") -ge $1 && $(java_major "$home") -le $2 ]]; then
             printf '%s\n' "$home"
             return 0
         fi
     done < <(java_places)
     return 1
 }
+
+# find_jdk: prints the home of a JDK that can build Zabra.
+find_jdk() { find_jdk_between "$JAVA_MIN" 999; }
 
 # is_jdk_for PROCESSOR JDK: whether it is one for Linux on x86_64 or arm64, and new enough.
 is_jdk_for() {

@@ -29,7 +29,9 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: "25"
+          java-version: |
+            17
+            25
           cache: maven
       # .ci/lint gets its tools with micromamba.
       - uses: mamba-org/setup-micromamba@v2

@@ -76,6 +76,17 @@ final class ModulesTest {
                                     "org.ietf.jgss",
                                     "org.jspecify")),
                     Map.entry(
+                            "testkit",
+                            List.of(
+                                    "zabra.protocol",
+                                    "zabra.client",
+                                    "zabra.peer.port",
+                                    "zabra.network",
+                                    "zabra.server",
+                                    "org.slf4j",
+                                    "org.junit",
+                                    "org.jspecify")),
+                    Map.entry(
                             "bench",
                             List.of(
                                     "zabra.protocol",

@@ -87,7 +87,7 @@ public final class Group implements AutoCloseable {
             throw new IllegalStateException(
                     closed ? "the group is closed" : id + " has already joined");
         }
-        Presence presence = new Presence(location, id, data.clone());
+        Presence presence = new Presence(location, id, location.checkSize(data).clone());
         joined.put(id, presence);
         presence.created.whenComplete((done, failure) -> {
             if (failure != null) {

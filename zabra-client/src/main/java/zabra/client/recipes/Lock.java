@@ -39,7 +39,7 @@ public final class Lock {
     Lock(Location location, Ticket.Kind kind, String owner) {
         this.location = location;
         this.kind = kind;
-        data = owner.getBytes(UTF_8);
+        data = location.checkSize(owner.getBytes(UTF_8));
     }
 
     /**

@@ -21,6 +21,9 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import zabra.client.Identity;
+import zabra.client.Login;
+import zabra.client.ZabraClient;
 import zabra.interop.server.ServerKind;
 import zabra.interop.server.ServerOptions;
 import zabra.interop.server.ServerProcess;
@@ -88,6 +91,21 @@ final class SaslClientTest {
 
     private static ZooKeeper open(String name, String password) throws Exception {
         return ConnectedClient.open(server.connectString(), user(name, password));
+    }
+
+    @Test
+    void ourClientLogsInWithAPassword() throws Exception {
+        try (ZabraClient ann =
+                        ZabraClient.to(server.connectString())
+                                .login(Login.digest("ann", "4nn"))
+                                .connect();
+                ZabraClient wrong =
+                        ZabraClient.to(server.connectString())
+                                .login(Login.digest("ann", "no"))
+                                .connect()) {
+            assertThat(ann.whoAmI().await()).contains(new Identity("sasl", "ann"));
+            assertThatThrownBy(wrong.whoAmI()::await).hasMessage("authentication failed");
+        }
     }
 
     @Test
