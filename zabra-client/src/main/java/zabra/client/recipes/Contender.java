@@ -2,6 +2,7 @@ package zabra.client.recipes;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import zabra.client.ClientException;
@@ -31,7 +32,16 @@ final class Contender extends Recipe {
 
     private final byte[] data;
     private final Reply<Grant> acquired = new Reply<>();
-    private final Reply<Void> left = new Reply<>();
+
+    /** Completes in a task of the driver, so the application never gets it. */
+    private final CompletableFuture<Void> left = new CompletableFuture<>();
+
+    /**
+     * Whether a thread waits for the grant. It attaches no stages, so it is woken without the reply
+     * thread.
+     */
+    private final boolean blocking;
+
     private final Watcher watcher = this::onEvent;
     private final String prefix;
     private Phase phase = Phase.WAITING;
@@ -52,21 +62,24 @@ final class Contender extends Recipe {
     /** When to stop waiting, or when to delete the ticket of a lost lock. */
     private long leaveMillis;
 
-    private Contender(Location location, Ticket.Kind kind, byte[] data, long waitMillis) {
+    private Contender(
+            Location location, Ticket.Kind kind, byte[] data, long waitMillis, boolean blocking) {
         super(location, kind == Ticket.Kind.LEADER ? "campaign" : "acquire");
 
         this.data = data;
+        this.blocking = blocking;
         prefix = kind.newPrefix(driver.random());
         long now = driver.nowMillis();
         leaveMillis = now + Math.min(waitMillis, NEVER - now);
     }
 
     /** The result fails with {@code OPERATIONTIMEOUT} after the wait. Any thread. */
-    static Reply<Grant> acquire(Location location, Ticket.Kind kind, byte[] data, long waitMillis) {
-        Contender contender = new Contender(location, kind, data, waitMillis);
+    static Reply<Grant> acquire(
+            Location location, Ticket.Kind kind, byte[] data, long waitMillis, boolean blocking) {
+        Contender contender = new Contender(location, kind, data, waitMillis, blocking);
         contender.acquired.whenComplete((grant, failure) -> {
             if (grant == null) {
-                contender.release();
+                contender.withdraw();
             }
         });
         contender.start();
@@ -74,9 +87,22 @@ final class Contender extends Recipe {
     }
 
     /** Any thread. */
-    Reply<Void> release() {
+    void withdraw() {
         driver.execute(this::leave);
-        return left;
+    }
+
+    /** Completes when the tickets are gone. Any thread. */
+    Reply<Void> whenLeft() {
+        Reply<Void> reply = new Reply<>();
+        driver.execute(() ->
+                left.whenComplete((done, failure) -> {
+                    if (failure instanceof ClientException refusal) {
+                        fail(reply, refusal);
+                    } else {
+                        complete(reply, null);
+                    }
+                }));
+        return reply;
     }
 
     private void leave() {
@@ -217,7 +243,11 @@ final class Contender extends Recipe {
         phase = Phase.HOLDING;
         watched = null;
         leaveMillis = NEVER;
-        complete(acquired, granted);
+        if (blocking) {
+            acquired.complete(granted);
+        } else {
+            complete(acquired, granted);
+        }
         return true;
     }
 
@@ -316,17 +346,17 @@ final class Contender extends Recipe {
             client.removeWatcher(watched, watcher);
         }
         finish();
-        complete(left, null);
+        left.complete(null);
     }
 
     @Override
     void onFailure(ClientException failure) {
         if (phase == Phase.WAITING) {
-            fail(acquired, failure);
+            failAcquire(failure);
             leave();
         } else if (deleting) {
             finish();
-            fail(left, failure);
+            left.completeExceptionally(failure);
         } else {
             lose(failure.getMessage());
         }
@@ -335,7 +365,15 @@ final class Contender extends Recipe {
     @Override
     void onSessionEnded(ClientException failure) {
         lose(failure.getMessage());
-        fail(acquired, failure);
-        complete(left, null);
+        failAcquire(failure);
+        left.complete(null);
+    }
+
+    private void failAcquire(ClientException failure) {
+        if (blocking) {
+            acquired.completeExceptionally(failure);
+        } else {
+            fail(acquired, failure);
+        }
     }
 }

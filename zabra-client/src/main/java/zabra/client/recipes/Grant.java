@@ -82,16 +82,17 @@ public final class Grant implements AutoCloseable {
      * Any thread may call this, also twice.
      */
     public Reply<Void> release() {
-        synchronized (lock) {
-            released = true;
-        }
-        return contender.release();
+        close();
+        return contender.whenLeft();
     }
 
     /** Releases the lock without waiting. The client repeats the delete until it succeeds. */
     @Override
     public void close() {
-        release();
+        synchronized (lock) {
+            released = true;
+        }
+        contender.withdraw();
     }
 
     /** Moves the end, unless it has passed. Returns whether the lock is held. */

@@ -48,7 +48,7 @@ public final class Lock {
      * @throws ClientException if the session ends, or a server refuses a request
      */
     public Grant acquire() throws InterruptedException {
-        return await(acquireAsync());
+        return await(Contender.NEVER);
     }
 
     /**
@@ -57,7 +57,7 @@ public final class Lock {
      */
     public Optional<Grant> tryAcquire(Duration timeout) throws InterruptedException {
         try {
-            return Optional.of(await(acquireAsync(timeout)));
+            return Optional.of(await(millis(timeout)));
         } catch (ClientException e) {
             if (e.code() == ErrorCode.OPERATIONTIMEOUT) {
                 return Optional.empty();
@@ -68,18 +68,22 @@ public final class Lock {
 
     /** Requests the lock. Cancelling the result withdraws the request. */
     public Reply<Grant> acquireAsync() {
-        return Contender.acquire(location, kind, data, Contender.NEVER);
+        return Contender.acquire(location, kind, data, Contender.NEVER, false);
     }
 
     /**
      * Like {@link #tryAcquire}. After the timeout the result fails with {@code OPERATIONTIMEOUT}.
      */
     public Reply<Grant> acquireAsync(Duration timeout) {
-        return Contender.acquire(
-                location, kind, data, Math.max(0, TimeUnit.MILLISECONDS.convert(timeout)));
+        return Contender.acquire(location, kind, data, millis(timeout), false);
     }
 
-    private static Grant await(Reply<Grant> reply) throws InterruptedException {
+    private static long millis(Duration timeout) {
+        return Math.max(0, TimeUnit.MILLISECONDS.convert(timeout));
+    }
+
+    private Grant await(long waitMillis) throws InterruptedException {
+        Reply<Grant> reply = Contender.acquire(location, kind, data, waitMillis, true);
         try {
             return reply.await();
         } catch (InterruptedException | IllegalStateException e) {
