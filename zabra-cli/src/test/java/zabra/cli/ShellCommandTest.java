@@ -79,6 +79,25 @@ class ShellCommandTest {
     }
 
     @Test
+    void theSessionStaysAfterRefusedCredentials() {
+        InputStream before = System.in;
+        System.setIn(
+                new ByteArrayInputStream(
+                        "create -e /mine\naddauth nope x\ngetEphemerals\n"
+                                .getBytes(StandardCharsets.UTF_8)));
+        try {
+            assertThat(json().out()).containsSubsequence("AUTHFAILED", "/mine");
+        } finally {
+            System.setIn(before);
+        }
+    }
+
+    @Test
+    void theRootHasNoQuotaToDelete() {
+        assertThat(json("delquota", "/").out()).doesNotContain("BADARGUMENTS");
+    }
+
+    @Test
     void dataComesFromStandardInput() {
         InputStream before = System.in;
         System.setIn(new ByteArrayInputStream("piped".getBytes(StandardCharsets.UTF_8)));

@@ -19,6 +19,7 @@ import zabra.client.WatchEvent;
 import zabra.client.WatchKind;
 import zabra.client.Watcher;
 import zabra.client.ZabraClient;
+import zabra.protocol.ErrorCode;
 import zabra.tools.connect.Connector;
 import zabra.tools.connect.Credential;
 
@@ -64,10 +65,10 @@ final class Connection {
         close();
         servers = to;
         credentials.clear();
-        begin(parsed);
+        client = builder(parsed).connect();
     }
 
-    private void begin(ConnectString to) {
+    private ClientBuilder builder(ConnectString to) {
         CompletableFuture<Void> first = new CompletableFuture<>();
         connected = first;
         ClientBuilder builder =
@@ -84,7 +85,7 @@ final class Connection {
             builder.events(Runnable::run);
         }
 
-        client = builder.connect();
+        return builder;
     }
 
     private void onState(SessionState state, String reason, CompletableFuture<Void> first) {
@@ -188,8 +189,7 @@ final class Connection {
     /** The session; a new one where the last one has expired. */
     ZabraClient client() {
         if (client.state() == SessionState.EXPIRED) {
-            begin(ConnectString.parse(servers));
-            credentials.forEach(each -> each.addTo(client));
+            reconnect(builder(ConnectString.parse(servers)));
         }
         return client;
     }
@@ -197,8 +197,23 @@ final class Connection {
     /** Proves who we are, also after an expiry. */
     void prove(String scheme, String secret) throws InterruptedException {
         Credential credential = new Credential(scheme, secret);
-        credential.addTo(client()).await();
+        try {
+            credential.addTo(client()).await();
+        } catch (ClientException e) {
+            if (e.code() == ErrorCode.AUTHFAILED) {
+                // A typing error must not cost the session. The user sees the refusal.
+                reconnect(
+                        builder(ConnectString.parse(servers))
+                                .resume(client.sessionId(), client.sessionPassword()));
+            }
+            throw e;
+        }
         credentials.add(credential);
+    }
+
+    private void reconnect(ClientBuilder builder) {
+        client = builder.connect();
+        credentials.forEach(each -> each.addTo(client));
     }
 
     /**

@@ -197,7 +197,8 @@ final class QuotaCommands {
             }
             return entries;
         } catch (ClientException e) {
-            if (e.code() == ErrorCode.NONODE) {
+            // The quota of the root would have an invalid path.
+            if (e.code() == ErrorCode.NONODE || e.code() == ErrorCode.BADARGUMENTS) {
                 return null;
             }
             throw e;
