@@ -57,6 +57,11 @@ public final class EpochFiles {
             throw contradiction(
                     ACCEPTED, accepted, "the last transaction is " + Zxid.toString(lastZxid));
         }
+        if (lastZxid < 0 && current > 0) {
+            // A damaged member has had no recovery. Its last process may have ended between a
+            // rename and the sync.
+            disk.syncDirectory();
+        }
         removeLeftover(ACCEPTED);
         removeLeftover(CURRENT);
         if (foundAccepted.isEmpty()) {

@@ -39,6 +39,20 @@ class EpochFilesTest {
         assertThat(load(zxid(3))).isEqualTo(new EpochFiles.Epochs(3, 3));
     }
 
+    /** A damaged member skips the recovery, which otherwise syncs the directory. */
+    @Test
+    void anEpochThatIsLoadedWithoutAHistorySurvivesAPowerFailure() throws IOException {
+        write("currentEpoch", "1");
+        for (int seed = 0; seed < 20; seed++) {
+            write("acceptedEpoch", "1");
+            write("acceptedEpoch.tmp", "4");
+            disk.rename("acceptedEpoch.tmp", "acceptedEpoch");
+            assertThat(load(-1).accepted()).isEqualTo(4);
+            disk.crash(new SplittableRandom(seed));
+            assertThat(load(-1).accepted()).isEqualTo(4);
+        }
+    }
+
     @Test
     void theReferencesFilesAreRead() throws IOException {
         write("acceptedEpoch", "12");
