@@ -36,7 +36,7 @@ import zabra.testkit.TestServer;
  * The two sides take turns.
  */
 final class ClientsMeasure {
-    private static final int ROUNDS = 5;
+    private static final int ROUNDS = 7;
     private static final int WARM_UP_ROUNDS = 3;
     private static final int SECONDS = 1;
     private static final int IN_FLIGHT = 1_000;
@@ -141,8 +141,8 @@ final class ClientsMeasure {
             }
             compare(
                     "lock handovers a second",
-                    4 * WARM_UP_ROUNDS,
-                    ROUNDS,
+                    5 * WARM_UP_ROUNDS,
+                    3 * ROUNDS,
                     () -> contend(ours),
                     () -> contend(theirs));
             closers.forEach(Runnable::run);
@@ -169,39 +169,43 @@ final class ClientsMeasure {
 
     @Test
     void silentServer() throws Exception {
+        compare(
+                "ms until a write succeeds after the client's server, the leader, falls silent",
+                0,
+                3,
+                ClientsMeasure::ourPause,
+                ClientsMeasure::theirPause);
+    }
+
+    /**
+     * Uses new servers, because a leader that returns raises the failover timeout of the others.
+     */
+    private static double ourPause() throws Exception {
         try (TestEnsemble zabra = TestEnsemble.start(3)) {
-            compare(
-                    "ms until a write succeeds after the client's server, the leader, falls silent",
-                    0,
-                    3,
-                    () -> {
-                        while (true) {
-                            try (ZabraClient client =
-                                    ZabraClient.to(zabra.connectString()).connect()) {
-                                client.sync("/").await();
-                                if (zabra.serverOf(client.sessionId()).equals(zabra.leader())) {
-                                    return pause(
-                                            zabra.leader(),
-                                            () -> client.set("/", DATA, -1).await());
-                                }
-                            }
-                        }
-                    },
-                    () -> {
-                        while (true) {
-                            ZooKeeper client =
-                                    new ZooKeeper(zabra.connectString(), 30_000, _ -> {});
-                            try {
-                                client.exists("/", false);
-                                if (zabra.serverOf(client.getSessionId()).equals(zabra.leader())) {
-                                    return pause(
-                                            zabra.leader(), () -> client.setData("/", DATA, -1));
-                                }
-                            } finally {
-                                client.close();
-                            }
-                        }
-                    });
+            while (true) {
+                try (ZabraClient client = ZabraClient.to(zabra.connectString()).connect()) {
+                    client.sync("/").await();
+                    if (zabra.serverOf(client.sessionId()).equals(zabra.leader())) {
+                        return pause(zabra.leader(), () -> client.set("/", DATA, -1).await());
+                    }
+                }
+            }
+        }
+    }
+
+    private static double theirPause() throws Exception {
+        try (TestEnsemble zabra = TestEnsemble.start(3)) {
+            while (true) {
+                ZooKeeper client = new ZooKeeper(zabra.connectString(), 30_000, _ -> {});
+                try {
+                    client.exists("/", false);
+                    if (zabra.serverOf(client.getSessionId()).equals(zabra.leader())) {
+                        return pause(zabra.leader(), () -> client.setData("/", DATA, -1));
+                    }
+                } finally {
+                    client.close();
+                }
+            }
         }
     }
 
@@ -211,9 +215,7 @@ final class ClientsMeasure {
         assertThatThrownBy(write::run)
                 .isInstanceOfAny(ClientException.class, KeeperException.class);
         write.run();
-        double millis = 1_000 * seconds(start);
-        server.resume();
-        return millis;
+        return 1_000 * seconds(start);
     }
 
     @Test
