@@ -11,6 +11,7 @@ import zabra.peer.ensemble.Ensemble;
 import zabra.peer.ensemble.EnsembleInbox;
 import zabra.peer.ensemble.MemberView;
 import zabra.peer.exchange.ClientLease;
+import zabra.peer.exchange.Extensions;
 import zabra.peer.exchange.SharedState;
 import zabra.peer.exchange.TreeLock;
 import zabra.peer.limits.MemoryBudget;
@@ -71,7 +72,8 @@ public final class Peer {
                         pieces,
                         lease,
                         Accounting.of(options.memory().budgetBytes(), clock.monotonicMillis()),
-                        new TenantLimits());
+                        new TenantLimits(),
+                        new Extensions(options.extensions(), ensemble == null));
         replica =
                 new Replica(
                         shared,
@@ -121,6 +123,10 @@ public final class Peer {
 
     public TenantLimits limits() {
         return shared.limits();
+    }
+
+    public Extensions extensions() {
+        return shared.extensions();
     }
 
     public DataTree tree() {

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import zabra.peer.exchange.Extensions;
 import zabra.peer.limits.RequestLimits;
 import zabra.peer.port.SaslExchange;
 import zabra.protocol.ConnectResponse;
@@ -173,6 +174,7 @@ class LoginTest {
                 new RequestLimits(0xfffff, 1_000, 100_000, -1, Set.of(scheme)),
                 defaults.admission(),
                 defaults.throttle(),
-                defaults.memory());
+                defaults.memory(),
+                Extensions.Options.NONE);
     }
 }

@@ -16,6 +16,7 @@ import zabra.peer.ensemble.Ensemble;
 import zabra.peer.ensemble.EnsemblePort;
 import zabra.peer.ensemble.MemberOptions;
 import zabra.peer.ensemble.PeerLink;
+import zabra.peer.exchange.Extensions;
 import zabra.protocol.ConnectResponse;
 import zabra.protocol.JuteWriter;
 import zabra.protocol.quorum.Notification;
@@ -62,7 +63,11 @@ final class Members {
     }
 
     One start(long sid) {
-        One one = new One(sid);
+        return start(sid, Extensions.Options.NONE);
+    }
+
+    One start(long sid, Extensions.Options extensions) {
+        One one = new One(sid, extensions);
         all.put(sid, one);
         one.harness.run();
         all.values()
@@ -173,7 +178,7 @@ final class Members {
         private final ArrayDeque<Runnable> unsent = new ArrayDeque<>();
         private boolean slow;
 
-        private One(long sid) {
+        private One(long sid, Extensions.Options extensions) {
             this.sid = sid;
             boolean alwaysSnapshot = true;
             ZabOptions options =
@@ -185,7 +190,9 @@ final class Members {
                             new ZabOptions.Sync(500, 8L << 20, 32L << 20, alwaysSnapshot),
                             ZabOptions.COUNTER_MAX);
             Ensemble ensemble = new Ensemble(options, new ZabState(0, 0, 0, 0), this, clients);
-            harness = new PeerHarness(PeerOptions.defaults(TICK), (int) sid, ensemble);
+            harness =
+                    new PeerHarness(
+                            PeerOptions.defaults(TICK).with(extensions), (int) sid, ensemble);
         }
 
         /** What it sends on its links from now on is on its way until {@link #arrives}. */

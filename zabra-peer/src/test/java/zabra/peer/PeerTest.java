@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import zabra.peer.exchange.Extensions;
 import zabra.peer.limits.RequestLimits;
 import zabra.protocol.ConnectResponse;
 import zabra.protocol.ErrorCode;
@@ -286,7 +287,8 @@ final class PeerTest {
                 new RequestLimits(0xfffff, perConnection, 100_000, -1, Set.of()),
                 d.admission(),
                 d.throttle(),
-                d.memory());
+                d.memory(),
+                Extensions.Options.NONE);
     }
 
     @Test

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import zabra.network.client.EventLoops;
 import zabra.peer.PeerOptions;
+import zabra.peer.exchange.Extensions;
 import zabra.peer.limits.AdmissionLimits;
 import zabra.peer.limits.MemoryLimits;
 import zabra.peer.limits.RequestLimits;
@@ -70,7 +71,9 @@ public final class PeerLimits {
                         sessions.timeoutMillisMax(),
                         requests.largeBytesMax()),
                 config.connections().throttle(),
-                memory);
+                memory,
+                new Extensions.Options(
+                        requests.extensions().keeper(), requests.extensions().linearizablePaths()));
     }
 
     private static int outstandingMax(RequestConfig requests) {

@@ -128,19 +128,32 @@ class PlantedEnsembleBugsTest {
     }
 
     @Test
+    void aStaleLinearizableReadIsFound() {
+        ScriptedEnsemble ensemble = syncingWithNobody();
+        ScriptedClient reader = ensemble.connect(ensemble.follower(0));
+        ensemble.delay(ensemble.follower(0), Proposal.class);
+        ensemble.complete(ensemble.connect(ensemble.leader()).create("/tree"));
+        assertThatThrownBy(() -> ensemble.complete(reader.get("/tree", false)))
+                .hasMessageContaining("reads are linearizable");
+    }
+
+    private static ScriptedEnsemble syncingWithNobody() {
+        return new ScriptedEnsemble(1) {
+            @Override
+            void sending(Tampered link, QuorumMessage message) {
+                if (message instanceof QuorumMessage.Request request
+                        && request.opCode() == OpCode.SYNC.code()) {
+                    link.hear(List.of(new QuorumMessage.Sync()));
+                } else {
+                    super.sending(link, message);
+                }
+            }
+        }.serving();
+    }
+
+    @Test
     void aSyncThatAsksNobodyIsFound() {
-        ScriptedEnsemble ensemble =
-                new ScriptedEnsemble(1) {
-                    @Override
-                    void sending(Tampered link, QuorumMessage message) {
-                        if (message instanceof QuorumMessage.Request request
-                                && request.opCode() == OpCode.SYNC.code()) {
-                            link.hear(List.of(new QuorumMessage.Sync()));
-                        } else {
-                            super.sending(link, message);
-                        }
-                    }
-                }.serving();
+        ScriptedEnsemble ensemble = syncingWithNobody();
         ScriptedClient reader = ensemble.connect(ensemble.follower(0));
         ensemble.delay(ensemble.follower(0), Proposal.class);
         ensemble.complete(ensemble.connect(ensemble.leader()).create("/a"));

@@ -164,12 +164,20 @@ public final class DataTree {
      * names}; any order, the same for the same history of the tree.
      */
     public void children(ZnodeView view, NameVisitor names) {
+        children(view, null, names);
+    }
+
+    /** As the other, and {@code child} shows each child during its call, unless it is null. */
+    public void children(ZnodeView view, ZnodeView child, NameVisitor names) {
         ChildCursor cursor = view.openChildren();
         if (cursor == null) {
             return;
         }
         Chunks chunks = view.chunks();
         for (int node = cursor.next(); node != Chunks.NONE; node = cursor.next()) {
+            if (child != null) {
+                child.show(state.store.znodes, node, state.store.acls, options);
+            }
             byte[] packed = chunks.array(node);
             int at = chunks.offset(node);
             int from = ZnodePacking.nameFrom(packed, at);

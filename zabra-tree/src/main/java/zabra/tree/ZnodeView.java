@@ -2,6 +2,7 @@ package zabra.tree;
 
 import java.util.List;
 import zabra.protocol.Acl;
+import zabra.protocol.EphemeralOwner;
 import zabra.protocol.JuteWriter;
 import zabra.protocol.Stat;
 import zabra.protocol.snapshot.ZnodeRecord;
@@ -160,5 +161,9 @@ public final class ZnodeView {
     /** Appends what {@link #stat} is, without making one. */
     public void writeStat(JuteWriter out) {
         Znodes.writeStat(record, childCount(), options, out);
+    }
+
+    public boolean isEphemeral() {
+        return EphemeralOwner.session(record.ephemeralOwner, options.extendedTypes()) != 0;
     }
 }

@@ -34,9 +34,15 @@ public enum OpCode {
     WHO_AM_I(107),
     CREATE_SESSION(-10),
     CLOSE_SESSION(-11),
-    ERROR(-1);
+    ERROR(-1),
 
-    private static final OpCode[] BY_CODE = new OpCode[128];
+    // The requests of ClickHouse Keeper. No transaction has these codes.
+    FILTERED_LIST(500),
+    CHECK_NOT_EXISTS(501),
+    CREATE_IF_NOT_EXISTS(502),
+    REMOVE_RECURSIVE(503);
+
+    private static final OpCode[] BY_CODE = new OpCode[512];
 
     static {
         for (OpCode op : values()) {
@@ -68,5 +74,10 @@ public enum OpCode {
             case -11 -> CLOSE_SESSION;
             default -> null;
         };
+    }
+
+    /** Whether ClickHouse Keeper has this request, and ZooKeeper does not. */
+    public boolean isOfKeeper() {
+        return code >= FILTERED_LIST.code;
     }
 }

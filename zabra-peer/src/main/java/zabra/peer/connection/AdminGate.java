@@ -12,9 +12,9 @@ import zabra.protocol.Stat;
  * Handles a connection's requests for the paths that only administrators may use. Lane thread only.
  */
 final class AdminGate {
-    private static final byte[] SYSTEM = "/zookeeper".getBytes(StandardCharsets.UTF_8);
-    private static final byte[] REPORTS = AdminRequests.PATH.getBytes(StandardCharsets.UTF_8);
-    private static final byte[] LIMITS = LimitText.PATH.getBytes(StandardCharsets.UTF_8);
+    private static final byte[] SYSTEM = RequestClass.subtree("/zookeeper");
+    private static final byte[] REPORTS = RequestClass.subtree(AdminRequests.PATH);
+    private static final byte[] LIMITS = RequestClass.subtree(LimitText.PATH);
 
     private final ClientConnection connection;
     private final Lane scheduler;
@@ -41,7 +41,13 @@ final class AdminGate {
     /** Everybody may see that limits exist, so that tools can walk the tree. */
     static boolean needsAdministrator(RequestClass request) {
         return switch (request.op()) {
-            case EXISTS, GET_CHILDREN, GET_CHILDREN2, GET_ACL, GET_ALL_CHILDREN_NUMBER, SYNC ->
+            case EXISTS,
+                    GET_CHILDREN,
+                    GET_CHILDREN2,
+                    FILTERED_LIST,
+                    GET_ACL,
+                    GET_ALL_CHILDREN_NUMBER,
+                    SYNC ->
                     false;
             default -> isReport(request) || request.partsIn(LIMITS) > 0;
         };

@@ -3,6 +3,7 @@ package zabra.peer.connection;
 import java.util.List;
 import java.util.function.Predicate;
 import zabra.peer.exchange.ClientHandle;
+import zabra.peer.exchange.Route;
 import zabra.peer.exchange.SharedState;
 import zabra.peer.limits.MemoryKind;
 import zabra.peer.load.Accounting;
@@ -21,7 +22,8 @@ import zabra.protocol.Id;
 import zabra.protocol.OpCode;
 
 /**
- * Applies the limits of tenants to the requests of one connection, and accounts for them.
+ * Decides when each request of a connection may run, and accounts for it. It applies the limits of
+ * tenants, and makes linearizable reads wait for their round.
  *
  * <p>A request that must wait stays in the input, so the order is kept. A request is only refused
  * when none is in flight before it. Lane thread only.
@@ -51,6 +53,7 @@ final class Admission {
     private final LaneState lane;
     private final SharedState shared;
     private final AdminGate admin;
+    private final ReadRounds.Ticket round;
 
     // What the limits were selected for. Identities are only ever added.
     private long version;
@@ -62,7 +65,8 @@ final class Admission {
     private boolean waited;
     private boolean exempt;
 
-    Admission(ClientConnection connection, ClientHandle handle, Lane scheduler) {
+    Admission(ClientConnection connection, ClientHandle handle, Lane scheduler, FrameInput input) {
+        this.round = scheduler.rounds.new Ticket(connection, input);
         this.connection = connection;
         this.handle = handle;
         this.limits = handle.limits();
@@ -103,14 +107,24 @@ final class Admission {
     }
 
     /** Classifies the request at which the lane's reader stands, and decides on it. */
-    Verdict check(int xid, OpCode op) {
+    Verdict check(int xid, OpCode op, Route route) {
         RequestClass request = lane.request;
         request.read(op);
         refresh();
         int systemParts = AdminGate.systemParts(request);
-        return systemParts == 0 && limits.isEmpty()
-                ? Verdict.PASS
-                : decide(xid, request, systemParts);
+        Verdict verdict =
+                systemParts == 0 && limits.isEmpty()
+                        ? Verdict.PASS
+                        : decide(xid, request, systemParts);
+        if (verdict != Verdict.PASS
+                || route != Route.READ
+                || !shared.extensions().isLinearizable(request)) {
+            return verdict;
+        }
+        ErrorCode result = round.await();
+        return result == null
+                ? Verdict.WAIT
+                : result == ErrorCode.OK ? Verdict.PASS : refuse(xid, result);
     }
 
     private Verdict decide(int xid, RequestClass request, int systemParts) {
@@ -219,6 +233,7 @@ final class Admission {
 
     /** The request that was checked last is answered or passed on. */
     void account(long replyBytes) {
+        handle.setUsed();
         RequestClass request = lane.request;
         int bytes = (int) Math.min(request.bytes() + replyBytes, Integer.MAX_VALUE);
         if (!limits.isEmpty() && !exempt) {

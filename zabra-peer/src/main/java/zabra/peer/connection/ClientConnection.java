@@ -111,7 +111,7 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
                         context.limits,
                         () -> scheduler.mailbox().execute(this::resumeSoon));
         this.stats = new ConnectionStats(context.clock.wallMillis(), transport.isSecure());
-        this.admission = new Admission(this, handle, scheduler);
+        this.admission = new Admission(this, handle, scheduler, input);
         this.turn = new Turn(lane);
     }
 
@@ -311,10 +311,10 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
             return false;
         }
         int xid = in.readInt();
-        OpCode op = OpCode.of(in.readInt());
+        OpCode op = context.shared.extensions().operation(in.readInt());
         Route route = Route.of(op);
         if (route.isLimited() && login.isEnough()) {
-            Admission.Verdict verdict = admission.check(xid, op);
+            Admission.Verdict verdict = admission.check(xid, op, route);
             if (verdict == Admission.Verdict.ANSWERED) {
                 countReceived(op, xid);
                 countSent(0);
@@ -489,7 +489,7 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
         RequestRecord body = RequestRecord.copyOf(in.array(), in.position(), length);
         // The replica decides again whether a reply is too large.
         int reserved = replyBytes >= ReplySizes.TOO_LARGE ? 0 : (int) replyBytes;
-        context.replica.enqueue(
+        ClientRequest request =
                 new ClientRequest(
                         handle,
                         sessionId(),
@@ -498,7 +498,13 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
                         body,
                         identities(),
                         lane.nowMicros(),
-                        reserved));
+                        reserved);
+        request.setKeeperWrite(
+                lane.request.isOfKeeper()
+                        && op == lane.request.op()
+                        && Route.of(op) == Route.ORDERED
+                        && context.shared.extensions().hasKeeper());
+        context.replica.enqueue(request);
         flow.submitted(length, ClientRequest.cost(length, login.heapBytes()), reserved);
     }
 
@@ -669,7 +675,7 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
         transport.abort();
     }
 
-    private void abort() {
+    void abort() {
         if (state != State.CLOSED) {
             release();
             transport.abort();

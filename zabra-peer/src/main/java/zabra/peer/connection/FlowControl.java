@@ -86,6 +86,12 @@ public final class FlowControl {
         pause();
     }
 
+    /** The same, but reads on while little input waits. That saves two system calls. */
+    void suspendBriefly() {
+        suspended = true;
+        paused = true;
+    }
+
     void endSuspension() {
         suspended = false;
     }
@@ -204,7 +210,7 @@ public final class FlowControl {
     }
 
     void pauseIfOverLimit() {
-        if (!paused && isOverLimit()) {
+        if (paused ? !input.hasRoom() : isOverLimit()) {
             pause();
         }
     }

@@ -1,5 +1,6 @@
 package zabra.peer.connection;
 
+import zabra.peer.limits.MemoryLimits;
 import zabra.protocol.JuteReader;
 
 /**
@@ -45,6 +46,8 @@ final class FrameInput {
 
     private int charged;
     private boolean laterFrames;
+    private long receivedBytes;
+    private long consumedBytes;
 
     FrameInput(Owner owner, LaneState lane, int frameBytesMax) {
         this.owner = owner;
@@ -62,6 +65,21 @@ final class FrameInput {
         return laterFrames;
     }
 
+    /** All bytes that the client has sent. */
+    long receivedBytes() {
+        return receivedBytes;
+    }
+
+    /** Where the frame that is being passed on ends among those. */
+    long frameEnd() {
+        return consumedBytes + expected;
+    }
+
+    /** Whether it keeps so little that a paused connection may read on. */
+    boolean hasRoom() {
+        return kept.length() <= MemoryLimits.SMALL_BYTES && !lane.memory.input.isReached();
+    }
+
     /** Whether frames are being passed on at this moment. */
     boolean isBusy() {
         return busy;
@@ -73,6 +91,7 @@ final class FrameInput {
      * @return whether there was a complete frame
      */
     boolean take(byte[] bytes, int offset, int length) {
+        receivedBytes += length;
         if (!kept.isEmpty() || !owner.wantsFrame()) {
             kept.append(bytes, offset, length, expected);
             charge();
@@ -143,6 +162,7 @@ final class FrameInput {
                 expected = 0;
                 lane.stats.countReceived(length);
                 position += 4 + length;
+                consumedBytes += 4 + length;
             }
         } finally {
             busy = false;

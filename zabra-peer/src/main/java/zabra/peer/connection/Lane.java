@@ -22,6 +22,7 @@ public final class Lane {
     final LaneState state;
 
     final SlowClients slow;
+    final ReadRounds rounds;
     private final List<ClientConnection> dirty = new ArrayList<>();
     private final ArrayDeque<ClientConnection> resumable = new ArrayDeque<>();
     private final ArrayDeque<ClientConnection> deferred = new ArrayDeque<>();
@@ -41,6 +42,7 @@ public final class Lane {
         this.mailbox =
                 new Mailbox(wakeUp, memory.events, memory.budget.of(MemoryKind.EVENTS), slow);
         this.state = new LaneState(context, memory, mailbox);
+        this.rounds = new ReadRounds(this);
         this.timer = timer == null ? (task, _) -> mailbox.execute(task) : timer;
         context.shared.limits().onChange(() -> mailbox.execute(this::refreshLimits));
     }
@@ -134,6 +136,8 @@ public final class Lane {
      * the sockets, and lets the replica process new requests.
      */
     public void flush() {
+        // The next round runs while the reads of the last one are answered.
+        rounds.start();
         ClientConnection connection;
         while ((connection = resumable.poll()) != null) {
             connection.resume();
@@ -144,6 +148,7 @@ public final class Lane {
         }
         flushDirty();
         state.pass++;
+        rounds.start();
         state.memory.publish();
         if (deferred.isEmpty()) {
             state.passBytes = 0;

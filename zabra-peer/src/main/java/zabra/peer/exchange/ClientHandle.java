@@ -51,6 +51,8 @@ public final class ClientHandle implements Watcher {
     /** The last section of this connection in the lane's batch, if it has events. */
     EventBlock.Selection openEvents;
 
+    private boolean used;
+    private boolean keeperForm;
     private boolean gone;
     private boolean aborted;
     private boolean usedElsewhere;
@@ -74,6 +76,20 @@ public final class ClientHandle implements Watcher {
 
     public ClientInfo info() {
         return connection.info();
+    }
+
+    /** The lane has answered or passed on a request. */
+    public void setUsed() {
+        used = true;
+    }
+
+    /** Chooses Keeper's form of multiRead, if this is the first request. */
+    public void askForKeeperForm() {
+        keeperForm |= !used;
+    }
+
+    public boolean hasKeeperForm() {
+        return keeperForm;
     }
 
     public ClientLimits limits() {

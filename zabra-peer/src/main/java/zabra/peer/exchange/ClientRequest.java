@@ -53,6 +53,7 @@ public final class ClientRequest implements ReplicaMessage, WriteRequest {
     private long zxid = UNKNOWN;
 
     private boolean reached;
+    private boolean keeperWrite;
     private int queuedMillis;
 
     /**
@@ -148,6 +149,15 @@ public final class ClientRequest implements ReplicaMessage, WriteRequest {
     /** The replica begins to process it. */
     public void setProcessed(long nowMicros) {
         queuedMillis = (int) ((nowMicros - receivedMicros) / 1000);
+    }
+
+    public void setKeeperWrite(boolean is) {
+        keeperWrite = is;
+    }
+
+    /** Whether it has writes of ClickHouse Keeper. Its reply then needs its body. */
+    public boolean isKeeperWrite() {
+        return keeperWrite;
     }
 
     public int queuedMillis() {

@@ -33,7 +33,10 @@ public enum Route {
                     MULTI,
                     RECONFIG,
                     SYNC,
-                    CLOSE_SESSION ->
+                    CLOSE_SESSION,
+                    CHECK_NOT_EXISTS,
+                    CREATE_IF_NOT_EXISTS,
+                    REMOVE_RECURSIVE ->
                     ORDERED;
             case EXISTS,
                     GET_DATA,
@@ -48,7 +51,8 @@ public enum Route {
                     SET_WATCHES2,
                     GET_EPHEMERALS,
                     GET_ALL_CHILDREN_NUMBER,
-                    WHO_AM_I ->
+                    WHO_AM_I,
+                    FILTERED_LIST ->
                     READ;
             case NOTIFICATION, CHECK, DELETE_CONTAINER, CREATE_SESSION, ERROR -> UNKNOWN;
             case null -> UNKNOWN;

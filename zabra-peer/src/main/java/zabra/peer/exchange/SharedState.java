@@ -21,4 +21,5 @@ public record SharedState(
         SharedPieces pieces,
         ClientLease lease,
         Accounting accounting,
-        TenantLimits limits) {}
+        TenantLimits limits,
+        Extensions extensions) {}

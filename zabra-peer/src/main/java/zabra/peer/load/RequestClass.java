@@ -7,6 +7,7 @@ import zabra.protocol.JuteReader;
 import zabra.protocol.MarshallingException;
 import zabra.protocol.MultiHeader;
 import zabra.protocol.OpCode;
+import zabra.protocol.Paths;
 import zabra.protocol.RequestHeader;
 import zabra.tree.prepare.CreateMode;
 
@@ -26,6 +27,7 @@ public final class RequestClass {
     private OpCode op;
     private int bytes;
     private int parts;
+    private boolean keeper;
 
     public RequestClass(JuteReader frame) {
         this.frame = frame;
@@ -34,6 +36,7 @@ public final class RequestClass {
     /** Classifies the request at whose record the reader stands, and leaves the reader there. */
     public void read(OpCode operation) {
         op = operation;
+        keeper = op.isOfKeeper();
         bytes = Integer.BYTES + RequestHeader.LENGTH + frame.remaining();
         parts = 0;
         if (op == OpCode.MULTI || op == OpCode.MULTI_READ) {
@@ -64,7 +67,11 @@ public final class RequestClass {
                     ADD_WATCH,
                     CHECK_WATCHES,
                     REMOVE_WATCHES,
-                    GET_ALL_CHILDREN_NUMBER ->
+                    GET_ALL_CHILDREN_NUMBER,
+                    FILTERED_LIST,
+                    CHECK_NOT_EXISTS,
+                    CREATE_IF_NOT_EXISTS,
+                    REMOVE_RECURSIVE ->
                     true;
             default -> false;
         };
@@ -91,16 +98,18 @@ public final class RequestClass {
         add(frame.position(), length, part);
         frame.skip(Math.max(0, length));
         switch (part) {
-            case CREATE, CREATE2, CREATE_CONTAINER -> readFlags(frame);
+            case CREATE, CREATE2, CREATE_CONTAINER, CREATE_IF_NOT_EXISTS -> readFlags(frame);
             case CREATE_TTL -> {
                 readFlags(frame);
                 frame.skip(Long.BYTES);
             }
             case SET_DATA -> frame.skip(Math.max(0, frame.readLength()) + Integer.BYTES);
-            case DELETE, CHECK -> frame.skip(Integer.BYTES);
-            case GET_DATA, GET_CHILDREN -> frame.skip(1);
+            case DELETE, CHECK, CHECK_NOT_EXISTS, REMOVE_RECURSIVE -> frame.skip(Integer.BYTES);
+            case GET_DATA, GET_CHILDREN, GET_CHILDREN2, EXISTS -> frame.skip(1);
+            case FILTERED_LIST -> frame.skip(2);
             case null, default -> throw new MarshallingException("multi with " + part);
         }
+        keeper |= part.isOfKeeper();
     }
 
     /** The reader stands behind the path of a create. */
@@ -118,7 +127,10 @@ public final class RequestClass {
         fields[at] = offset;
         fields[at + 1] = Math.max(0, length);
         fields[at + 2] =
-                part == OpCode.CREATE || part == OpCode.CREATE2 || part == OpCode.CREATE_TTL
+                part == OpCode.CREATE
+                                || part == OpCode.CREATE2
+                                || part == OpCode.CREATE_TTL
+                                || part == OpCode.CREATE_IF_NOT_EXISTS
                         ? 1
                         : 0;
     }
@@ -158,7 +170,17 @@ public final class RequestClass {
                 StandardCharsets.UTF_8);
     }
 
-    /** The number of parts in a subtree, whose path is given in UTF-8. The root's is empty. */
+    /** Whether it is, or contains, a request of ClickHouse Keeper. */
+    public boolean isOfKeeper() {
+        return keeper;
+    }
+
+    /** A subtree in the form that the methods here take. */
+    public static byte[] subtree(String path) {
+        return (path.equals(Paths.ROOT) ? "" : path).getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** The number of parts in a {@link #subtree}. */
     public int partsIn(byte[] subtree) {
         int count = 0;
         for (int part = 0; part < parts; part++) {

@@ -9,6 +9,7 @@ import zabra.tree.ZnodeView;
 /** The private buffers of a thread that answers reads. */
 public final class ReadBuffers {
     public final ZnodeView view = new ZnodeView();
+    final ZnodeView child = new ZnodeView();
 
     /** Null if lists are requested too rarely to keep them. */
     final ChildListCache names;

@@ -47,6 +47,7 @@ public final class ReadExecutor {
     private final MemoryBudget budget;
     private final ReplySizes sizes;
     private final WatchLimit watchLimit;
+    private final KeeperReads keeper;
     private final PeerEvents events;
 
     public ReadExecutor(SharedState shared, PeerEvents events) {
@@ -55,6 +56,7 @@ public final class ReadExecutor {
         this.acls = shared.acls();
         this.budget = shared.budget();
         this.events = events;
+        this.keeper = new KeeperReads(tree, acls, shared.extensions());
         this.sizes = new ReplySizes(tree, acls, budget.limits());
         this.watchLimit = new WatchLimit(watches, budget);
     }
@@ -211,10 +213,10 @@ public final class ReadExecutor {
         return switch (op) {
             case GET_DATA -> getData(connection, in, identities, scratch, out);
             case EXISTS -> exists(connection, in, identities, scratch.view, out);
-            case GET_CHILDREN -> getChildren(connection, in, identities, scratch, out, false);
-            case GET_CHILDREN2 -> getChildren(connection, in, identities, scratch, out, true);
+            case GET_CHILDREN, GET_CHILDREN2, FILTERED_LIST ->
+                    getChildren(connection, in, identities, scratch, out, op);
             case GET_ACL -> getAcl(in, identities, scratch.view, out);
-            case MULTI_READ -> multiRead(in, identities, scratch, out);
+            case MULTI_READ -> multiRead(connection.hasKeeperForm(), in, identities, scratch, out);
             case ADD_WATCH -> addWatch(connection, in, out);
             case CHECK_WATCHES -> matchWatches(connection, in, false);
             case REMOVE_WATCHES -> matchWatches(connection, in, true);
@@ -240,6 +242,10 @@ public final class ReadExecutor {
         int offset = in.position();
         in.skip(length);
         boolean watch = in.readBoolean();
+        if (keeper.isFlags(in.array(), offset, length) && watcher != null) {
+            keeper.writeFlags(watcher, watch, out);
+            return ErrorCode.OK;
+        }
         if (!tree.find(in.array(), offset, length, view)) {
             return ErrorCode.NONODE;
         }
@@ -286,7 +292,10 @@ public final class ReadExecutor {
             return ErrorCode.NOAUTH;
         }
         // Also if the znode does not exist: the watch waits for its creation.
-        ErrorCode error = watch ? watch(watcher, string(in, offset, length), false) : ErrorCode.OK;
+        ErrorCode error =
+                watch && watcher != null
+                        ? watch(watcher, string(in, offset, length), false)
+                        : ErrorCode.OK;
         if (error != ErrorCode.OK) {
             return error;
         }
@@ -303,16 +312,21 @@ public final class ReadExecutor {
             List<Id> identities,
             ReadBuffers scratch,
             JuteWriter out,
-            boolean withStat) {
+            OpCode op) {
         ZnodeView view = scratch.view;
         int length = ReplySizes.pathLength(in);
         int offset = in.position();
         in.skip(length);
         boolean watch = in.readBoolean();
+        int filter = op == OpCode.FILTERED_LIST ? KeeperReads.readFilter(in) : KeeperReads.ALL;
         if (!tree.find(in.array(), offset, length, view)) {
             return ErrorCode.NONODE;
         }
         if (!acls.allows(view.acl(), Acl.READ, identities)) {
+            return ErrorCode.NOAUTH;
+        }
+        int matching = filter == KeeperReads.ALL ? 0 : keeper.count(filter, identities, scratch);
+        if (matching < 0) {
             return ErrorCode.NOAUTH;
         }
         ErrorCode error =
@@ -322,7 +336,10 @@ public final class ReadExecutor {
         if (error != ErrorCode.OK) {
             return error;
         }
-        if (scratch.names != null && ReplySizes.ofChildren(view) <= ChildListCache.BYTES_MAX) {
+        if (filter != KeeperReads.ALL) {
+            keeper.writeNames(filter, scratch, out.writeInt(matching));
+        } else if (scratch.names != null
+                && ReplySizes.ofChildren(view) <= ChildListCache.BYTES_MAX) {
             scratch.names.write(tree, view, in.array(), offset, length, out);
         } else {
             out.writeInt(view.childCount());
@@ -330,7 +347,7 @@ public final class ReadExecutor {
                     view,
                     (name, from, count) -> scratch.pieces.writeBuffer(out, name, from, count));
         }
-        if (withStat) {
+        if (op != OpCode.GET_CHILDREN) {
             view.writeStat(out);
         }
         return ErrorCode.OK;
@@ -351,30 +368,41 @@ public final class ReadExecutor {
     }
 
     private ErrorCode multiRead(
-            JuteReader in, List<Id> identities, ReadBuffers scratch, JuteWriter out) {
+            boolean keeperForm,
+            JuteReader in,
+            List<Id> identities,
+            ReadBuffers scratch,
+            JuteWriter out) {
         MultiHeader header = MultiHeader.read(in);
         while (!header.done()) {
             int mark = out.position();
             out.writeInt(header.type()).writeBoolean(false).writeInt(0);
+            OpCode part = OpCode.of(header.type());
+            if (!isPartOfMultiRead(part, keeperForm)) {
+                throw new MarshallingException("multiRead of type " + header.type());
+            }
             // Without a watcher, because the watch flag of a part is ignored.
-            ErrorCode error =
-                    switch (OpCode.of(header.type())) {
-                        case GET_DATA -> getData(null, in, identities, scratch, out);
-                        case GET_CHILDREN -> getChildren(null, in, identities, scratch, out, false);
-                        case null, default ->
-                                throw new MarshallingException(
-                                        "multiRead of type " + header.type());
-                    };
+            ErrorCode error = body(null, part, in, identities, scratch, out);
             if (error != ErrorCode.OK) {
                 out.truncate(mark);
-                new MultiHeader(-1, false, error.code()).write(out);
-                out.writeInt(error.code());
+                new MultiHeader(keeperForm ? header.type() : -1, false, error.code()).write(out);
+                if (!keeperForm) {
+                    out.writeInt(error.code());
+                }
             }
             scratch.pieces.moveIfLong(out);
             header = MultiHeader.read(in);
         }
         MultiHeader.END.write(out);
         return ErrorCode.OK;
+    }
+
+    private static boolean isPartOfMultiRead(OpCode op, boolean keeperForm) {
+        return switch (op) {
+            case GET_DATA, GET_CHILDREN -> true;
+            case EXISTS, GET_CHILDREN2, FILTERED_LIST -> keeperForm;
+            case null, default -> false;
+        };
     }
 
     private ErrorCode addWatch(ClientHandle watcher, JuteReader in, JuteWriter out) {

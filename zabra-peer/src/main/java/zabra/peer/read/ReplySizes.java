@@ -71,7 +71,7 @@ public final class ReplySizes {
         ZnodeView view = scratch.view;
         try {
             return switch (op) {
-                case GET_DATA, GET_CHILDREN, GET_CHILDREN2 ->
+                case GET_DATA, GET_CHILDREN, GET_CHILDREN2, FILTERED_LIST ->
                         FIXED_BYTES + content(op, in, identities, view);
                 case MULTI_READ -> multiRead(in, identities, view);
                 case GET_ACL -> FIXED_BYTES + (find(in, view) ? HeapBytes.ofAcl(view.acl()) : 0);
@@ -95,8 +95,8 @@ public final class ReplySizes {
     /** The data, or the names of the children with their lengths. */
     private long content(OpCode op, JuteReader in, List<Id> identities, ZnodeView view) {
         boolean found = find(in, view);
-        in.readBoolean();
-        if (!found || !acls.allows(view.acl(), Acl.READ, identities)) {
+        in.skip(op == OpCode.FILTERED_LIST ? 2 : 1);
+        if (op == OpCode.EXISTS || !found || !acls.allows(view.acl(), Acl.READ, identities)) {
             return 0;
         }
         return op == OpCode.GET_DATA ? Math.max(0, view.dataLength()) : ofChildren(view);

@@ -35,6 +35,7 @@ import zabra.protocol.quorum.QuorumMessage.Proposal;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.protocol.txn.Txn;
 import zabra.tree.DataTree;
+import zabra.tree.prepare.KeeperWrites;
 import zabra.tree.prepare.Preparer;
 import zabra.tree.watch.Watches;
 
@@ -140,7 +141,7 @@ final class Applier {
 
     /** Whether the request's body is read once more when it is answered. */
     boolean needsBody(ClientRequest request) {
-        return audit.needs(request);
+        return audit.needs(request) || request.isKeeperWrite();
     }
 
     void add(ClientRequest accepted) {
@@ -407,9 +408,20 @@ final class Applier {
             complete(request, OutputBatch.Kind.ABORT);
             return;
         }
-        audit.answered(request, txn);
-        OutputBatch batch = request.connection().batch();
-        replies.write(batch.frames, request.xid(), tree.lastZxid(), txn);
+        JuteWriter out = request.connection().batch().frames;
+        if (request.isKeeperWrite() && txn instanceof Txn.Multi multi && !multi.isFailed()) {
+            List<KeeperWrites.Result> results =
+                    KeeperWrites.results(request.op(), request.body(), multi);
+            if (results == null) {
+                complete(request, OutputBatch.Kind.ABORT);
+                return;
+            }
+            audit.answeredKeeperWrite(request, results);
+            replies.writeKeeperResults(out, request, tree.lastZxid(), results);
+        } else {
+            audit.answered(request, txn);
+            replies.write(out, request.xid(), tree.lastZxid(), txn);
+        }
         complete(
                 request,
                 request.op() == OpCode.CLOSE_SESSION

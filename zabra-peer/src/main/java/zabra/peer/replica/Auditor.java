@@ -9,6 +9,7 @@ import zabra.protocol.txn.LoggedTxn;
 import zabra.protocol.txn.Txn;
 import zabra.tree.DataTree;
 import zabra.tree.prepare.AskedChange;
+import zabra.tree.prepare.KeeperWrites;
 
 /** Turns answered writes and applied transactions into entries of the audit log. */
 final class Auditor {
@@ -48,6 +49,19 @@ final class Auditor {
         }
     }
 
+    /** Each znode that has changed gets an entry. */
+    void answeredKeeperWrite(ClientRequest request, List<KeeperWrites.Result> results) {
+        List<AskedChange> asked =
+                needs(request) ? AskedChange.of(request.op(), request.body()) : List.of();
+        for (int i = 0; i < asked.size(); i++) {
+            for (Txn part : results.get(i).parts()) {
+                if (!(part instanceof Txn.Check)) {
+                    tell(request, named(asked.get(i), part), true);
+                }
+            }
+        }
+    }
+
     private static boolean isFailed(Txn txn) {
         return txn instanceof Txn.Failed || (txn instanceof Txn.Multi multi && multi.isFailed());
     }
@@ -63,6 +77,7 @@ final class Auditor {
         return switch (txn) {
             case Txn.Create create -> asked.at(create.path());
             case Txn.CreateTtl create -> asked.at(create.path());
+            case Txn.Delete delete -> asked.at(delete.path());
             default -> asked;
         };
     }

@@ -146,7 +146,8 @@ public final class Replica implements ReplicaInbox {
                         barriers,
                         memory,
                         stats,
-                        shared.lease());
+                        shared.lease(),
+                        shared.extensions());
         member = alone ? null : new ZabAdapter(this, parts, ensemble);
         consensus = alone ? new Alone(tree.lastZxid(), new Execution()) : member.zab();
         requests = new RequestProcessor(parts, options, consensus, member, clients);

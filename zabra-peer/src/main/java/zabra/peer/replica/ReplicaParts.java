@@ -1,6 +1,7 @@
 package zabra.peer.replica;
 
 import zabra.peer.exchange.ClientLease;
+import zabra.peer.exchange.Extensions;
 import zabra.peer.port.PeerPorts;
 import zabra.peer.stats.ReplicaStats;
 import zabra.tree.DataTree;
@@ -16,4 +17,5 @@ record ReplicaParts(
         PendingSyncs barriers,
         ReplicaMemory memory,
         ReplicaStats stats,
-        ClientLease lease) {}
+        ClientLease lease,
+        Extensions extensions) {}

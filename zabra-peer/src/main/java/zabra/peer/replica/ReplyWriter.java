@@ -1,5 +1,7 @@
 package zabra.peer.replica;
 
+import java.util.List;
+import zabra.peer.exchange.ClientRequest;
 import zabra.peer.exchange.OutputBatch;
 import zabra.peer.output.ReplyFrames;
 import zabra.protocol.ErrorCode;
@@ -12,6 +14,7 @@ import zabra.protocol.ReplyHeader;
 import zabra.protocol.Slice;
 import zabra.protocol.Stat;
 import zabra.protocol.txn.Txn;
+import zabra.tree.prepare.KeeperWrites;
 
 /** Encodes the replies to requests that went through the replica. One thread. */
 final class ReplyWriter {
@@ -37,6 +40,36 @@ final class ReplyWriter {
             writeParts(out, multi);
         } else {
             writeResult(out, txn);
+        }
+        out.endFrame(frame);
+    }
+
+    /** The reply to a successful request with ClickHouse Keeper's writes. */
+    void writeKeeperResults(
+            JuteWriter out, ClientRequest request, long zxid, List<KeeperWrites.Result> results) {
+        boolean multi = request.op() == OpCode.MULTI;
+        int frame = out.beginFrame();
+        ReplyHeader.write(out, request.xid(), zxid, 0);
+        for (KeeperWrites.Result result : results) {
+            Txn part = result.parts().getLast();
+            if (multi) {
+                new MultiHeader(
+                                result.keeperOp() == null
+                                        ? resultType(part)
+                                        : result.keeperOp().code(),
+                                false,
+                                0)
+                        .write(out);
+            }
+            if (result.keeperOp() == OpCode.CREATE_IF_NOT_EXISTS
+                    && part instanceof Txn.Check existing) {
+                out.writeString(existing.path());
+            } else {
+                writeResult(out, part);
+            }
+        }
+        if (multi) {
+            MultiHeader.END.write(out);
         }
         out.endFrame(frame);
     }

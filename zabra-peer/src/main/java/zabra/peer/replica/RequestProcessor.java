@@ -277,7 +277,10 @@ final class RequestProcessor {
                         > options.throttledOpWaitMillis() * 1000L) {
             stats.throttled();
             applier.add(request.refused(ErrorCode.THROTTLEDOP));
-        } else if (route == Route.UNKNOWN) {
+        } else if (route == Route.UNKNOWN
+                || (request.isKeeperWrite()
+                        && mode == ServingMode.LEARNER
+                        && !uplink.acceptsKeeperWrites())) {
             applier.add(request.refused(ErrorCode.UNIMPLEMENTED));
         } else if (request.op() == OpCode.SYNC) {
             sync(request);
@@ -336,6 +339,7 @@ final class RequestProcessor {
     }
 
     private void write(ClientRequest request) {
+        preparer.setKeeper(request.isKeeperWrite());
         Prepared made = prepare(request);
         if (made.txn() == null) {
             applier.add(request.refused(made.refusal()));
@@ -408,10 +412,18 @@ final class RequestProcessor {
 
     // ---- learners
 
-    /** A request that a learner forwarded. Each one except a sync becomes a transaction. */
-    void forwarded(PeerLink learner, SessionReporter owner, QuorumMessage.Request request) {
+    /**
+     * A request that a learner forwarded. Each one except a sync becomes a transaction.
+     *
+     * @param keeper whether it may have ClickHouse Keeper's writes
+     */
+    void forwarded(
+            PeerLink learner,
+            SessionReporter owner,
+            QuorumMessage.Request request,
+            boolean keeper) {
         if (!mustWait()) {
-            process(learner, owner, request);
+            process(learner, owner, request, keeper);
             return;
         }
         long cost =
@@ -421,7 +433,7 @@ final class RequestProcessor {
                                 ? 0
                                 : HeapBytes.ofIdentities(request.authInfo()));
         if (cost <= MemoryLimits.SMALL_BYTES || !waiting.isFull()) {
-            waiting.add(learner, cost, () -> process(learner, owner, request));
+            waiting.add(learner, cost, () -> process(learner, owner, request, keeper));
             return;
         }
         long sessionId = request.sessionId();
@@ -431,7 +443,8 @@ final class RequestProcessor {
             // These cannot fail, and need neither a body nor identities.
             QuorumMessage.Request bare =
                     new QuorumMessage.Request(sessionId, xid, op, NO_BODY, List.of());
-            waiting.add(learner, ClientRequest.cost(0, 0), () -> process(learner, owner, bare));
+            waiting.add(
+                    learner, ClientRequest.cost(0, 0), () -> process(learner, owner, bare, false));
         } else {
             events.limitReached(Limit.FORWARDED, learner.remoteAddress());
             waiting.add(
@@ -445,7 +458,8 @@ final class RequestProcessor {
         waiting.removeAll(learner);
     }
 
-    private void process(Link learner, SessionReporter owner, QuorumMessage.Request request) {
+    private void process(
+            Link learner, SessionReporter owner, QuorumMessage.Request request, boolean keeper) {
         OpCode op = OpCode.of(request.opCode());
         if (!isPrimary()) {
             return;
@@ -457,6 +471,7 @@ final class RequestProcessor {
         if (op == OpCode.CREATE_SESSION) {
             sessions.openedElsewhere(request, owner);
         }
+        preparer.setKeeper(keeper);
         ErrorCode refusal = ErrorCode.UNIMPLEMENTED;
         if (Route.of(op) == Route.ORDERED || op == OpCode.CREATE_SESSION) {
             Prepared made =

@@ -44,6 +44,7 @@ import zabra.tree.prepare.MembershipChanges;
  */
 public final class ZabAdapter implements EnsembleEffects, LeaderLink {
     private final Replica replica;
+    private final KeeperMembers keeper;
     private final DataTree tree;
     private final Journal journal;
     private final Sessions sessions;
@@ -69,6 +70,10 @@ public final class ZabAdapter implements EnsembleEffects, LeaderLink {
     private RequestProcessor requests;
     private HeldClients clients;
     private Membership inForce;
+
+    /** Of the last epoch in which this server served. */
+    private long leader = -1;
+
     private boolean started;
 
     /** Whether the state that was just received is known to contain this server's history. */
@@ -95,6 +100,7 @@ public final class ZabAdapter implements EnsembleEffects, LeaderLink {
         this.sid = options.sid();
         this.localSessions = ensemble.clients().localSessions();
         this.inForce = options.membership();
+        this.keeper = new KeeperMembers(parts.extensions(), sid, inForce);
 
         this.zab = new Zab(options, ensemble.state(), this);
         this.input = new LeaderInput(zab, memory);
@@ -229,6 +235,7 @@ public final class ZabAdapter implements EnsembleEffects, LeaderLink {
             replica.settle();
             applier.describeEnsemble(inForce);
         }
+        keeper.changed(now.current());
         events.membershipChanged(now);
     }
 
@@ -304,7 +311,7 @@ public final class ZabAdapter implements EnsembleEffects, LeaderLink {
 
     @Override
     public void vote(long to, Notification notification) {
-        port.sendVote(to, notification);
+        port.sendVote(to, keeper.announce(notification));
     }
 
     @Override
@@ -436,8 +443,14 @@ public final class ZabAdapter implements EnsembleEffects, LeaderLink {
     public void serve(long leader, long epoch) {
         sessions.reportAgain();
         leaseWatch.serving();
+        this.leader = leader;
         clients.serve(leader == sid ? ServingMode.PRIMARY : ServingMode.LEARNER, epoch);
         show(new MemberView(zab.role(), true, leader, epoch));
+    }
+
+    @Override
+    public boolean acceptsKeeperWrites() {
+        return keeper.isSharedWith(leader);
     }
 
     private void show(MemberView changed) {
@@ -450,7 +463,11 @@ public final class ZabAdapter implements EnsembleEffects, LeaderLink {
         switch (message) {
             case QuorumMessage.Request request -> {
                 ((PeerLink) link).stats().countRequest();
-                requests.forwarded((PeerLink) link, sessions.learner(from), request);
+                requests.forwarded(
+                        (PeerLink) link,
+                        sessions.learner(from),
+                        request,
+                        keeper.isSharedWith(from));
             }
             case QuorumMessage.Revalidate ask -> {
                 replica.stats().revalidated();
@@ -542,7 +559,7 @@ public final class ZabAdapter implements EnsembleEffects, LeaderLink {
 
     /** Receives what the port to the other servers reports. */
     public EnsembleInbox inbox() {
-        return new ZabInbox(replica, zab, input, events, this::snapshotReceived);
+        return new ZabInbox(replica, keeper, zab, input, events, this::snapshotReceived);
     }
 
     private void snapshotReceived(Link link, DataTree state) {

@@ -16,6 +16,7 @@ import zabra.tree.DataTree;
 /** Passes what the port to the other servers reports to the replica thread. Any thread. */
 record ZabInbox(
         Replica replica,
+        KeeperMembers keeper,
         Zab zab,
         LeaderInput input,
         PeerEvents events,
@@ -24,7 +25,10 @@ record ZabInbox(
     @Override
     public void vote(long from, Notification notification) {
         events.voted(from, notification.zxid() != Election.NO_DATABASE);
-        replica.execute(() -> zab.onVote(from, notification));
+        replica.execute(() -> {
+            keeper.voted(from, notification);
+            zab.onVote(from, notification);
+        });
     }
 
     @Override

@@ -1,11 +1,11 @@
 package zabra.peer.tenant;
 
-import java.nio.charset.StandardCharsets;
+import zabra.peer.load.RequestClass;
 import zabra.protocol.Paths;
 
 /** A limit in force on this server, with its counters. Thread-safe. */
 public final class ActiveLimit {
-    /** The rule's path, as {@link zabra.peer.load.RequestClass} takes it. */
+    /** The rule's path, as {@link RequestClass} takes it. */
     final byte[] subtree;
 
     /** The {@link TenantLimits.Version#number} that brought it. */
@@ -18,8 +18,7 @@ public final class ActiveLimit {
     ActiveLimit(LimitRule rule, long since, long nowMillis) {
         this.rule = rule;
         this.since = since;
-        String path = rule.path() == null || rule.path().equals(Paths.ROOT) ? "" : rule.path();
-        subtree = path.getBytes(StandardCharsets.UTF_8);
+        subtree = RequestClass.subtree(rule.path() == null ? Paths.ROOT : rule.path());
         shared = new Allowance(rule, nowMillis);
     }
 

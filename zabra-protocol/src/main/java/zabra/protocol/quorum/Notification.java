@@ -21,6 +21,7 @@ import zabra.protocol.MarshallingException;
  *    int  m                 only from Zabra, and only while a change of the members is open;
  *    m    proposed, UTF-8   ZooKeeper passes over it
  *    long ZABRAQRY          only in a query; m is then -1 if no change is open
+ *    long ZABRAKPR          only with keeper.extensions; m is -1 in the same way
  * </pre>
  *
  * @param state what the sender does
@@ -34,6 +35,7 @@ import zabra.protocol.MarshallingException;
  *     as far as it knows; null without one
  * @param query whether the sender asks for an answer, because its leader or its followers are
  *     silent
+ * @param keeper whether the sender accepts ClickHouse Keeper's requests
  */
 public record Notification(
         PeerState state,
@@ -44,7 +46,8 @@ public record Notification(
         int version,
         String config,
         String proposed,
-        boolean query) {
+        boolean query,
+        boolean keeper) {
     /** The longest body. A longer one, or an empty one, costs its sender the connection. */
     public static final int FRAME_LENGTH_MAX = 524_288;
 
@@ -54,6 +57,7 @@ public record Notification(
     private static final int LENGTH_28 = 28;
     private static final int LENGTH_40 = 40;
     private static final long QUERY_MARK = 0x5a41_4252_4151_5259L;
+    private static final long KEEPER_MARK = 0x5a41_4252_414b_5052L;
 
     /** A notification without a proposed config. */
     public Notification(
@@ -64,7 +68,7 @@ public record Notification(
             long peerEpoch,
             int version,
             String config) {
-        this(state, leader, zxid, electionEpoch, peerEpoch, version, config, null, false);
+        this(state, leader, zxid, electionEpoch, peerEpoch, version, config, null, false, false);
     }
 
     /** A notification of today's version, without a proposed config. */
@@ -81,13 +85,46 @@ public record Notification(
     /** The same with a proposed config, or without one if it is null. */
     public Notification withProposed(String text) {
         return new Notification(
-                state, leader, zxid, electionEpoch, peerEpoch, version, config, text, query);
+                state,
+                leader,
+                zxid,
+                electionEpoch,
+                peerEpoch,
+                version,
+                config,
+                text,
+                query,
+                keeper);
     }
 
     /** The same as a query. */
     public Notification asQuery() {
         return new Notification(
-                state, leader, zxid, electionEpoch, peerEpoch, version, config, proposed, true);
+                state,
+                leader,
+                zxid,
+                electionEpoch,
+                peerEpoch,
+                version,
+                config,
+                proposed,
+                true,
+                keeper);
+    }
+
+    /** The same from a server that accepts ClickHouse Keeper's requests. */
+    public Notification withKeeper() {
+        return new Notification(
+                state,
+                leader,
+                zxid,
+                electionEpoch,
+                peerEpoch,
+                version,
+                config,
+                proposed,
+                query,
+                true);
     }
 
     /**
@@ -107,11 +144,14 @@ public record Notification(
                 .writeLong(peerEpoch)
                 .writeInt(version)
                 .writeBuffer(config.getBytes(StandardCharsets.UTF_8));
-        if (proposed != null || query) {
+        if (proposed != null || query || keeper) {
             out.writeString(proposed);
         }
         if (query) {
             out.writeLong(QUERY_MARK);
+        }
+        if (keeper) {
+            out.writeLong(KEEPER_MARK);
         }
         int length = out.position() - mark - 4;
         if (length > FRAME_LENGTH_MAX) {
@@ -147,9 +187,24 @@ public record Notification(
         int version = length == LENGTH_40 ? 0 : in.readInt();
         String config = version > 1 ? readConfig(in) : null;
         String proposed = version > 1 ? readProposed(in) : null;
-        boolean query = version > 1 && LearnerInfo.hasMark(in, QUERY_MARK);
+        boolean query = false;
+        boolean keeper = false;
+        while (version > 1 && in.remaining() >= Long.BYTES) {
+            long mark = in.readLong();
+            query |= mark == QUERY_MARK;
+            keeper |= mark == KEEPER_MARK;
+        }
         return new Notification(
-                state, leader, zxid, electionEpoch, peerEpoch, version, config, proposed, query);
+                state,
+                leader,
+                zxid,
+                electionEpoch,
+                peerEpoch,
+                version,
+                config,
+                proposed,
+                query,
+                keeper);
     }
 
     private static String readConfig(JuteReader in) {

@@ -246,7 +246,9 @@ final class ConfigAssembly {
                         Objects.requireNonNullElse(settings.get(OwnKeys.MEMORY_BUDGET), 0L),
                         settings.get(OwnKeys.IDENTITY_BYTES),
                         settings.get(AppliedKeys.MULTI_READ_OPS),
-                        settings.get(AppliedKeys.MULTI_READ_BYTES)));
+                        settings.get(AppliedKeys.MULTI_READ_BYTES)),
+                new ExtensionConfig(
+                        settings.get(OwnKeys.KEEPER), settings.get(OwnKeys.LINEARIZABLE)));
     }
 
     private AuthConfig auth(TlsConfig tls) {

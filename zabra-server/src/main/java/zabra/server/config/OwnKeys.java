@@ -115,6 +115,10 @@ final class OwnKeys {
     static final Applied<List<Id>> LOAD_ADMINISTRATORS =
             key("load.administrators", Values.identities(), List.of());
 
+    static final Applied<Boolean> KEEPER = key("keeper.extensions", Values.trueOrFalse(), false);
+    static final Applied<List<String>> LINEARIZABLE =
+            key("read.linearizable", Values.subtrees(), List.of());
+
     /** All keys declared here. */
     static List<Applied<?>> all() {
         return List.copyOf(ALL);

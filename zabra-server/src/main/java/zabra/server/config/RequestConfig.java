@@ -22,11 +22,12 @@ public record RequestConfig(
         int throttledOpMillis,
         int largeBytes,
         int largeBytesMax,
-        MemoryConfig memory) {
+        MemoryConfig memory,
+        ExtensionConfig extensions) {
     public static final RequestConfig DEFAULT =
             new RequestConfig(0xfffff, 0xfffff, 10_000, 0, 0, -1, 100 << 20);
 
-    /** With the default memory budget. */
+    /** With the default memory budget, and without extensions. */
     public RequestConfig(
             int frameBytesMax,
             int recordBytesExtra,
@@ -43,6 +44,7 @@ public record RequestConfig(
                 throttledOpMillis,
                 largeBytes,
                 largeBytesMax,
-                MemoryConfig.DEFAULT);
+                MemoryConfig.DEFAULT,
+                ExtensionConfig.NONE);
     }
 }

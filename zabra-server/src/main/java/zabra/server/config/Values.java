@@ -13,6 +13,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import zabra.protocol.Id;
+import zabra.protocol.Paths;
 import zabra.tree.acl.DigestAuthProvider;
 import zabra.tree.acl.IpAuthProvider;
 
@@ -270,5 +271,28 @@ record Values<T>(Function<String, T> parse, String allowed, Otherwise<T> otherwi
             throw new IllegalArgumentException("invalid identity");
         }
         return new Id(parts[0], parts[1]);
+    }
+
+    static Values<List<String>> subtrees() {
+        Values<List<String>> list =
+                list("true, false, or paths separated by commas, such as /locks,/app/config");
+        return new Values<List<String>>(
+                        text -> {
+                            List<String> paths =
+                                    text.equalsIgnoreCase("true")
+                                            ? List.of(Paths.ROOT)
+                                            : text.equalsIgnoreCase("false")
+                                                    ? List.of()
+                                                    : list.parse().apply(text);
+                            if (!paths.stream()
+                                    .allMatch(path ->
+                                            Paths.isValid(path)
+                                                    && !path.matches(".*( /|;/| #).*"))) {
+                                throw new IllegalArgumentException("invalid path");
+                            }
+                            return paths;
+                        },
+                        list.allowed())
+                .orNothing();
     }
 }

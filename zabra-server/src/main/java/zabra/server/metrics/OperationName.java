@@ -9,11 +9,11 @@ final class OperationName {
     static String of(OpCode op) {
         return switch (op) {
             case NOTIFICATION -> "NOTI";
-            case CREATE -> "CREA";
+            case CREATE, CREATE_IF_NOT_EXISTS -> "CREA";
             case CREATE2 -> "CRE2";
             case CREATE_CONTAINER -> "CREC";
             case CREATE_TTL -> "CRET";
-            case DELETE -> "DELE";
+            case DELETE, REMOVE_RECURSIVE -> "DELE";
             case DELETE_CONTAINER -> "DELC";
             case EXISTS -> "EXIS";
             case GET_DATA -> "GETD";
@@ -21,12 +21,12 @@ final class OperationName {
             case GET_ACL -> "GETA";
             case SET_ACL -> "SETA";
             case GET_CHILDREN -> "GETC";
-            case GET_CHILDREN2 -> "GETC";
+            case GET_CHILDREN2, FILTERED_LIST -> "GETC";
             case GET_ALL_CHILDREN_NUMBER -> "GACN";
             case GET_EPHEMERALS -> "GETE";
             case SYNC -> "SYNC";
             case PING -> "PING";
-            case CHECK -> "CHEC";
+            case CHECK, CHECK_NOT_EXISTS -> "CHEC";
             case MULTI -> "MULT";
             case MULTI_READ -> "MULR";
             case RECONFIG -> "RECO";

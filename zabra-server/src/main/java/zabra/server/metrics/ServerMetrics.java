@@ -227,6 +227,12 @@ final class ServerMetrics {
                             limit.rule().name(),
                             new Metric.Count("tenant_limit_exceeded_count", exceeded)));
         }
+        if (peer.extensions().hasKeeper()) {
+            all.add(
+                    new Metric.Gauge(
+                            "keeper_writes_announced",
+                            peer.extensions().hasKeeperOnAllVoters() ? 1 : 0));
+        }
         all.add(new Metric.Gauge("accounting_memory_bytes", peer.accounting().heapBytes()));
     }
 

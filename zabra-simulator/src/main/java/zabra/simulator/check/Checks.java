@@ -51,6 +51,8 @@ public final class Checks {
         all.add(new RealTimeOrder());
         all.add(new ReadsShowHistory(history));
         all.add(new SyncIsFresh());
+        all.add(new ReadsAreLinearizable(history));
+        all.add(new KeeperRequestsMatchModel(history.model()));
         all.add(new TimeNeverRunsBack());
         all.add(new WatchesFireFirst(history.model()));
         all.add(new EphemeralsEnd());

@@ -7,6 +7,8 @@ import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
+import zabra.protocol.Paths;
 import zabra.protocol.Slice;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.protocol.txn.Txn;
@@ -27,7 +29,7 @@ public final class Model implements Check {
         private static final Znode ABSENT = new Znode(false, null, 0, 0, 0, 0);
     }
 
-    private final Map<String, NavigableMap<Long, Znode>> znodes = new TreeMap<>();
+    private final NavigableMap<String, NavigableMap<Long, Znode>> znodes = new TreeMap<>();
     private final Map<String, NavigableSet<Long>> childChanges = new TreeMap<>();
     private final Map<Long, NavigableSet<String>> ephemerals = new TreeMap<>();
     private final Set<Long> sessions = new TreeSet<>();
@@ -115,6 +117,20 @@ public final class Model implements Check {
         return entry == null ? Znode.ABSENT : entry.getValue();
     }
 
+    /**
+     * The znodes at and below a path in the state of {@code zxid}, also those whose parent is
+     * missing.
+     */
+    long subtreeSize(String path, long zxid) {
+        return startingWith(path)
+                .filter(each -> Paths.isIn(each, path) && at(each, zxid).exists())
+                .count();
+    }
+
+    private Stream<String> startingWith(String prefix) {
+        return znodes.subMap(prefix, prefix + Character.MAX_VALUE).keySet().stream();
+    }
+
     /** Whether the ensemble, and not only one server, ever knew this session. */
     boolean hadSession(long session) {
         return sessions.contains(session);
@@ -123,8 +139,8 @@ public final class Model implements Check {
     /** The names of the znode's children in the state of {@code zxid}, sorted. */
     public List<String> children(String path, long zxid) {
         String prefix = path.equals("/") ? "/" : path + "/";
-        return znodes.keySet().stream()
-                .filter(each -> each.startsWith(prefix) && each.length() > prefix.length())
+        return startingWith(prefix)
+                .filter(each -> each.length() > prefix.length())
                 .filter(each -> each.indexOf('/', prefix.length()) < 0)
                 .filter(each -> at(each, zxid).exists())
                 .map(each -> each.substring(prefix.length()))

@@ -102,6 +102,7 @@ public final class Operation {
     public boolean isWrite() {
         return switch (op) {
             case CREATE2, DELETE, SET_DATA, MULTI, RECONFIG, CLOSE_SESSION -> true;
+            case CHECK_NOT_EXISTS, CREATE_IF_NOT_EXISTS, REMOVE_RECURSIVE -> true;
             default -> false;
         };
     }

@@ -48,7 +48,8 @@ final class WritesAreHistory implements Check {
         }
         if (txn instanceof Txn.Multi multi) {
             // A failed multi is answered without an error, its parts tell.
-            return operation.op() == OpCode.MULTI && (operation.isOk() || multi.isFailed());
+            return (operation.op() == OpCode.MULTI || operation.op().isOfKeeper())
+                    && (operation.isOk() || multi.isFailed());
         }
         if (!operation.isOk()) {
             return false;

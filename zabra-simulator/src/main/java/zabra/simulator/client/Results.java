@@ -24,7 +24,8 @@ final class Results {
                 byte[] data = in.readBuffer();
                 operation.result(null, data, Stat.read(in), null);
             }
-            case GET_CHILDREN2 -> {
+            case CREATE_IF_NOT_EXISTS -> operation.result(in.readString(), null, null, null);
+            case GET_CHILDREN2, FILTERED_LIST -> {
                 List<String> children = in.readStrings().stream().sorted().toList();
                 operation.result(null, null, Stat.read(in), children);
             }
@@ -35,7 +36,7 @@ final class Results {
     /** What the server now watches for this client; null where it refused. */
     static Session.WatchKind watch(Operation operation) {
         if (operation.isOk()) {
-            return operation.op() == OpCode.GET_CHILDREN2
+            return operation.op() == OpCode.GET_CHILDREN2 || operation.op() == OpCode.FILTERED_LIST
                     ? Session.WatchKind.CHILDREN
                     : Session.WatchKind.DATA;
         }

@@ -8,6 +8,8 @@ import zabra.protocol.Acl;
 import zabra.protocol.JuteWriter;
 import zabra.protocol.MultiHeader;
 import zabra.protocol.OpCode;
+import zabra.simulator.check.KeeperRequestsMatchModel;
+import zabra.simulator.check.ReadsAreLinearizable;
 import zabra.simulator.world.Dice;
 
 /**
@@ -60,6 +62,9 @@ final class Script {
         if (!candidates.isEmpty() && dice.oneIn(40)) {
             return changeMembership();
         }
+        if (dice.oneIn(5)) {
+            return extension();
+        }
         return switch (dice.between(0, 19)) {
             case 0, 1, 2, 3, 4 -> setData(znode());
             case 5, 6 -> create(znode(), PERSISTENT);
@@ -73,6 +78,48 @@ final class Script {
             case 17 -> read(OpCode.GET_CHILDREN2, dice.oneIn(2) ? "/members" : "/data");
             case 18 -> sync(znode());
             default -> read(OpCode.EXISTS, "/members/" + client);
+        };
+    }
+
+    /** A request of ClickHouse Keeper, or a linearizable read. */
+    private Request extension() {
+        String path =
+                ReadsAreLinearizable.SUBTREE
+                        + dice.pick(List.of("", "", "/a", "/a", "/b", "/a/a", "/a/b", "/b/a"));
+        JuteWriter body = new JuteWriter().writeString(path);
+        return switch (dice.between(0, 9)) {
+            case 0 ->
+                    new Request(
+                            OpCode.CHECK_NOT_EXISTS,
+                            path,
+                            false,
+                            null,
+                            body.writeInt(ANY_VERSION).toByteArray());
+            case 1 ->
+                    new Request(
+                            OpCode.REMOVE_RECURSIVE,
+                            path,
+                            false,
+                            null,
+                            body.writeInt(KeeperRequestsMatchModel.REMOVED_MAX).toByteArray());
+            // With a watch, and with the filter 1: no ephemerals.
+            case 2 ->
+                    new Request(
+                            OpCode.FILTERED_LIST,
+                            path,
+                            true,
+                            null,
+                            body.writeBoolean(true).writeBoolean(true).toByteArray());
+            case 3, 4 -> read(OpCode.GET_DATA, path);
+            default -> {
+                byte[] data = value();
+                yield new Request(
+                        OpCode.CREATE_IF_NOT_EXISTS,
+                        path,
+                        false,
+                        data,
+                        createBody(path, data, dice.oneIn(6) ? EPHEMERAL : PERSISTENT));
+            }
         };
     }
 

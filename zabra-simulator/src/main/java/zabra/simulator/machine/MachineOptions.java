@@ -6,8 +6,10 @@ import zabra.consensus.quorum.Membership;
 import zabra.consensus.zab.ZabOptions;
 import zabra.peer.PeerOptions;
 import zabra.peer.ensemble.MemberOptions;
+import zabra.peer.exchange.Extensions;
 import zabra.peer.limits.MemoryLimits;
 import zabra.peer.replica.ReplicaOptions;
+import zabra.simulator.check.ReadsAreLinearizable;
 import zabra.simulator.world.Dice;
 import zabra.storage.Snapshots;
 import zabra.storage.TxnLogOptions;
@@ -143,6 +145,7 @@ public record MachineOptions(
                 defaults.requests(),
                 defaults.admission(),
                 defaults.throttle(),
-                isShortOfMemory ? SHORT : defaults.memory());
+                isShortOfMemory ? SHORT : defaults.memory(),
+                new Extensions.Options(true, List.of(ReadsAreLinearizable.SUBTREE)));
     }
 }

@@ -31,8 +31,7 @@ public record AskedChange(String operation, String path, String mode, List<Acl> 
             if (op == OpCode.RECONFIG) {
                 return List.of(new AskedChange("reconfig", CONFIG, "", List.of()));
             }
-            List<WriteOp> asked =
-                    op == OpCode.MULTI ? MultiRequest.read(in) : List.of(WriteOp.read(op, in));
+            List<WriteOp> asked = MultiRequest.partsOf(op, in);
             List<AskedChange> changes = new ArrayList<>(asked.size());
             asked.forEach(one -> changes.add(of(one)));
             return changes;
@@ -55,7 +54,8 @@ public record AskedChange(String operation, String path, String mode, List<Acl> 
                             setAcl.path(),
                             "",
                             setAcl.acl() == null ? List.of() : setAcl.acl());
-            case WriteOp.Check check -> plain("", check.path());
+            case WriteOp.RemoveRecursive remove -> plain("delete", remove.path());
+            case WriteOp.Check _, WriteOp.CheckNotExists _ -> plain("", op.path());
         };
     }
 

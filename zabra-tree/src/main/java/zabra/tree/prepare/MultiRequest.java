@@ -30,27 +30,32 @@ final class MultiRequest {
                 throw new MarshallingException("multi with a part of type " + type);
             }
             switch (op) {
-                case CREATE, CREATE2, CREATE_CONTAINER, CREATE_TTL, DELETE, SET_DATA, CHECK ->
+                case CREATE,
+                        CREATE2,
+                        CREATE_CONTAINER,
+                        CREATE_TTL,
+                        DELETE,
+                        SET_DATA,
+                        CHECK,
+                        CHECK_NOT_EXISTS,
+                        CREATE_IF_NOT_EXISTS,
+                        REMOVE_RECURSIVE ->
                         parts.add(checked(WriteOp.read(op, in)));
                 default -> throw new MarshallingException("multi with " + op);
             }
         }
     }
 
+    /** The parts of a multi, or another write as its only part. */
+    static List<WriteOp> partsOf(OpCode op, JuteReader in) {
+        return op == OpCode.MULTI ? read(in) : List.of(WriteOp.read(op, in));
+    }
+
     private static WriteOp checked(WriteOp part) {
-        String path =
-                switch (part) {
-                    case WriteOp.Create create -> {
-                        checkCreate(create);
-                        yield create.path();
-                    }
-                    case WriteOp.Delete delete -> delete.path();
-                    case WriteOp.SetData setData -> setData.path();
-                    case WriteOp.Check check -> check.path();
-                    case WriteOp.SetAcl setAcl -> setAcl.path();
-                    case WriteOp.DeleteContainer delete -> delete.path();
-                };
-        if (path == null) {
+        if (part instanceof WriteOp.Create create) {
+            checkCreate(create);
+        }
+        if (part.path() == null) {
             throw new MarshallingException("multi with a part without path");
         }
         return part;

@@ -8,6 +8,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import zabra.protocol.Acl;
 import zabra.protocol.EphemeralOwner;
 import zabra.protocol.Slice;
@@ -133,6 +134,12 @@ final class PendingTree {
         return known == null ? isInTree(path) : known.exists;
     }
 
+    /** Whether a transaction that is not applied has deleted it. */
+    boolean isDeleted(String path) {
+        PendingZnode known = pending.get(path);
+        return known != null && !known.exists;
+    }
+
     private boolean isInTree(String path) {
         encode(path);
         return tree.find(utf8, 0, utf8Length, view);
@@ -163,6 +170,26 @@ final class PendingTree {
     /** The session that owns the znode as an ephemeral, else 0. */
     long session(PendingZnode znode) {
         return EphemeralOwner.session(znode.row.ephemeralOwner, extendedTypes);
+    }
+
+    /** The number of children that the applied tree has there. */
+    int appliedChildCount(String path) {
+        return isInTree(path) ? view.childCount() : 0;
+    }
+
+    /** Passes on the names of those children. They may be deleted by now. */
+    void forEachAppliedChild(String path, Consumer<String> names) {
+        if (isInTree(path)) {
+            tree.children(
+                    view,
+                    (name, from, length) ->
+                            names.accept(new String(name, from, length, StandardCharsets.UTF_8)));
+        }
+    }
+
+    /** The changes that are not applied. A znode may be in it several times. */
+    TouchQueue changes() {
+        return touched;
     }
 
     /** The ephemerals the session has now, in no particular order. */

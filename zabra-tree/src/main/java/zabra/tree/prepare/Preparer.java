@@ -56,6 +56,7 @@ public final class Preparer {
 
     private final ArrayDeque<Decoded> decoded = new ArrayDeque<>();
     private long decodedBytes;
+    private boolean keeper;
 
     public Preparer(
             DataTree tree,
@@ -145,6 +146,12 @@ public final class Preparer {
                 yield writes.write(op);
             }
             case MULTI -> multi(request, nowMillis);
+            case CHECK_NOT_EXISTS, CREATE_IF_NOT_EXISTS, REMOVE_RECURSIVE -> {
+                Txn txn = multi(request, nowMillis);
+                yield txn instanceof Txn.Multi multi && multi.isFailed()
+                        ? multi.parts().getFirst()
+                        : txn;
+            }
             case RECONFIG -> reconfig(request, zxid);
             case CREATE_SESSION -> new Txn.CreateSession(in.readInt());
             case CLOSE_SESSION -> closeSession(request, zxid);
@@ -153,7 +160,14 @@ public final class Preparer {
     }
 
     private Txn multi(WriteRequest request, long nowMillis) {
-        List<WriteOp> ops = MultiRequest.read(in);
+        List<WriteOp> ops = MultiRequest.partsOf(request.op(), in);
+        boolean extended = false;
+        for (WriteOp op : ops) {
+            extended |= op.keeperOp() != null;
+        }
+        if (extended && !keeper) {
+            throw new MarshallingException("a request of ClickHouse Keeper");
+        }
         writes.begin(request, nowMillis);
         List<Txn> parts = new ArrayList<>(ops.size());
         tree.mark();
@@ -179,8 +193,8 @@ public final class Preparer {
                 }
             }
         }
-        Txn multi = new Txn.Multi(parts);
-        if (!sizes.fits(multi)) {
+        Txn multi = new Txn.Multi(extended ? KeeperWrites.flatten(parts, failed) : parts);
+        if (sizes.isFarTooLarge(bound) || !sizes.fits(multi)) {
             tree.rollback();
             return Failures.of(ErrorCode.MARSHALLINGERROR);
         }
@@ -263,6 +277,11 @@ public final class Preparer {
      */
     public void setFull(boolean full) {
         quotas.setFull(full);
+    }
+
+    /** Whether the next requests may have ClickHouse Keeper's writes. */
+    public void setKeeper(boolean accepted) {
+        keeper = accepted;
     }
 
     /** All up to {@code zxid} are applied to the tree: what was remembered of them is dropped. */

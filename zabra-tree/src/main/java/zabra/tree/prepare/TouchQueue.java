@@ -64,4 +64,13 @@ final class TouchQueue {
         head = 0;
         size = 0;
     }
+
+    int size() {
+        return size;
+    }
+
+    /** Counted from the oldest entry. */
+    PendingZnode get(int index) {
+        return znodes[(head + index) & (znodes.length - 1)];
+    }
 }

@@ -9,8 +9,20 @@ import zabra.protocol.Slice;
 
 /** One write as its request record says it, decoded and nothing else: any field may be nonsense. */
 sealed interface WriteOp {
+    String path();
+
+    /** The code of a request of ClickHouse Keeper; null for one of ZooKeeper. */
+    default OpCode keeperOp() {
+        return switch (this) {
+            case Create create when create.op().isOfKeeper() -> create.op();
+            case CheckNotExists _ -> OpCode.CHECK_NOT_EXISTS;
+            case RemoveRecursive _ -> OpCode.REMOVE_RECURSIVE;
+            default -> null;
+        };
+    }
+
     /**
-     * @param op CREATE, CREATE2, CREATE_CONTAINER or CREATE_TTL
+     * @param op any of the creates
      * @param flags the create mode on the wire, see {@link CreateMode}
      * @param ttlMillis 0 unless the op is CREATE_TTL
      */
@@ -27,6 +39,10 @@ sealed interface WriteOp {
 
     record Check(String path, int version) implements WriteOp {}
 
+    record CheckNotExists(String path, int version) implements WriteOp {}
+
+    record RemoveRecursive(String path, long znodesMax) implements WriteOp {}
+
     /**
      * Reads the record of one op.
      *
@@ -34,7 +50,7 @@ sealed interface WriteOp {
      */
     static WriteOp read(OpCode op, JuteReader in) {
         return switch (op) {
-            case CREATE, CREATE2, CREATE_CONTAINER ->
+            case CREATE, CREATE2, CREATE_CONTAINER, CREATE_IF_NOT_EXISTS ->
                     new Create(
                             op, in.readString(), in.readSlice(), Acl.readList(in), in.readInt(), 0);
             case CREATE_TTL ->
@@ -50,6 +66,9 @@ sealed interface WriteOp {
             case SET_DATA -> new SetData(in.readString(), in.readSlice(), in.readInt());
             case SET_ACL -> new SetAcl(in.readString(), Acl.readList(in), in.readInt());
             case CHECK -> new Check(in.readString(), in.readInt());
+            case CHECK_NOT_EXISTS -> new CheckNotExists(in.readString(), in.readInt());
+            case REMOVE_RECURSIVE ->
+                    new RemoveRecursive(in.readString(), Integer.toUnsignedLong(in.readInt()));
             default -> throw new MarshallingException(op + " is no write");
         };
     }

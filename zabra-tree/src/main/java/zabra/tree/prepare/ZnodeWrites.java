@@ -28,6 +28,9 @@ final class ZnodeWrites {
     private long timeMillis;
     private boolean inMulti;
 
+    /** Null until the request needs it. */
+    private RecursiveRemoval removal;
+
     ZnodeWrites(
             PendingTree tree,
             SessionCheck sessions,
@@ -49,12 +52,16 @@ final class ZnodeWrites {
     void begin(WriteRequest request, long timeMillis) {
         this.request = request;
         this.timeMillis = timeMillis;
+        this.removal = null;
         this.inMulti = request.op() == OpCode.MULTI;
     }
 
     Txn write(WriteOp op) {
         return switch (op) {
-            case WriteOp.Create create -> create(create);
+            case WriteOp.Create create ->
+                    create.op().isOfKeeper() ? createIfNotExists(create) : create(create);
+            case WriteOp.CheckNotExists check -> checkNotExists(check);
+            case WriteOp.RemoveRecursive remove -> removeRecursive(remove);
             case WriteOp.Delete delete -> delete(delete);
             case WriteOp.DeleteContainer delete -> deleteContainer(delete);
             case WriteOp.SetData setData -> setData(setData);
@@ -235,12 +242,9 @@ final class ZnodeWrites {
     }
 
     private Txn setData(WriteOp.SetData op) {
-        ErrorCode refusal = sessions.check(request.sessionId(), request.attachment());
+        ErrorCode refusal = checkSessionAndPath(op.path());
         if (refusal != ErrorCode.OK) {
             return Failures.of(refusal);
-        }
-        if (!Paths.isValid(op.path())) {
-            return Failures.of(ErrorCode.BADARGUMENTS);
         }
         PendingZnode znode = tree.find(op.path());
         if (znode == null) {
@@ -270,12 +274,9 @@ final class ZnodeWrites {
     }
 
     private Txn setAcl(WriteOp.SetAcl op) {
-        ErrorCode refusal = sessions.check(request.sessionId(), request.attachment());
+        ErrorCode refusal = checkSessionAndPath(op.path());
         if (refusal != ErrorCode.OK) {
             return Failures.of(refusal);
-        }
-        if (!Paths.isValid(op.path())) {
-            return Failures.of(ErrorCode.BADARGUMENTS);
         }
         List<Acl> acl = acls.normalize(op.acl(), request.identities());
         if (acl == null) {
@@ -305,12 +306,9 @@ final class ZnodeWrites {
     }
 
     private Txn check(WriteOp.Check op) {
-        ErrorCode refusal = sessions.check(request.sessionId(), request.attachment());
+        ErrorCode refusal = checkSessionAndPath(op.path());
         if (refusal != ErrorCode.OK) {
             return Failures.of(refusal);
-        }
-        if (!Paths.isValid(op.path())) {
-            return Failures.of(ErrorCode.BADARGUMENTS);
         }
         PendingZnode znode = tree.find(op.path());
         if (znode == null) {
@@ -325,6 +323,48 @@ final class ZnodeWrites {
         // As every other change, the log tells the version after it, though this one changes
         // nothing.
         return new Txn.Check(op.path(), nextVersion(znode.row.version));
+    }
+
+    private Txn createIfNotExists(WriteOp.Create op) {
+        if (CreateMode.isSequential(op.flags()) || CreateMode.isContainer(op.flags())) {
+            return Failures.of(ErrorCode.BADARGUMENTS);
+        }
+        Txn txn =
+                create(
+                        new WriteOp.Create(
+                                OpCode.CREATE, op.path(), op.data(), op.acl(), op.flags(), 0));
+        return txn.equals(Failures.of(ErrorCode.NODEEXISTS))
+                ? KeeperWrites.noChange(op.path())
+                : txn;
+    }
+
+    /** A znode with another version counts as absent. */
+    private Txn checkNotExists(WriteOp.CheckNotExists op) {
+        Txn txn = check(new WriteOp.Check(op.path(), op.version()));
+        if (txn instanceof Txn.Failed(int error)) {
+            return error == ErrorCode.NONODE.code() || error == ErrorCode.BADVERSION.code()
+                    ? KeeperWrites.noChange(op.path())
+                    : txn;
+        }
+        return Failures.of(ErrorCode.NODEEXISTS);
+    }
+
+    private Txn removeRecursive(WriteOp.RemoveRecursive op) {
+        ErrorCode refusal = checkSessionAndPath(op.path());
+        if (refusal != ErrorCode.OK) {
+            return Failures.of(refusal);
+        }
+        if (removal == null) {
+            removal =
+                    new RecursiveRemoval(
+                            tree, acls, request.identities(), sizes.recordBytesMax() / 2);
+        }
+        return removal.remove(op.path(), op.znodesMax());
+    }
+
+    private ErrorCode checkSessionAndPath(String path) {
+        ErrorCode refusal = sessions.check(request.sessionId(), request.attachment());
+        return refusal != ErrorCode.OK || Paths.isValid(path) ? refusal : ErrorCode.BADARGUMENTS;
     }
 
     /** A version that has wrapped around skips -1, which means any version in a request. */

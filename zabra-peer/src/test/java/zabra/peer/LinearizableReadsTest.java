@@ -1,0 +1,85 @@
+package zabra.peer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import zabra.peer.PeerHarness.Client;
+import zabra.peer.ensemble.MemberOptions;
+import zabra.peer.exchange.Extensions;
+import zabra.protocol.ErrorCode;
+import zabra.protocol.OpCode;
+
+final class LinearizableReadsTest {
+    private final Members members = new Members(3, new MemberOptions(false, false, true));
+    private Members.One follower;
+    private Client reader;
+
+    @BeforeEach
+    void start() {
+        for (long sid = 1; sid <= 3; sid++) {
+            members.start(sid, new Extensions.Options(false, List.of("/a")));
+        }
+        members.pass(1_000);
+        follower = members.follower();
+        reader = members.connect(follower);
+    }
+
+    private long rounds() {
+        return follower.harness.peer.replica().stats().answered().get(OpCode.SYNC).count();
+    }
+
+    @Test
+    void readsShareARoundButNeverOneThatBeganBeforeThem() {
+        List<Client> others = Stream.generate(() -> members.connect(follower)).limit(10).toList();
+        reader.getData(1, "/a", false);
+        reader.getData(2, "/a", false);
+        others.forEach(other -> other.getData(1, "/a/b", false));
+        while (rounds() == 0) {
+            assertThat(reader.xids()).isEmpty();
+            members.step();
+        }
+        assertThat(reader.xids()).containsExactly(1);
+        members.settle();
+        assertThat(reader.xids()).containsExactly(2);
+        assertThat(others).allMatch(other -> other.xids().size() == 1);
+        assertThat(rounds()).isLessThanOrEqualTo(3);
+    }
+
+    @Test
+    void withoutAQuorumOnlyOtherPathsAreRead() {
+        Client ofLeader = members.connect(members.leader());
+        members.followers().forEach(Members.One::sendsSlowly);
+        ofLeader.getData(1, "/ab", false);
+        for (int xid = 2; xid <= 500; xid++) {
+            ofLeader.getData(xid, "/a", false);
+        }
+        members.pass(100);
+        assertThat(ofLeader.xids()).containsExactly(1);
+        assertThat(ofLeader.transport.reading).isFalse();
+        members.followers().forEach(Members.One::arrives);
+        members.pass(100);
+        assertThat(ofLeader.xids()).hasSize(499).isSorted();
+        assertThat(ofLeader.transport.reading).isTrue();
+    }
+
+    @Test
+    void aReadOnlyServerRefusesThem() {
+        members.leader().answersNoSync = true;
+        reader.getData(1, "/a", false);
+        List.of(members.followers().getLast(), members.leader()).forEach(members::end);
+        members.pass(5_000);
+        assertThat(reader.transport.aborted).isTrue();
+
+        Client late = follower.harness.new Client();
+        late.connect(0, new byte[16], true);
+        members.settle();
+        late.frames();
+        late.getData(1, "/a", false);
+        late.getData(2, "/b", false);
+        members.settle();
+        assertThat(late.errors()).containsExactly(ErrorCode.NOTREADONLY, ErrorCode.NONODE);
+    }
+}
