@@ -21,7 +21,9 @@ import zabra.peer.port.AdminRequests;
 import zabra.peer.tenant.ActiveLimit;
 import zabra.peer.tenant.LimitText;
 import zabra.peer.tenant.Resource;
+import zabra.protocol.Acl;
 import zabra.protocol.ErrorCode;
+import zabra.protocol.Id;
 import zabra.protocol.MultiHeader;
 import zabra.protocol.OpCode;
 import zabra.protocol.ReplyHeader;
@@ -363,6 +365,11 @@ final class TenantLimitsTest {
         assertThat(ann.xids()).hasSize(64);
         pass(100);
         assertThat(ann.xids()).isEqualTo(IntStream.rangeClosed(65, 500).boxed().toList());
+
+        read(admin, "/a", 1);
+        ann.send(flood.toByteArray());
+        ann.connection.onInputEnded();
+        assertThat(ann.xids()).hasSize(500);
     }
 
     @Test
@@ -375,5 +382,42 @@ final class TenantLimitsTest {
         assertThat(server.peer.accounting().slow().entries())
                 .extracting(slow -> slow.path() + " " + slow.stage() + " " + slow.stageMillis())
                 .containsExactly("/ab QUEUE 200", "/a DISK 300");
+    }
+
+    @Test
+    void aLimitCanBeSetWhileTheMemoryIsFull() {
+        server.peer.replica().setHeapFull(true);
+        limit("l path=/a requests=1");
+        admin.setData(1, "/a", "more");
+        assertThat(errors(admin)).containsExactly(ErrorCode.SYSTEMERROR);
+    }
+
+    @Test
+    void aSubtreePaysOnlyForItsOwnBytes() {
+        limit("l path=/a bytes=1000");
+        multi(ann, "/a/1", "/ab/" + "x".repeat(50_000));
+        ann.request(1, OpCode.GET_CHILDREN, out -> out.writeString("/a").writeBoolean(false));
+        read(ann, "/a", 1);
+        assertThat(errors(ann)).containsExactly(OK, OK, OK);
+
+        ann.setData(1, "/a", "x".repeat(50_000));
+        Client other = login("bob");
+        other.setData(1, "/ab", "x".repeat(50_000));
+        assertThat(errors(other)).containsExactly(OK);
+    }
+
+    @Test
+    void theRootsAclMakesNoAdministratorWhenTheyAreConfigured() {
+        ann.request(
+                1,
+                OpCode.SET_ACL,
+                out -> {
+                    Acl.writeList(
+                            out.writeString("/"), List.of(new Acl(Acl.ALL, new Id("auth", ""))));
+                    out.writeInt(-1);
+                });
+        assertThat(errors(ann)).containsExactly(OK);
+        read(ann, LimitText.PATH, 1);
+        assertThat(errors(ann)).containsExactly(NOAUTH);
     }
 }

@@ -139,7 +139,7 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
     public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
         if (event instanceof ChannelInputShutdownEvent && !answering) {
             // What its last bytes asked for is answered first.
-            loop.lane().flush();
+            connection.onInputEnded();
             ctx.close();
         }
     }

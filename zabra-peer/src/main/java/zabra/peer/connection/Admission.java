@@ -62,7 +62,9 @@ final class Admission {
     /** Null until it is needed. */
     private ClientInfo info;
 
-    private boolean waited;
+    /** The start of the current wait, or its last ping reply. */
+    private long silentSinceMillis = Long.MAX_VALUE;
+
     private boolean exempt;
 
     Admission(ClientConnection connection, ClientHandle handle, Lane scheduler, FrameInput input) {
@@ -168,6 +170,8 @@ final class Admission {
         if (limits.hasRoomForEphemerals(request, true)) {
             return Verdict.PASS;
         }
+        // A delete that was sent before it must not be applied between the check and the refusal.
+        lane.lockForRead();
         if (!limits.hasRoomForEphemerals(request, false)) {
             return refuse(xid, ErrorCode.QUOTAEXCEEDED);
         }
@@ -183,32 +187,30 @@ final class Admission {
      *     waits
      */
     boolean mustWait(RequestClass request) {
+        refresh();
         long millis = limits.delayMillis(request, lane.nowMillis());
         if (millis > 0 && request == null && admin.isAdministrator()) {
             // It may be the change of the limits. Its path decides later.
             return false;
         }
         if (millis > 0) {
-            if (waited) {
-                connection.ping();
-            }
-            connection.session().touch(lane.nowMillis());
-            suspend(
-                    Math.clamp(
-                            millis,
-                            DELAY_MILLIS_MIN,
-                            Math.clamp(
-                                    connection.session().timeoutMillis() / 4,
-                                    DELAY_MILLIS_MIN,
-                                    PING_MILLIS)));
+            suspend(millis);
         }
-        waited = millis > 0;
-        return waited;
+        return millis > 0;
     }
 
+    /** Keeps the session and the client alive meanwhile. */
     private void suspend(long millis) {
+        int interval =
+                Math.clamp(connection.session().timeoutMillis() / 4, DELAY_MILLIS_MIN, PING_MILLIS);
+        silentSinceMillis = Math.min(silentSinceMillis, lane.nowMillis());
+        if (lane.nowMillis() - silentSinceMillis >= interval / 2) {
+            silentSinceMillis = lane.nowMillis();
+            connection.ping();
+        }
+        connection.session().touch(lane.nowMillis());
         connection.flow().suspend();
-        scheduler.resumeAfter(connection, millis);
+        scheduler.resumeAfter(connection, Math.clamp(millis, DELAY_MILLIS_MIN, interval));
     }
 
     /** Whether the lane may answer now. Otherwise the connection pauses until it may. */
@@ -234,10 +236,11 @@ final class Admission {
     /** The request that was checked last is answered or passed on. */
     void account(long replyBytes) {
         handle.setUsed();
+        silentSinceMillis = Long.MAX_VALUE;
         RequestClass request = lane.request;
         int bytes = (int) Math.min(request.bytes() + replyBytes, Integer.MAX_VALUE);
         if (!limits.isEmpty() && !exempt) {
-            limits.charge(request, bytes, connection.flow().inFlight(), lane.nowMillis());
+            limits.charge(request, replyBytes, connection.flow().inFlight(), lane.nowMillis());
         }
         if (lane.sampler.chooses(request.requests(), bytes)) {
             lane.sampler.add(lane.nowMillis(), info(), request, bytes);

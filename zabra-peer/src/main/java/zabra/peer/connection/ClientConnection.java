@@ -237,6 +237,13 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
         scheduler.mailbox().execute(this::markDirty);
     }
 
+    /** The client will send no more. What it has sent does not wait for another turn. */
+    public void onInputEnded() {
+        turn.removeLimit();
+        resumeSoon();
+        scheduler.flush();
+    }
+
     /** The socket is closed. */
     public void onClosed() {
         noteEnd(EndedSessions.Reason.EXPIRED, "its connection ended");
@@ -285,7 +292,8 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
             abort();
             return false;
         }
-        return !admission.mustWait(null)
+        return !(login.isEnough() && admission.mustWait(null))
+                && state != State.CLOSED
                 && flow.admitRequest(ClientRequest.cost(length, login.heapBytes()));
     }
 
@@ -371,9 +379,13 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
         if (state == State.CLOSED || bytes > context.reads.replyBytesMax()) {
             return Math.max(bytes, ReplySizes.TOO_LARGE);
         }
-        // The writes before it may make a list longer.
-        bytes += ReplySizes.isAtMostOneZnode(op) ? 0 : flow.bytesInFlight();
+        bytes += margin(op);
         return flow.admitReply(bytes) ? bytes : WAIT;
+    }
+
+    /** The writes before a read may make a list longer. */
+    private long margin(OpCode op) {
+        return ReplySizes.isAtMostOneZnode(op) ? 0 : flow.bytesInFlight();
     }
 
     private void request(int xid, OpCode op, Route route, JuteReader in, long replyBytes) {
@@ -390,8 +402,9 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
             case SASL -> answered(login.sasl(xid, in));
             case ORDERED, READ -> {
                 if (route == Route.ORDERED || flow.inFlight() > 0) {
+                    long expected = route == Route.READ ? replyBytes - margin(op) : 0;
                     order(xid, op, in, replyBytes);
-                    admission.account(replyBytes >= ReplySizes.TOO_LARGE ? 0 : replyBytes);
+                    admission.account(replyBytes >= ReplySizes.TOO_LARGE ? 0 : expected);
                 } else {
                     read(xid, op, in, replyBytes);
                 }
@@ -585,7 +598,9 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
 
     /** An operator ends the session. */
     public void closeSession() {
+        lane.beginBatch();
         expire(EndedSessions.Reason.OPERATOR, "an operator expired it");
+        lane.endBatch();
         scheduler.flush();
     }
 

@@ -66,7 +66,7 @@ public final class ConnectionContext {
         this.enforced = shared.acls().enforced();
     }
 
-    /** Sets who answers administrators, and who is one whatever the root's ACL says. */
+    /** Sets who answers administrators, and who is one instead of those in the root's ACL. */
     public void administer(AdminRequests handler, List<Id> named) {
         admin = handler;
         administrators = named.stream().map(id -> new Acl(Acl.ALL, id)).toList();
@@ -78,9 +78,11 @@ public final class ConnectionContext {
 
     /** The caller holds the tree lock. */
     boolean isAdministrator(List<Id> identities, ZnodeView view) {
-        return (!administrators.isEmpty() && enforced.allows(administrators, Acl.ADMIN, identities))
-                || (shared.tree().find(Paths.ROOT, view)
-                        && enforced.allowsAllByName(view.acl(), identities));
+        // With skipACL, anybody can change the root's ACL.
+        boolean byRoot = !shared.acls().skipsChecks() && shared.tree().find(Paths.ROOT, view);
+        return administrators.isEmpty()
+                ? enforced.allowsAllByName(byRoot ? view.acl() : List.of(), identities)
+                : enforced.allows(administrators, Acl.ADMIN, identities);
     }
 
     /** The current admission limits. */

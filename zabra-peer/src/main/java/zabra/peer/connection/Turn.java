@@ -17,6 +17,7 @@ final class Turn {
     private final int id;
     private int pass;
     private int frames;
+    private boolean unlimited;
     private long heavyUntilMillis = Long.MIN_VALUE;
 
     Turn(LaneState lane) {
@@ -39,6 +40,12 @@ final class Turn {
             return true;
         }
         heavyUntilMillis = lane.nowMillis() + HEAVY_MILLIS;
-        return lane.modestTurnId == id || lane.nowMillis() >= lane.protectedUntilMillis;
+        return unlimited
+                || lane.modestTurnId == id
+                || lane.nowMillis() >= lane.protectedUntilMillis;
+    }
+
+    void removeLimit() {
+        unlimited = true;
     }
 }

@@ -9,6 +9,7 @@ import zabra.protocol.MultiHeader;
 import zabra.protocol.OpCode;
 import zabra.protocol.Paths;
 import zabra.protocol.RequestHeader;
+import zabra.protocol.Slice;
 import zabra.tree.prepare.CreateMode;
 
 /**
@@ -23,7 +24,7 @@ public final class RequestClass {
     private static final int FIELDS = 3;
 
     private final JuteReader frame;
-    private int[] fields = new int[FIELDS * KEPT_PARTS];
+    private int[] fields = new int[FIELDS];
     private OpCode op;
     private int bytes;
     private int parts;
@@ -31,6 +32,13 @@ public final class RequestClass {
 
     public RequestClass(JuteReader frame) {
         this.frame = frame;
+    }
+
+    /** For rare questions away from the lane. */
+    public static RequestClass of(OpCode op, Slice body) {
+        RequestClass request = new RequestClass(new JuteReader(body));
+        request.read(op);
+        return request;
     }
 
     /** Classifies the request at whose record the reader stands, and leaves the reader there. */
@@ -87,8 +95,8 @@ public final class RequestClass {
                 readPart(OpCode.of(next.type()));
             }
         } catch (MarshallingException e) {
-            // The server refuses the whole request.
-            parts = 0;
+            // The server refuses the request, after it has worked on the earlier parts.
+
         }
         frame.wrap(frame.array(), start, length);
     }
@@ -138,7 +146,7 @@ public final class RequestClass {
     /** Releases the memory that a long multi has taken. */
     public void shrink() {
         if (fields.length > FIELDS * KEPT_PARTS) {
-            fields = new int[FIELDS * KEPT_PARTS];
+            fields = new int[FIELDS];
         }
     }
 
@@ -187,6 +195,19 @@ public final class RequestClass {
             count += isIn(part, subtree) ? 1 : 0;
         }
         return count;
+    }
+
+    /** Its length without the parts outside a subtree. */
+    public int bytesIn(byte[] subtree) {
+        int inside = bytes;
+        for (int part = 0; part < parts; part++) {
+            int end =
+                    part + 1 < parts
+                            ? fields[FIELDS * (part + 1)]
+                            : frame.position() + frame.remaining();
+            inside -= isIn(part, subtree) ? 0 : end - fields[FIELDS * part];
+        }
+        return inside;
     }
 
     /** The number of ephemerals that it would create in a subtree. */

@@ -14,9 +14,12 @@ import zabra.peer.exchange.Route;
 import zabra.peer.limits.Limit;
 import zabra.peer.limits.MemoryKind;
 import zabra.peer.limits.MemoryLimits;
+import zabra.peer.load.Accounting;
+import zabra.peer.load.RequestClass;
 import zabra.peer.port.Clock;
 import zabra.peer.port.PeerEvents;
 import zabra.peer.stats.ReplicaStats;
+import zabra.peer.tenant.LimitText;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.HeapBytes;
 import zabra.protocol.Id;
@@ -357,7 +360,7 @@ final class RequestProcessor {
     }
 
     private Prepared prepare(WriteRequest request) {
-        preparer.setFull(memory.isFull());
+        preparer.setFull(memory.isFull() && !changesLimits(request));
         Prepared made = preparer.prepare(request, consensus.nextZxid(), clock.wallMillis());
         if (made.txn() != null
                 && made.txn().txn() instanceof Txn.Failed(int error)
@@ -365,6 +368,12 @@ final class RequestProcessor {
             stats.exceededQuota(request, tree);
         }
         return made;
+    }
+
+    /** An administrator must be able to limit the client that has filled the memory. */
+    private static boolean changesLimits(WriteRequest request) {
+        RequestClass write = RequestClass.of(request.op(), request.body().bytes());
+        return write.parts() == 1 && write.path(0, Accounting.TEXT_MAX).equals(LimitText.PATH);
     }
 
     private void propose(LoggedTxn txn) {

@@ -10,7 +10,6 @@ import zabra.peer.load.RecentList;
 import zabra.peer.load.RequestClass;
 import zabra.peer.load.SlowRequest;
 import zabra.peer.load.SlowRequest.Stage;
-import zabra.protocol.JuteReader;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.protocol.txn.Txn;
 
@@ -142,8 +141,7 @@ final class SlowRequests {
     }
 
     private static String path(ClientRequest request) {
-        RequestClass read = new RequestClass(new JuteReader(request.body().bytes()));
-        read.read(request.op());
+        RequestClass read = RequestClass.of(request.op(), request.body().bytes());
         return read.parts() == 0 ? "" : read.path(0, Accounting.TEXT_MAX);
     }
 

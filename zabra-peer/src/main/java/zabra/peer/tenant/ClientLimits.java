@@ -110,7 +110,7 @@ public final class ClientLimits {
         long until = nowMillis;
         for (LimitShare share : shares) {
             if (share.notBeforeMillis() > until
-                    && (request == null || share.requestsOf(request) > 0)) {
+                    && (request == null ? share.isLikely() : share.requestsOf(request) > 0)) {
                 until = share.notBeforeMillis();
             }
         }
@@ -134,14 +134,17 @@ public final class ClientLimits {
     /**
      * Charges a request that was answered or passed on.
      *
-     * @param bytes with its reply
      * @param inFlight the connection's requests in the replica, including this one
      */
-    public void charge(RequestClass request, long bytes, int inFlight, long nowMillis) {
+    public void charge(RequestClass request, long replyBytes, int inFlight, long nowMillis) {
         for (LimitShare share : shares) {
             int requests = share.requestsOf(request);
             if (requests > 0) {
-                share.charge(requests, bytes * requests / request.requests(), nowMillis);
+                share.charge(
+                        requests,
+                        request.bytesIn(share.limit.subtree)
+                                + replyBytes * requests / request.requests(),
+                        nowMillis);
                 chargeEphemerals(share, share.ephemeralsOf(request), inFlight);
             }
         }

@@ -12,6 +12,7 @@ final class LimitShare {
     final Allowance allowance;
     private final Counts own = new Counts();
     private boolean released;
+    private boolean charged;
 
     /** The next request waits until the earlier ones are paid for. */
     private long notBeforeMillis;
@@ -30,11 +31,16 @@ final class LimitShare {
 
     /** How many of its parts this limit covers. */
     int requestsOf(RequestClass request) {
-        return rule.path() == null ? request.requests() : request.partsIn(limit.subtree);
+        return limit.subtree.length == 0 ? request.requests() : request.partsIn(limit.subtree);
     }
 
     int ephemeralsOf(RequestClass request) {
         return limits(Resource.EPHEMERALS) ? request.ephemeralsIn(limit.subtree) : 0;
+    }
+
+    /** Whether a request whose paths are not known yet probably falls under it. */
+    boolean isLikely() {
+        return charged || limit.subtree.length == 0;
     }
 
     long notBeforeMillis() {
@@ -46,6 +52,7 @@ final class LimitShare {
                 Math.max(
                         take(allowance.requests, Resource.REQUESTS, requests, nowMillis),
                         take(allowance.bytes, Resource.BYTES, bytes, nowMillis));
+        charged |= requests > 0;
         notBeforeMillis = rule.enforced() ? paid : nowMillis;
     }
 
