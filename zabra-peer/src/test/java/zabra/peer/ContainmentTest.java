@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import zabra.peer.connection.ClientConnection;
+import zabra.peer.exchange.Extensions;
 import zabra.peer.exchange.Route;
 import zabra.peer.port.Transport;
 import zabra.protocol.ConnectRequest;
@@ -175,17 +176,20 @@ final class ContainmentTest {
                                 .writeInt(-1));
             }
         }
+        PeerHarness keeper =
+                new PeerHarness(
+                        PeerOptions.defaults(2000).with(new Extensions.Options(true, List.of())));
         for (OpCode op : OpCode.values()) {
             Route route = Route.of(op);
             if (route != Route.READ && op != OpCode.SYNC) {
                 continue;
             }
-            PeerHarness.Client client = harness.connect();
+            PeerHarness.Client client = keeper.connect();
             int xid = 0;
             for (Consumer<JuteWriter> body : bodies) {
                 client.setData(++xid, "/none", "x");
                 client.request(++xid, op, body);
-                harness.sync();
+                keeper.sync();
                 List<Integer> xids =
                         client.headers().stream()
                                 .map(ReplyHeader::xid)

@@ -74,6 +74,11 @@ public final class Zab implements Consensus {
 
     // ---- election port
 
+    /** Sends this server's current vote to another one. */
+    public void tellVote(long to) {
+        roles.voting().election().remind(to);
+    }
+
     /** A vote came from that server. */
     public void onVote(long from, Notification notification) {
         if (roles.refusals().ignores(notification)) {

@@ -236,6 +236,9 @@ public final class ZabAdapter implements EnsembleEffects, LeaderLink {
             applier.describeEnsemble(inForce);
         }
         keeper.changed(now.current());
+        if (view.serving()) {
+            keeper.unheard().forEach(zab::tellVote);
+        }
         events.membershipChanged(now);
     }
 
@@ -444,6 +447,7 @@ public final class ZabAdapter implements EnsembleEffects, LeaderLink {
         sessions.reportAgain();
         leaseWatch.serving();
         this.leader = leader;
+        keeper.unheard().forEach(zab::tellVote);
         clients.serve(leader == sid ? ServingMode.PRIMARY : ServingMode.LEARNER, epoch);
         show(new MemberView(zab.role(), true, leader, epoch));
     }
