@@ -37,7 +37,11 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
       - run: .ci/run
       - if: github.event_name == 'schedule' || inputs.soak
-        run: mvn -B --no-transfer-progress --fail-at-end verify -Psoak
+        run: |
+          sudo apt-get install -y --no-install-recommends clickhouse-server
+          npm install --prefix target/tools/chdb chdb@3.4.0
+          export NODE_PATH="$PWD/target/tools/chdb/node_modules" PATH="$PATH:$PWD/target/tools/bin"
+          mvn -B --no-transfer-progress --fail-at-end verify -Psoak
       - if: inputs.coverage
         run: bin/coverage -B -Dtest.groups.excluded=soak
       - if: failure() || inputs.coverage

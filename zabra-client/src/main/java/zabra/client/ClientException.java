@@ -90,6 +90,8 @@ public class ClientException extends RuntimeException {
             case ADD_WATCH -> "addWatch";
             case REMOVE_WATCHES -> "removeWatches";
             case AUTH -> "addAuth";
+            case REMOVE_RECURSIVE -> "deleteRecursive";
+            case CREATE_IF_NOT_EXISTS -> "createIfNotExists";
             case WHO_AM_I -> "whoAmI";
             default -> op.name().toLowerCase(Locale.ROOT);
         };

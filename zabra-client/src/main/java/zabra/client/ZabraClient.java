@@ -19,6 +19,7 @@ import zabra.protocol.Acl;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.JuteReader;
 import zabra.protocol.JuteWriter;
+import zabra.protocol.KeeperFlags;
 import zabra.protocol.OpCode;
 import zabra.protocol.Paths;
 import zabra.protocol.Stat;
@@ -91,6 +92,55 @@ public final class ZabraClient implements AutoCloseable {
                 OpCode.DELETE,
                 path,
                 out -> out.writeString(chroot.toServer(path)).writeInt(version),
+                in -> null);
+    }
+
+    /**
+     * Whether the present server offers {@link #deleteRecursive} and {@link #createIfNotExists}.
+     * Zabra does with {@code keeper.extensions=true}.
+     */
+    public Reply<Boolean> offersKeeperWrites() {
+        int wanted = KeeperFlags.CREATE_IF_NOT_EXISTS | KeeperFlags.REMOVE_RECURSIVE;
+        // The watch flag sets no watch there. It keeps ZooKeeper's form of multiRead.
+        return request(
+                        OpCode.GET_DATA,
+                        null,
+                        out -> out.writeString(KeeperFlags.PATH).writeBoolean(true),
+                        in -> {
+                            byte[] flags = in.readBuffer();
+                            boolean copiedIntoTheTree = Stat.read(in).czxid() != 0;
+                            return !copiedIntoTheTree
+                                    && flags != null
+                                    && flags.length > 0
+                                    && (flags[0] & wanted) == wanted;
+                        })
+                .whenAbsent(false)
+                .send();
+    }
+
+    /**
+     * Deletes a subtree atomically, if it exists. Fails with {@link ErrorCode#NOTEMPTY} if it has
+     * more znodes than the caller or the server allows. Needs {@link #offersKeeperWrites}.
+     */
+    public Reply<Void> deleteRecursive(String path, int znodesMax) {
+        return call(
+                OpCode.REMOVE_RECURSIVE,
+                path,
+                out -> out.writeString(chroot.toServer(path)).writeInt(Math.max(0, znodesMax)),
+                in -> null);
+    }
+
+    /**
+     * Creates a persistent znode. An existing one stays as it is. Needs {@link
+     * #offersKeeperWrites}.
+     */
+    public Reply<Void> createIfNotExists(String path, byte @Nullable [] data, List<Acl> acl) {
+        return call(
+                OpCode.CREATE_IF_NOT_EXISTS,
+                path,
+                out ->
+                        CreateRecord.write(
+                                out, chroot.toServer(path), data, CreateMode.PERSISTENT, acl),
                 in -> null);
     }
 

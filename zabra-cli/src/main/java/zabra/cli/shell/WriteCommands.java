@@ -207,6 +207,10 @@ final class WriteCommands {
     private static void deleteAll(Request request) throws ShellException, InterruptedException {
         String path = request.path(0);
         int size = request.arguments().number("b", BATCH);
+        if (size == BATCH && deleteAtOnce(request.client(), path)) {
+            request.output().fact("path", path);
+            return;
+        }
         Deque<String> paths = new ArrayDeque<>(Subtree.list(request.client(), path).reversed());
         Deque<Reply<?>> running = new ArrayDeque<>();
         ClientException refusal = null;
@@ -228,6 +232,27 @@ final class WriteCommands {
             request.output().fact("failure", refusal.getMessage());
         }
         request.output().fact("path", path);
+    }
+
+    /**
+     * Returns false if the server does not offer or allow that. The ordinary deletes then report
+     * any error.
+     */
+    private static boolean deleteAtOnce(ZabraClient client, String path)
+            throws InterruptedException {
+        try {
+            boolean possible =
+                    client.offersKeeperWrites().await() && client.exists(path).await().isPresent();
+            if (possible) {
+                client.deleteRecursive(path, Integer.MAX_VALUE).await();
+            }
+            return possible;
+        } catch (ClientException e) {
+            if (e.isUncertain()) {
+                throw e;
+            }
+            return false;
+        }
     }
 
     /** Takes the paths for one multi: at least one, and at most {@code size}. */

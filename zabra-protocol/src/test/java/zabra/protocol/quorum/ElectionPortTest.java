@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import zabra.protocol.JuteReader;
+import zabra.protocol.JuteWriter;
 import zabra.protocol.MarshallingException;
 
 class ElectionPortTest {
@@ -282,5 +283,20 @@ class ElectionPortTest {
             }
         }
         assertThat(found).isGreaterThan(100);
+    }
+
+    @Test
+    void marksBehindTheConfigAreReadAsWritten() {
+        Notification plain = Notification.of(PeerState.LOOKING, 1, 2, 3, 4, "a");
+        for (Notification sent :
+                List.of(
+                        plain.withKeeper(),
+                        plain.asQuery(),
+                        plain.withKeeper().asQuery().withProposed("b"))) {
+            JuteWriter out = new JuteWriter();
+            sent.write(out);
+            assertThat(Notification.read(new JuteReader().wrap(out.array(), 4, out.position() - 4)))
+                    .isEqualTo(sent);
+        }
     }
 }
