@@ -56,7 +56,8 @@ class PlantedMemberBugsTest {
                                 vote.version(),
                                 "server.1=a:1:2:participant;a:3\nversion=0",
                                 null,
-                                vote.query());
+                                vote.query(),
+                                vote.keeper());
                     }
                 };
         assertThat(found(silent))
