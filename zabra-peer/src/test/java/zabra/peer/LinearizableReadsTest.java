@@ -6,11 +6,14 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import zabra.peer.PeerHarness.Client;
 import zabra.peer.ensemble.MemberOptions;
 import zabra.peer.exchange.Extensions;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.OpCode;
+import zabra.protocol.RequestHeader;
 
 final class LinearizableReadsTest {
     private final Members members = new Members(3, new MemberOptions(false, false, true));
@@ -81,5 +84,21 @@ final class LinearizableReadsTest {
         late.getData(2, "/b", false);
         members.settle();
         assertThat(late.errors()).containsExactly(ErrorCode.NOTREADONLY, ErrorCode.NONODE);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 500})
+    void aSessionLivesWhileItsPingsWaitBehindReads(int reads) {
+        members.leader().answersNoSync = true;
+        for (int xid = 1; xid <= reads; xid++) {
+            reader.getData(xid, "/a", false);
+        }
+        for (int second = 0; second < 40; second += 10) {
+            if (reader.transport.reading) {
+                reader.request(RequestHeader.PING_XID, OpCode.PING, _ -> {});
+            }
+            members.pass(10_000);
+        }
+        assertThat(members.leader().harness.told).doesNotContain("session expired");
     }
 }

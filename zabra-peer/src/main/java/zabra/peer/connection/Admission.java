@@ -55,9 +55,8 @@ final class Admission {
     private final AdminGate admin;
     private final ReadRounds.Ticket round;
 
-    // What the limits were selected for. Identities are only ever added.
-    private long version;
-    private int identityCount;
+    /** The version for which the limits were selected; -1 if they must be selected again. */
+    private long version = -1;
 
     /** Null until it is needed. */
     private ClientInfo info;
@@ -81,15 +80,18 @@ final class Admission {
     /** Selects the limits again, if they or the identities have changed. May take the tree lock. */
     void refresh() {
         TenantLimits.Version now = shared.limits().current();
-        List<Id> identities = connection.identities();
-        if (now.number() != version || identities.size() != identityCount) {
-            select(now, identities);
+        if (now.number() != version) {
+            select(now, connection.identities());
         }
+    }
+
+    void identitiesChanged() {
+        version = -1;
     }
 
     private void select(TenantLimits.Version now, List<Id> identities) {
         version = now.number();
-        identityCount = identities.size();
+
         info = null;
         if (now.limits().isEmpty() && limits.isEmpty()) {
             return;

@@ -179,13 +179,13 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
     }
 
     private void heard(boolean anyFrame) {
-        if (anyFrame && session() != null) {
+        if ((anyFrame || flow.isDelayed()) && session() != null) {
             session().touch(lane.nowMillis());
         }
         flushOut();
         if (state != State.CLOSED) {
             flow.pauseIfOverLimit();
-            if (flow.isWaiting() || flow.isReceiving()) {
+            if (flow.isWaiting() || flow.isReceiving() || flow.isDelayedUnread()) {
                 scheduler.slow.add(this);
             }
         }
@@ -220,7 +220,7 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
             return;
         }
         contain(() -> heard(input.takeKept()));
-        if (!flow.isPaused() && state != State.CLOSED) {
+        if (flow.isReading() && state != State.CLOSED) {
             transport.setReading(true);
         }
     }
@@ -523,6 +523,7 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
 
     /** An authentication packet or a SASL token was answered. */
     private void answered(ClientLogin.Next next) {
+        admission.identitiesChanged();
         if (next == ClientLogin.Next.ABORT) {
             abort();
             return;

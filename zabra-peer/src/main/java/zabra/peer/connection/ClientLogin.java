@@ -42,6 +42,7 @@ final class ClientLogin {
     private final Account account;
     private long heapBytes;
     private long charged;
+    private boolean enough;
     private int reportedIdentities = -1;
 
     ClientLogin(ConnectionContext context, LaneState lane, Transport transport) {
@@ -51,6 +52,7 @@ final class ClientLogin {
         this.identities = transport.identities();
         this.account = lane.memory.budget.of(MemoryKind.IDENTITIES);
         this.heapBytes = HeapBytes.ofIdentities(identities);
+        this.enough = hasRequiredScheme();
     }
 
     /** Any thread. */
@@ -60,6 +62,10 @@ final class ClientLogin {
 
     /** Whether the client has an identity that this server requires. */
     boolean isEnough() {
+        return enough;
+    }
+
+    private boolean hasRequiredScheme() {
         Set<String> required = context.limits.requiredSchemes();
         for (int i = 0; !required.isEmpty() && i < identities.size(); i++) {
             if (required.contains(identities.get(i).scheme())) {
@@ -106,6 +112,7 @@ final class ClientLogin {
         List<Id> all = new ArrayList<>(identities);
         all.addAll(added);
         identities = List.copyOf(all);
+        enough = hasRequiredScheme();
         heapBytes = total;
         charged += more;
         account.add(more);

@@ -27,6 +27,7 @@ public final class FlowControl {
     private boolean opening;
     private boolean paused;
     private boolean suspended;
+    private boolean readsOn;
     private boolean awaitsReplies;
     private boolean finishing;
     private int inFlight;
@@ -90,10 +91,25 @@ public final class FlowControl {
     void suspendBriefly() {
         suspended = true;
         paused = true;
+        readsOn = true;
     }
 
     void endSuspension() {
         suspended = false;
+    }
+
+    /** Whether a request waits for the server, and the client's pings wait behind it. */
+    boolean isDelayed() {
+        return suspended || awaitsReplies;
+    }
+
+    boolean isReading() {
+        return !paused || readsOn;
+    }
+
+    /** The same, and the server cannot see whether the client still sends. */
+    boolean isDelayedUnread() {
+        return isDelayed() && !readsOn;
     }
 
     /** Pauses until no request is in flight. */
@@ -228,6 +244,7 @@ public final class FlowControl {
     /** Without another reason, the pause ends in the lane's next pass. */
     void pause() {
         paused = true;
+        readsOn = false;
         transport.setReading(false);
     }
 

@@ -61,7 +61,10 @@ public final class SlowClients implements Mailbox.SlowClientCheck {
             if (delaysRequests || isOutputNeeded() || !connection.isOpen()) {
                 disconnect(connection, Limit.STALLED_READER);
             }
-        } else if (flow.isWaiting() || output.isBlocked() || output.hasBacklog()) {
+        } else if (flow.isWaiting()
+                || flow.isDelayedUnread()
+                || output.isBlocked()
+                || output.hasBacklog()) {
             connection.touchIfPaused();
         } else if (!flow.isReceiving()) {
             connections.remove(connection);

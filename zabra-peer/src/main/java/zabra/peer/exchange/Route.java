@@ -1,5 +1,7 @@
 package zabra.peer.exchange;
 
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import zabra.protocol.OpCode;
 
 /** Where a request is answered: by the lane or by the replica. */
@@ -17,8 +19,23 @@ public enum Route {
     /** No request that a client may send. */
     UNKNOWN;
 
+    /** A switch would take a hundredth of the time of a read. */
+    private static final Route[] BY_CODE =
+            IntStream.rangeClosed(
+                            0,
+                            Stream.of(OpCode.values()).mapToInt(OpCode::code).max().orElseThrow())
+                    .mapToObj(code -> find(OpCode.of(code)))
+                    .toArray(Route[]::new);
+
     /** The route of an operation; null stands for an unknown one. */
     public static Route of(OpCode op) {
+        return op == null || op.code() < 0 ? find(op) : BY_CODE[op.code()];
+    }
+
+    private static Route find(OpCode op) {
+        if (op == null) {
+            return UNKNOWN;
+        }
         return switch (op) {
             case OpCode.PING -> PING;
             case OpCode.AUTH -> AUTH;
@@ -55,7 +72,6 @@ public enum Route {
                     FILTERED_LIST ->
                     READ;
             case NOTIFICATION, CHECK, DELETE_CONTAINER, CREATE_SESSION, ERROR -> UNKNOWN;
-            case null -> UNKNOWN;
         };
     }
 

@@ -43,7 +43,10 @@ public final class RequestClass {
 
     /** Classifies the request at whose record the reader stands, and leaves the reader there. */
     public void read(OpCode operation) {
-        op = operation;
+        if (op != operation) {
+            // Storing a reference costs more than comparing it.
+            op = operation;
+        }
         keeper = op.isOfKeeper();
         bytes = Integer.BYTES + RequestHeader.LENGTH + frame.remaining();
         parts = 0;
@@ -190,6 +193,9 @@ public final class RequestClass {
 
     /** The number of parts in a {@link #subtree}. */
     public int partsIn(byte[] subtree) {
+        if (parts == 1) {
+            return isIn(0, subtree) ? 1 : 0;
+        }
         int count = 0;
         for (int part = 0; part < parts; part++) {
             count += isIn(part, subtree) ? 1 : 0;
@@ -238,6 +244,7 @@ public final class RequestClass {
         int length = fields[FIELDS * part + 1];
         int end = from + subtree.length;
         return (length == subtree.length || (length > subtree.length && text[end] == '/'))
+                && (end == from || text[end - 1] == subtree[subtree.length - 1])
                 && Arrays.equals(text, from, end, subtree, 0, subtree.length);
     }
 }
