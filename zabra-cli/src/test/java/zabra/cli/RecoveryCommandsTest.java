@@ -25,6 +25,8 @@ import zabra.server.ZabraServer;
 import zabra.tools.history.Moment;
 import zabra.tools.history.PastTree;
 import zabra.tools.history.Replay;
+import zabra.tools.history.Scratch;
+import zabra.tools.history.SortedTree;
 import zabra.tools.history.Source;
 import zabra.tools.subtree.Import;
 import zabra.tools.subtree.Merge;
@@ -185,7 +187,9 @@ final class RecoveryCommandsTest {
         run(0, "export /app --from ~/data -o ~/export");
         MergeRules rules = new MergeRules(true, true, true);
         try (Source source = Source.open(home.resolve("data").toString(), null, home)) {
-            PastTree past = source.treeAt(Moment.END, new Replay(false, _ -> {}, _ -> {}));
+            PastTree<SortedTree> past =
+                    source.sortedTreeAt(
+                            Moment.END, new Replay(false, _ -> {}, _ -> {}), Scratch.in(home));
             for (Merge merge :
                     List.of(
                             new Undo(client, past, "/app", rules, _ -> {}),

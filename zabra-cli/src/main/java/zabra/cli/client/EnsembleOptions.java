@@ -46,13 +46,18 @@ public final class EnsembleOptions {
             }
             return work.run(client);
         } catch (ClientException e) {
-            throw new IOException(
-                    e.getMessage()
-                            + (e.code() == ErrorCode.NOAUTH
-                                    ? ". Use --auth-file with the owner or the super user"
-                                    : ""),
-                    e);
+            throw new IOException(e.getMessage() + advice(e.code()), e);
         }
+    }
+
+    private static String advice(ErrorCode code) {
+        return switch (code) {
+            case NOAUTH -> ". Use --auth-file with the owner or the super user";
+            case SESSIONCLOSEDREQUIRESASLAUTH ->
+                    ". The server requires a login. For SASL, set"
+                            + " CLIENT_JVMFLAGS=-Djava.security.auth.login.config=FILE";
+            default -> "";
+        };
     }
 
     /** Prepares a session with each member of the ensemble. */

@@ -5,10 +5,8 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 import zabra.cli.terminal.Report;
 import zabra.tools.history.Moment;
-import zabra.tools.history.PastTree;
 import zabra.tools.subtree.Difference;
 import zabra.tools.subtree.PastNodes;
 
@@ -21,11 +19,7 @@ import zabra.tools.subtree.PastNodes;
         mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  zabra diff /app --from zoo.cfg --since 14:05 --until 14:20"})
 public final class DiffCommand implements Callable<Integer> {
-    @Parameters(
-            paramLabel = "PATH",
-            converter = SubtreeConverter.class,
-            description = "The root of the subtree.")
-    private String path;
+    @Mixin private SubtreeArgument subtree;
 
     @Option(
             names = "--since",
@@ -48,16 +42,17 @@ public final class DiffCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        try (Report out = report) {
-            PastTree before = source.treeAt(since, out);
-            PastTree after = source.treeAt(until, out);
-            if (before.tree().countDescendants(path) < 0
-                    && after.tree().countDescendants(path) < 0) {
+        String path = subtree.path();
+        try (Report out = report;
+                SourceOptions _ = source) {
+            PastNodes before = new PastNodes(source.treeAt(since, out), path);
+            PastNodes after = new PastNodes(source.treeAt(until, out), path);
+            if (before.isEmpty() && after.isEmpty()) {
                 throw new IOException(path + " exists at neither moment");
             }
             Difference.find(
-                    new PastNodes(before, path),
-                    new PastNodes(after, path),
+                    before.reporting("Compared", out::progress),
+                    after,
                     difference -> out.result(difference::json, difference::text));
             return 0;
         }

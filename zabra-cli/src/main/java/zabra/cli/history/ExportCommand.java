@@ -14,7 +14,6 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import zabra.cli.client.EnsembleOptions;
 import zabra.cli.terminal.Report;
@@ -41,11 +40,7 @@ import zabra.tools.subtree.Export;
             "  zabra export /app/config --from zoo.cfg --at 10m"
         })
 public final class ExportCommand implements Callable<Integer> {
-    @Parameters(
-            paramLabel = "PATH",
-            converter = SubtreeConverter.class,
-            description = "The root of the subtree.")
-    private String path;
+    @Mixin private SubtreeArgument subtree;
 
     @Option(
             names = "--at",
@@ -72,6 +67,7 @@ public final class ExportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        String path = subtree.path();
         if (at != null && source == null) {
             throw new ParameterException(spec.commandLine(), "--at needs --from");
         }
@@ -81,7 +77,8 @@ public final class ExportCommand implements Callable<Integer> {
         if (source != null && spec.commandLine().getParseResult().hasMatchedOption("--server")) {
             throw new ParameterException(spec.commandLine(), "give either --from or --server");
         }
-        try (Report out = report) {
+        try (Report out = report;
+                SourceOptions _ = source) {
             Export.Summary summary =
                     source == null
                             ? session.run(client ->

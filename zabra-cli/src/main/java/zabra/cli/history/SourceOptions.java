@@ -1,16 +1,22 @@
 package zabra.cli.history;
 
+import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import picocli.CommandLine.Option;
 import zabra.cli.terminal.Report;
 import zabra.tools.history.Moment;
 import zabra.tools.history.PastTree;
 import zabra.tools.history.Replay;
+import zabra.tools.history.Scratch;
+import zabra.tools.history.SortedTree;
 import zabra.tools.history.Source;
 
 /** The options that name the files of a history. */
-public final class SourceOptions {
+public final class SourceOptions implements Closeable {
     /** What a source may be. */
     public static final String FORMS =
             "A zoo.cfg, a data directory, a backup, a snapshot, or a continuous backup (a directory"
@@ -32,18 +38,38 @@ public final class SourceOptions {
     @Option(names = "--unverified", description = UNVERIFIED)
     private boolean unverified;
 
+    private final List<SortedTree> trees = new ArrayList<>();
+
     /** Where a zip archive is unpacked. */
     public static Path scratch() {
         return Path.of(System.getProperty("java.io.tmpdir"));
     }
 
     /** Builds the tree, and says which transaction the moment means. */
-    PastTree treeAt(Moment moment, Report report) throws IOException {
+    PastTree<SortedTree> treeAt(Moment moment, Report report) throws IOException {
         try (Source source = Source.open(place, log, scratch())) {
-            PastTree past =
-                    source.treeAt(moment, new Replay(unverified, report::progress, report::warn));
+            PastTree<SortedTree> past =
+                    source.sortedTreeAt(
+                            moment,
+                            new Replay(unverified, report::progress, report::warn),
+                            room(source));
+            trees.add(past.tree());
             report.note("The moment " + moment + " is " + past + ".");
             return past;
+        }
+    }
+
+    /** In a container, the dataDir may be the only place to write. */
+    private static Scratch room(Source source) {
+        return Scratch.in(
+                source.directory().filter(_ -> !Files.isWritable(scratch())).orElse(scratch()));
+    }
+
+    /** Frees the temporary files of all trees. */
+    @Override
+    public void close() throws IOException {
+        for (SortedTree tree : trees) {
+            tree.close();
         }
     }
 }

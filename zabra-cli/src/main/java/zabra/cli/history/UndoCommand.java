@@ -5,12 +5,12 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 import zabra.cli.client.EnsembleOptions;
 import zabra.cli.terminal.Report;
 import zabra.json.JsonObject;
 import zabra.tools.history.Moment;
 import zabra.tools.history.PastTree;
+import zabra.tools.history.SortedTree;
 import zabra.tools.subtree.Undo;
 
 /** Puts a subtree of a past moment back into a running ensemble. */
@@ -32,11 +32,7 @@ import zabra.tools.subtree.Undo;
             "  zabra undo /app/config --from backup.zip --at end --overwrite"
         })
 public final class UndoCommand implements Callable<Integer> {
-    @Parameters(
-            paramLabel = "PATH",
-            converter = SubtreeConverter.class,
-            description = "The root of the subtree.")
-    private String path;
+    @Mixin private SubtreeArgument subtree;
 
     @Option(
             names = "--at",
@@ -53,8 +49,10 @@ public final class UndoCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        try (Report out = report) {
-            PastTree past = source.treeAt(at, out);
+        String path = subtree.path();
+        try (Report out = report;
+                SourceOptions _ = source) {
+            PastTree<SortedTree> past = source.treeAt(at, out);
             return session.run(client -> {
                 Undo undo = new Undo(client, past, path, merge.rules(), out::progress);
                 return merge.apply(

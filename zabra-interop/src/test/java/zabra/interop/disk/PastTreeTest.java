@@ -24,6 +24,7 @@ import zabra.interop.server.ServerKind;
 import zabra.interop.server.ServerOptions;
 import zabra.interop.server.ServerProcess;
 import zabra.protocol.Acl;
+import zabra.protocol.EphemeralOwner;
 import zabra.protocol.Id;
 import zabra.protocol.Slice;
 import zabra.protocol.snapshot.EmptyVisitor;
@@ -34,12 +35,16 @@ import zabra.storage.StoredHistory;
 import zabra.tools.history.Moment;
 import zabra.tools.history.PastTree;
 import zabra.tools.history.Replay;
+import zabra.tools.history.Scratch;
+import zabra.tools.history.SortedTree;
 import zabra.tools.history.Source;
 import zabra.tools.subtree.MergeRules;
 import zabra.tools.subtree.Node;
 import zabra.tools.subtree.PastNodes;
 import zabra.tools.subtree.Plan;
 import zabra.tools.subtree.Undo;
+import zabra.tree.DataTree;
+import zabra.tree.ZnodeView;
 
 /**
  * A real server logs a random history while it takes snapshots. The tree of each zxid must equal a
@@ -48,6 +53,7 @@ import zabra.tools.subtree.Undo;
 final class PastTreeTest {
     private static final int SEEDS = Integer.getInteger("history.seeds", 1);
     private static final int STEPS = 200;
+    private static final Replay REPLAY = new Replay(false, _ -> {}, _ -> {});
 
     /** Makes snapshots take long enough to be fuzzy. */
     private static final int BALLAST = 1500;
@@ -72,18 +78,20 @@ final class PastTreeTest {
             random = new Random(seed);
             try (ServerProcess server =
                     ServerProcess.start(
-                            kind, Files.createDirectory(home.resolve("" + seed)), options)) {
+                            kind,
+                            Files.createDirectory(home.resolve("" + seed)),
+                            options.withProperty(
+                                    "zookeeper.closeSessionTxn.enabled", "" + (seed % 4 != 0)))) {
                 Map<Long, Map<String, Value>> expected = write(server);
                 try (Source source = Source.open(server.dataDirectory().toString(), null, home)) {
-                    PastTree chosen = treeAt(source, List.copyOf(expected.keySet()).get(STEPS / 2));
+                    PastTree<SortedTree> chosen =
+                            treeAt(source, List.copyOf(expected.keySet()).get(STEPS / 2));
                     NavigableMap<Long, Path> superseded = supersededSnapshots(server);
                     for (long zxid : expected.keySet()) {
                         for (Path file : superseded.headMap(zxid).values()) {
                             Files.deleteIfExists(file);
                         }
-                        assertThat(read(treeAt(source, zxid)))
-                                .as("seed %d, zxid %d", seed, zxid)
-                                .isEqualTo(expected.get(zxid));
+                        assertTrees(source, zxid, expected.get(zxid), seed);
                     }
                     assertUndoLeadsTo(chosen, server, source);
                 }
@@ -91,12 +99,48 @@ final class PastTreeTest {
         }
     }
 
-    private static PastTree treeAt(Source source, long zxid) throws IOException {
-        return source.treeAt(
-                new Moment(Moment.Kind.ZXID, zxid), new Replay(false, _ -> {}, _ -> {}));
+    private PastTree<SortedTree> treeAt(Source source, long zxid) throws IOException {
+        return source.sortedTreeAt(new Moment(Moment.Kind.ZXID, zxid), REPLAY, Scratch.in(home));
     }
 
-    private static void assertUndoLeadsTo(PastTree past, ServerProcess server, Source source)
+    /** Checks the tree that a restore builds, and the one that an export reads. */
+    private void assertTrees(Source source, long zxid, Map<String, Value> expected, int seed)
+            throws IOException {
+        Moment moment = new Moment(Moment.Kind.ZXID, zxid);
+        String where = "seed " + seed + ", zxid " + zxid;
+        PastTree<SortedTree> sorted =
+                source.sortedTreeAt(
+                        moment, REPLAY, new Scratch(home, 1L << random.nextInt(10, 22)));
+        try (SortedTree _ = sorted.tree()) {
+            assertThat(read(sorted)).as(where).isEqualTo(expected);
+        }
+        PastTree<DataTree> whole = source.treeAt(moment, REPLAY);
+        assertThat(sorted.verified()).as(where).isEqualTo(whole.verified());
+        assertThat(whole.tree().countDescendants("/t") + 1).as(where).isEqualTo(expected.size());
+        expected.forEach((path, value) ->
+                assertThat(read(whole.tree(), path)).as(where + path).isEqualTo(value));
+    }
+
+    private static Value read(DataTree tree, String path) {
+        ZnodeView view = new ZnodeView();
+        if (!tree.find(path, view)) {
+            return null;
+        }
+        long owner = view.ephemeralOwner();
+        Map<Long, Node.Kind> kinds =
+                Map.of(0L, Node.Kind.PERSISTENT, EphemeralOwner.CONTAINER, Node.Kind.CONTAINER);
+        return new Value(
+                view.dataLength() < 0
+                        ? null
+                        : new Slice(view.dataArray(), view.dataOffset(), view.dataLength()),
+                view.acl(),
+                kinds.getOrDefault(
+                        owner, PastTree.OPTIONS.isTtl(owner) ? Node.Kind.TTL : Node.Kind.EPHEMERAL),
+                view.stat().version(),
+                (view.stat().cversion() + view.stat().numChildren()) / 2);
+    }
+
+    private void assertUndoLeadsTo(PastTree<SortedTree> past, ServerProcess server, Source source)
             throws Exception {
         try (ZabraClient client = ZabraClient.to(server.connectString()).connect()) {
             Undo undo = new Undo(client, past, "/t", new MergeRules(true, true, true), _ -> {});
@@ -114,7 +158,7 @@ final class PastTreeTest {
         }
     }
 
-    private static Map<String, Value> read(PastTree past) {
+    private static Map<String, Value> read(PastTree<SortedTree> past) throws IOException {
         Map<String, Value> found = new TreeMap<>();
         PastNodes nodes = new PastNodes(past, "/t");
         for (Node node = nodes.next(); node != null; node = nodes.next()) {

@@ -21,6 +21,12 @@ import zabra.storage.StoredHistory;
  * @param log the dataLogDir; null if it was not given
  */
 public record DataLocation(Path place, Path log) {
+    private static final List<String> WITHOUT_QUORUM_LOGIN =
+            List.of(
+                    "quorum.auth.enableSasl=false",
+                    "quorum.auth.learnerRequireSasl=false",
+                    "quorum.auth.serverRequireSasl=false");
+
     /** Whether a configuration says where the files are. */
     public boolean isConfigured() {
         return Files.isRegularFile(place);
@@ -93,10 +99,13 @@ public record DataLocation(Path place, Path log) {
         }
     }
 
-    /** The whole configuration. */
+    /**
+     * The configuration without the logins between servers, because a command does not get the
+     * server's JAAS file.
+     */
     public ServerConfig config() throws IOException {
         try {
-            return ConfigReader.ofThisProcess().read(place, List.of()).config();
+            return ConfigReader.ofThisProcess().read(place, WITHOUT_QUORUM_LOGIN).config();
         } catch (ConfigException e) {
             throw invalid(e);
         }

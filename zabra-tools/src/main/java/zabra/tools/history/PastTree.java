@@ -1,6 +1,5 @@
 package zabra.tools.history;
 
-import zabra.tree.DataTree;
 import zabra.tree.TreeOptions;
 
 /**
@@ -9,7 +8,7 @@ import zabra.tree.TreeOptions;
  * @param source the files that it came from
  * @param verified whether it has the digest that the server recorded
  */
-public record PastTree(DataTree tree, Point point, String source, boolean verified) {
+public record PastTree<T>(T tree, Point point, String source, boolean verified) {
     /** The files do not say whether the server allows TTL znodes, so tools always expect them. */
     public static final TreeOptions OPTIONS = new TreeOptions(true, false, true);
 

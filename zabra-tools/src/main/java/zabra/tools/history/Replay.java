@@ -1,11 +1,13 @@
 package zabra.tools.history;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import zabra.protocol.Zxid;
 import zabra.protocol.snapshot.DelegatingVisitor;
 import zabra.protocol.snapshot.StateVisitor;
@@ -16,8 +18,6 @@ import zabra.storage.LogCursor;
 import zabra.storage.SnapshotReader;
 import zabra.storage.StorageException;
 import zabra.storage.StoredHistory.DataFile;
-import zabra.tree.DataTree;
-import zabra.tree.TreeListener;
 
 /**
  * Builds the tree of a past transaction from a snapshot and the log.
@@ -37,15 +37,15 @@ public record Replay(boolean unverified, Consumer<String> progress, Consumer<Str
     private static final int ATTEMPTS_MAX = 10;
 
     /** Fails with a {@link StorageException} if no snapshot leads to the point. */
-    PastTree load(History history, Point point) throws IOException {
+    <T> PastTree<T> load(History history, Point point, Supplier<ReplayTarget<T>> targets)
+            throws IOException {
         List<String> reasons = new ArrayList<>();
         DataFile doubtful = null;
         for (DataFile snapshot : history.files().snapshots()) {
             if (snapshot.zxid() > point.zxid() || reasons.size() == ATTEMPTS_MAX) {
                 continue;
             }
-            try {
-                Attempt attempt = new Attempt(history, snapshot, point);
+            try (Attempt<T> attempt = new Attempt<>(targets.get(), history, snapshot, point)) {
                 attempt.run(progress);
                 Optional<String> doubt = attempt.doubt();
                 if (doubt.isEmpty()) {
@@ -60,9 +60,10 @@ public record Replay(boolean unverified, Consumer<String> progress, Consumer<Str
         }
         if (unverified && doubtful != null) {
             warnings.accept("the tree may be inexact: " + reasons.getFirst());
-            Attempt attempt = new Attempt(history, doubtful, point);
-            attempt.run(progress);
-            return attempt.result();
+            try (Attempt<T> attempt = new Attempt<>(targets.get(), history, doubtful, point)) {
+                attempt.run(progress);
+                return attempt.result();
+            }
         }
         throw new StorageException(
                 reasons.isEmpty()
@@ -76,16 +77,19 @@ public record Replay(boolean unverified, Consumer<String> progress, Consumer<Str
     }
 
     /** One snapshot, and the log after it. */
-    private static final class Attempt {
-        private final DataTree tree = new DataTree(PastTree.OPTIONS);
+    private static final class Attempt<T> implements Closeable {
+        private final ReplayTarget<T> target;
         private final History history;
         private final DataFile snapshot;
         private final Point point;
         private OptionalLong digest = OptionalLong.empty();
         private long newestChange;
         private boolean namesItsEnd;
+        private boolean verified;
+        private boolean used;
 
-        Attempt(History history, DataFile snapshot, Point point) {
+        Attempt(ReplayTarget<T> target, History history, DataFile snapshot, Point point) {
+            this.target = target;
             this.history = history;
             this.snapshot = snapshot;
             this.point = point;
@@ -95,23 +99,26 @@ public record Replay(boolean unverified, Consumer<String> progress, Consumer<Str
             progress.accept("Reading " + snapshot.name());
             readSnapshot();
             long count = 0;
+            long reached = snapshot.zxid();
             try (LogCursor cursor = history.files().after(snapshot.zxid())) {
-                while (tree.lastZxid() < point.zxid() && cursor.next()) {
+                while (reached < point.zxid() && cursor.next()) {
                     apply(cursor.txn());
+                    reached = cursor.zxid();
                     if (++count % PROGRESS_TXNS == 0) {
                         progress.accept("Applied " + count + " transactions");
                     }
                 }
             }
-            if (tree.lastZxid() != point.zxid()) {
+            if (reached != point.zxid()) {
                 throw new StorageException(
                         "the log after " + snapshot.name() + " does not lead to " + point);
             }
+            verified = digest.isPresent() && digest.getAsLong() == target.digest();
         }
 
         private void readSnapshot() throws IOException {
             StateVisitor visitor =
-                    new DelegatingVisitor(tree.load(snapshot.zxid())) {
+                    new DelegatingVisitor(target.load(snapshot.zxid())) {
                         @Override
                         public void znode(ZnodeRecord znode) {
                             long changed = Math.max(znode.mzxid, znode.pzxid);
@@ -135,11 +142,10 @@ public record Replay(boolean unverified, Consumer<String> progress, Consumer<Str
         }
 
         private void apply(LoggedTxn txn) {
-            long before = tree.digest();
-            tree.apply(txn, TreeListener.NONE);
+            boolean changed = target.apply(txn);
             if (txn.hasDigest()) {
                 digest = OptionalLong.of(txn.digest());
-            } else if (tree.digest() != before) {
+            } else if (changed) {
                 digest = OptionalLong.empty();
             }
         }
@@ -150,7 +156,7 @@ public record Replay(boolean unverified, Consumer<String> progress, Consumer<Str
                 return Optional.of("contains later changes, up to " + Zxid.toString(newestChange));
             }
             if (digest.isPresent()) {
-                return isVerified()
+                return verified
                         ? Optional.empty()
                         : Optional.of("and the log give a tree with a wrong digest");
             }
@@ -169,12 +175,16 @@ public record Replay(boolean unverified, Consumer<String> progress, Consumer<Str
                     || history.find(Moment.END).orElseThrow().zxid() == point.zxid();
         }
 
-        private boolean isVerified() {
-            return digest.equals(OptionalLong.of(tree.digest()));
+        PastTree<T> result() {
+            used = true;
+            return new PastTree<>(target.tree(), point, history.name(), verified);
         }
 
-        PastTree result() {
-            return new PastTree(tree, point, history.name(), isVerified());
+        @Override
+        public void close() throws IOException {
+            if (!used) {
+                target.close();
+            }
         }
     }
 }

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import zabra.protocol.Zxid;
 import zabra.storage.Backup;
@@ -23,6 +24,7 @@ import zabra.tools.backup.ObjectStore;
 import zabra.tools.backup.Series;
 import zabra.tools.data.DataLocation;
 import zabra.tools.data.DirectorySwap;
+import zabra.tree.DataTree;
 
 /**
  * Opens what a user names as the place of a history: a zoo.cfg, a directory, a backup, a snapshot
@@ -171,14 +173,30 @@ public final class Source implements Closeable {
     }
 
     /** Builds the tree of a moment, or says which moments are covered. */
-    public PastTree treeAt(Moment moment, Replay replay) throws IOException {
+    public PastTree<DataTree> treeAt(Moment moment, Replay replay) throws IOException {
+        return build(moment, replay, ReplayTarget.InHeap::new);
+    }
+
+    /** The same with little heap. The caller closes the tree. */
+    public PastTree<SortedTree> sortedTreeAt(Moment moment, Replay replay, Scratch room)
+            throws IOException {
+        return build(moment, replay, () -> new SortedTreeBuilder(room));
+    }
+
+    /** The last transaction in the files. */
+    public Optional<Point> end() throws IOException {
+        return histories.getFirst().find(Moment.END);
+    }
+
+    private <T> PastTree<T> build(Moment moment, Replay replay, Supplier<ReplayTarget<T>> targets)
+            throws IOException {
         List<String> reasons = new ArrayList<>();
         // The end of another series would silently be an earlier moment.
         for (History history : moment.equals(Moment.END) ? histories.subList(0, 1) : histories) {
             try {
                 Optional<Point> point = history.find(moment);
                 if (point.isPresent()) {
-                    return replay.load(history, point.get());
+                    return replay.load(history, point.get(), targets);
                 }
                 reasons.add(history.range());
             } catch (StorageException e) {
@@ -186,7 +204,25 @@ public final class Source implements Closeable {
             }
         }
         throw new IOException(
-                "the files do not have the moment " + moment + ": " + String.join("; ", reasons));
+                "the files do not have the moment "
+                        + moment
+                        + ": "
+                        + String.join("; ", reasons)
+                        + advice(moment));
+    }
+
+    private String advice(Moment moment) {
+        if (moment.equals(Moment.END)) {
+            return histories.size() == 1
+                    ? ""
+                    : ". You can name another series, which may end earlier: "
+                            + histories.get(1).name();
+        }
+        return ". For the last transaction, use 'end'"
+                + (directory != null && Files.isDirectory(directory.resolveSibling("saved-1"))
+                        ? ". The files from before a restore are in "
+                                + directory.resolveSibling("saved-N")
+                        : "");
     }
 
     /** The newest epoch that the files show. */

@@ -10,6 +10,7 @@ import zabra.protocol.snapshot.EmptyVisitor;
 import zabra.storage.SnapshotReader;
 import zabra.storage.StorageException;
 import zabra.storage.StoredHistory;
+import zabra.tree.DataTree;
 
 /**
  * The result of reading every file of a history, and building its last tree.
@@ -62,9 +63,12 @@ public record Verification(
                         return true;
                     },
                     gap -> problems.add(gap.getMessage()));
-            PastTree end =
+            PastTree<DataTree> end =
                     new Replay(false, progress, _ -> {})
-                            .load(history, history.find(Moment.END).orElseThrow());
+                            .load(
+                                    history,
+                                    history.find(Moment.END).orElseThrow(),
+                                    ReplayTarget.InHeap::new);
             return new Verification(
                     history.name(),
                     first,

@@ -24,7 +24,7 @@ import zabra.tree.TreeListener;
  * @param sessions how many sessions were closed
  * @param ephemerals how many znodes ended with them
  */
-public record NewStart(PastTree past, long zxid, int sessions, int ephemerals) {
+public record NewStart(PastTree<DataTree> past, long zxid, int sessions, int ephemerals) {
     private static final long EPOCH_STEP = 1000;
     private static final long EPOCH_MAX = 1L << 30;
 
@@ -37,7 +37,7 @@ public record NewStart(PastTree past, long zxid, int sessions, int ephemerals) {
     }
 
     /** Changes the tree. The same tree and epoch give the same result on every server. */
-    static NewStart of(PastTree past, long epoch) throws IOException {
+    static NewStart of(PastTree<DataTree> past, long epoch) throws IOException {
         if (past.point().zxid() == 0) {
             throw new IOException(past.source() + " holds an empty database at that moment");
         }

@@ -25,6 +25,7 @@ import zabra.tools.history.PastTree;
 import zabra.tools.history.Point;
 import zabra.tools.history.Replay;
 import zabra.tools.history.Source;
+import zabra.tree.DataTree;
 
 /**
  * Makes a stopped member the only voter of its ensemble. Its new epoch and the version of its
@@ -58,7 +59,7 @@ public final class Rescue {
                         .toList();
         target = new RestoreTool(location, true, false);
         try (Source source = Source.open(file.toString(), null, null)) {
-            PastTree past = source.treeAt(Moment.END, replay);
+            PastTree<DataTree> past = source.treeAt(Moment.END, replay);
             acceptedEpoch = source.epoch();
             start =
                     NewStart.of(
@@ -86,9 +87,11 @@ public final class Rescue {
         lines.add(
                 "Server "
                         + ensemble.sid()
-                        + " becomes the only voter. These servers are removed: "
-                        + removed()
-                        + ".");
+                        + (others.isEmpty()
+                                ? " is already the only member."
+                                : " becomes the only voter. These servers are removed: "
+                                        + removed()
+                                        + "."));
         lines.add(
                 "Its last transaction is "
                         + last
@@ -151,6 +154,7 @@ public final class Rescue {
                         List.of(ensemble.present().withRole(Member.Role.PARTICIPANT)));
         Path saved =
                 target.install((snapshots, logs) -> {
+                    checkUnchanged();
                     start.write(snapshots, logs);
                     new MembershipFiles(snapshots)
                             .write(alone.version(), alone.lines(), Optional.empty());
@@ -165,5 +169,15 @@ public final class Rescue {
         FileOwner.copy(saved.resolve("zoo.cfg"), file.toRealPath());
         FileOwner.copy(saved.resolve("zoo.cfg"), update.membersFile(alone));
         return saved;
+    }
+
+    /** The server may have run while the user read the plan. */
+    private void checkUnchanged() throws IOException {
+        try (Source source = Source.open(file.toString(), null, null)) {
+            if (!source.end().equals(Optional.of(start.past().point()))) {
+                throw new IOException(
+                        "the server has written since the plan was made. Run the command again");
+            }
+        }
     }
 }

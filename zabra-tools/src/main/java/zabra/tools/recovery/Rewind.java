@@ -16,6 +16,7 @@ import zabra.tools.history.Moment;
 import zabra.tools.history.PastTree;
 import zabra.tools.history.Replay;
 import zabra.tools.history.Source;
+import zabra.tree.DataTree;
 
 /** Brings a stopped server to a past moment. */
 public record Rewind(RestoreTool target) {
@@ -26,7 +27,7 @@ public record Rewind(RestoreTool target) {
      */
     public NewStart prepare(Source source, Moment moment, OptionalLong wantedEpoch, Replay replay)
             throws IOException {
-        PastTree past = source.treeAt(moment, replay);
+        PastTree<DataTree> past = source.treeAt(moment, replay);
         long sourceEpoch = source.epoch();
         long epoch = wantedEpoch.orElse(NewStart.epochAfter(sourceEpoch));
         NewStart start = NewStart.of(past, epoch);

@@ -15,6 +15,7 @@ import zabra.client.ZabraClient;
 import zabra.json.JsonObject;
 import zabra.json.JsonReader;
 import zabra.tools.history.PastTree;
+import zabra.tools.history.SortedTree;
 
 /** Writes a subtree in the format that {@code docs/formats.md} describes. One use. */
 public final class Export {
@@ -37,7 +38,7 @@ public final class Export {
 
     private record Live(ZabraClient client, String servers) implements Origin {}
 
-    private record Past(PastTree tree) implements Origin {}
+    private record Past(PastTree<SortedTree> tree) implements Origin {}
 
     private Export(String root, Origin origin, Consumer<String> progress) {
         this.root = root;
@@ -50,7 +51,7 @@ public final class Export {
         return new Export(root, new Live(client, servers), progress);
     }
 
-    public static Export ofPast(PastTree tree, String root, Consumer<String> progress) {
+    public static Export ofPast(PastTree<SortedTree> tree, String root, Consumer<String> progress) {
         return new Export(root, new Past(tree), progress);
     }
 

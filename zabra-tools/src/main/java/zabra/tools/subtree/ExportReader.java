@@ -121,7 +121,9 @@ final class ExportReader implements Nodes, Closeable {
         } catch (CharacterCodingException e) {
             throw invalid("the text is not UTF-8");
         } catch (IOException e) {
-            throw invalid(e.getMessage());
+            throw invalid(
+                    (line == 1 ? "this is not an export: " : "the export is cut or damaged: ")
+                            + e.getMessage());
         }
         if (!(json instanceof Map<?, ?> fields)) {
             throw invalid(

@@ -38,13 +38,7 @@ public final class Import implements Merge {
     @Override
     public void plan(Plan plan) throws IOException, InterruptedException {
         try (ExportReader reader = new ExportReader(file)) {
-            steps(
-                    reader,
-                    step -> {
-                        plan.visit(step);
-                        shown.add(step);
-                    },
-                    progress);
+            steps(reader, shown.record(plan), progress);
             if (!reader.isInstant()) {
                 notes.add(
                         "The export is not of one instant: clients changed the subtree while it was"
@@ -67,13 +61,7 @@ public final class Import implements Merge {
     public void apply() throws IOException, InterruptedException {
         try (ExportReader reader = new ExportReader(file)) {
             StepWriter writer = new StepWriter(client, progress);
-            steps(
-                    reader,
-                    step -> {
-                        shown.check(step);
-                        writer.visit(step);
-                    },
-                    _ -> {});
+            steps(reader, shown.guard(writer), _ -> {});
             writer.finish();
         }
     }

@@ -7,7 +7,9 @@ import zabra.protocol.Acl;
 import zabra.protocol.EphemeralOwner;
 import zabra.protocol.Slice;
 import zabra.protocol.Stat;
+import zabra.protocol.snapshot.ZnodeRecord;
 import zabra.tools.history.PastTree;
+import zabra.tools.history.SortedTree;
 import zabra.tools.text.TreeOrder;
 
 /**
@@ -56,14 +58,30 @@ public record Node(
     }
 
     static Node of(String path, Slice data, List<Acl> acl, Stat stat, long owner) {
+        // The cversion counts creates and deletes, and the sequence number only creates.
+        int sequence = (stat.cversion() + stat.numChildren()) >>> 1;
+        return of(path, data, acl, owner, sequence, Revision.of(stat));
+    }
+
+    static Node of(SortedTree.Entry entry) {
+        ZnodeRecord stat = entry.stat();
+        return of(
+                entry.path(),
+                entry.data(),
+                entry.acl(),
+                stat.ephemeralOwner,
+                stat.cversion,
+                new Revision(stat.mzxid, stat.pzxid, stat.version, stat.aversion));
+    }
+
+    private static Node of(
+            String path, Slice data, List<Acl> acl, long owner, int sequence, Revision revision) {
         Kind kind = owner == 0 ? Kind.PERSISTENT : Kind.EPHEMERAL;
         if (owner == EphemeralOwner.CONTAINER) {
             kind = Kind.CONTAINER;
         } else if (PastTree.OPTIONS.isTtl(owner)) {
             kind = Kind.TTL;
         }
-        // The cversion counts creates and deletes, and the sequence number only creates.
-        int sequence = (stat.cversion() + stat.numChildren()) >>> 1;
         return new Node(
                 path,
                 data,
@@ -71,7 +89,7 @@ public record Node(
                 kind,
                 kind == Kind.TTL ? EphemeralOwner.ttlMillis(owner) : 0,
                 sequence,
-                Revision.of(stat));
+                revision);
     }
 
     boolean isEphemeral() {

@@ -10,25 +10,32 @@ import java.util.stream.LongStream;
  */
 final class ShownSteps {
     private final LongStream.Builder added = LongStream.builder();
-    private long[] sorted;
 
-    void add(Step step) {
-        if (step.action().destroys()) {
-            added.add(hash(step));
-        }
+    /** Passes steps on to a plan, and remembers them. */
+    Step.Visitor record(Plan plan) {
+        return step -> {
+            plan.visit(step);
+            if (step.action().destroys()) {
+                added.add(hash(step));
+            }
+        };
     }
 
-    /** Fails if the step would destroy something that the plan has not shown. */
-    void check(Step step) throws IOException {
-        if (sorted == null) {
-            sorted = added.build().sorted().toArray();
-        }
-        if (step.action().destroys() && Arrays.binarySearch(sorted, hash(step)) < 0) {
-            throw new IOException(
-                    "stopped, because "
-                            + step.path()
-                            + " has changed since the plan was made. Run the command again");
-        }
+    /**
+     * Passes steps on to a writer, but fails if one would destroy something that the plan has not
+     * shown.
+     */
+    Step.Visitor guard(StepWriter writer) {
+        long[] sorted = added.build().sorted().toArray();
+        return step -> {
+            if (step.action().destroys() && Arrays.binarySearch(sorted, hash(step)) < 0) {
+                throw new IOException(
+                        "stopped, because "
+                                + step.path()
+                                + " has changed since the plan was made. Run the command again");
+            }
+            writer.visit(step);
+        };
     }
 
     /** New children do not matter: they have their own steps. */

@@ -1,19 +1,18 @@
 package zabra.tools.subtree;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.function.Consumer;
 import zabra.client.ZabraClient;
-import zabra.protocol.Paths;
 import zabra.protocol.Stat;
 import zabra.tools.history.PastTree;
+import zabra.tools.history.SortedTree;
 
 /** Puts a subtree of a past tree back. It overwrites and deletes only what its plan has shown. */
 public final class Undo implements Merge {
     private final ZabraClient client;
-    private final PastTree past;
+    private final PastTree<SortedTree> past;
     private final String root;
     private final MergeRules rules;
     private final Consumer<String> progress;
@@ -21,7 +20,7 @@ public final class Undo implements Merge {
 
     public Undo(
             ZabraClient client,
-            PastTree past,
+            PastTree<SortedTree> past,
             String root,
             MergeRules rules,
             Consumer<String> progress) {
@@ -34,37 +33,25 @@ public final class Undo implements Merge {
 
     @Override
     public void plan(Plan plan) throws IOException, InterruptedException {
-        steps(step -> {
-            plan.visit(step);
-            shown.add(step);
-        });
+        steps(shown.record(plan));
     }
 
     /** Compares again, because the user may have thought about the plan for a long time. */
     @Override
     public void apply() throws IOException, InterruptedException {
-        List<Step> steps = new ArrayList<>();
-        steps(step -> {
-            shown.check(step);
-            if (step.action().writes()) {
-                steps.add(step);
-            }
-        });
         StepWriter writer = new StepWriter(client, progress);
-        for (Step step : steps) {
-            writer.visit(step);
-        }
+        steps(shown.guard(writer));
         writer.finish();
     }
 
     private void steps(Step.Visitor visitor) throws IOException, InterruptedException {
-        Nodes wanted = PastNodes.ofExisting(past, root).reporting("Compared", progress);
+        PastNodes subtree = PastNodes.ofExisting(past, root);
+        Nodes wanted = subtree.reporting("Compared", progress);
         Nodes live = new LiveNodes(client, root, "");
         // Missing ancestors come back, too. The first one that exists may need a higher sequence
         // number.
-        for (String path = root; !path.equals(Paths.ROOT); ) {
-            path = Paths.parent(path);
-            Node ancestor = new PastNodes(past, path).next();
+        for (Node ancestor : subtree.ancestors()) {
+            String path = ancestor.path();
             wanted = prepend(ancestor, wanted);
             Stat stat = client.exists(path).await().orElse(null);
             if (stat != null) {

@@ -84,7 +84,7 @@ public final class ScriptedServer {
         }
     }
 
-    public static PastTree treeAt(Path place, String moment) throws IOException {
+    public static PastTree<DataTree> treeAt(Path place, String moment) throws IOException {
         try (Source source = Source.open(place.toString(), null, null)) {
             return source.treeAt(
                     Moment.parse(moment, Instant.EPOCH.plusSeconds(3600).atZone(ZoneOffset.UTC)),

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import zabra.tree.DataTree;
 
 final class SourceTest {
     @TempDir Path data;
@@ -41,7 +42,7 @@ final class SourceTest {
         "00:00:09, 9"
     })
     void findsTheTransactionOfAMoment(String moment, int zxid) throws IOException {
-        PastTree past = treeAt(data, moment);
+        PastTree<DataTree> past = treeAt(data, moment);
         assertThat(past.point().zxid()).isEqualTo(zxid);
         assertThat(past.tree().znodeCount()).isEqualTo(4 + zxid);
     }
@@ -112,5 +113,30 @@ final class SourceTest {
         }
         assertThat(paths).hasSize(11).endsWith("/9", "/a", "/100000001");
         assertThat(warnings).singleElement().asString().contains("removed transaction 0xa");
+    }
+
+    @Test
+    void aTreeThatExceedsTheHeapGoesThroughAFile(@TempDir Path scratch) throws IOException {
+        Replay replay = new Replay(false, _ -> {}, _ -> {});
+        try (Source source = Source.open(data.toString(), null, null)) {
+            PastTree<SortedTree> past =
+                    source.sortedTreeAt(Moment.END, replay, new Scratch(scratch, 1));
+            try (SortedTree tree = past.tree()) {
+                assertThat(past.verified()).isTrue();
+                SortedTree.Cursor cursor = tree.read("/8");
+                assertThat(cursor.next().stat().cversion).isEqualTo(9);
+                assertThat(cursor.next().path()).isEqualTo("/8");
+                assertThat(cursor.next()).isNull();
+            }
+            assertThatThrownBy(() ->
+                            source.sortedTreeAt(
+                                    Moment.END, replay, new Scratch(scratch.resolve("absent"), 1)))
+                    .hasMessageContaining("java.io.tmpdir");
+            server.propose(10, 10);
+            assertThatThrownBy(
+                            () -> source.sortedTreeAt(Moment.END, replay, new Scratch(scratch, 1)))
+                    .hasMessageContaining("wrong digest");
+        }
+        assertThat(scratch).isEmptyDirectory();
     }
 }
