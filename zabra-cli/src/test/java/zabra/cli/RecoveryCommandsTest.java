@@ -301,4 +301,10 @@ final class RecoveryCommandsTest {
         start();
         assertThat(client.exists("/app").await()).isEmpty();
     }
+
+    @Test
+    void aStoreInsideTheDataDirIsRefused() {
+        assertThat(run(1, "backup ~/data LIVE --once --to ~/data").err())
+                .contains("Use other storage");
+    }
 }

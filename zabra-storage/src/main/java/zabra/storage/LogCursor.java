@@ -3,6 +3,7 @@ package zabra.storage;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.Optional;
 import zabra.protocol.JuteReader;
 import zabra.protocol.txn.LoggedTxn;
 
@@ -20,6 +21,9 @@ public final class LogCursor implements Closeable {
             return new Bookmark(zxid, checksum, "", 0);
         }
     }
+
+    /** The last transaction of a copy, and its time. */
+    public record Copied(Bookmark last, long timeMillis) {}
 
     private static final int TIME_IN_PAYLOAD = 20;
 
@@ -80,12 +84,21 @@ public final class LogCursor implements Closeable {
         return Recovery.decode(history, new JuteReader());
     }
 
-    /** Writes the record as it is in the file. */
-    public void copyTo(OutputStream out) throws IOException {
-        out.write(
-                history.array(),
-                history.offset() - LogFormat.PREFIX_LENGTH,
-                history.length() + LogFormat.FRAME_LENGTH);
+    /**
+     * Writes the next records as they are in the file, up to a zxid, or until it has written enough
+     * bytes. It may move past the zxid. Returns empty if it wrote nothing.
+     */
+    public Optional<Copied> copyUpTo(long zxid, int enough, OutputStream out) throws IOException {
+        Copied copied = null;
+        for (int bytes = 0; bytes < enough && zxid() < zxid && next() && zxid() <= zxid; ) {
+            int from = history.offset() - LogFormat.PREFIX_LENGTH;
+            history.passBuffered(zxid);
+            int length = history.offset() + history.length() + 1 - from;
+            out.write(history.array(), from, length);
+            bytes += length;
+            copied = new Copied(bookmark(), timeMillis());
+        }
+        return Optional.ofNullable(copied);
     }
 
     public Bookmark bookmark() {

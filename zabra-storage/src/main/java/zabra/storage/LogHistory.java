@@ -123,6 +123,15 @@ final class LogHistory implements Closeable {
         startOffset = offset;
     }
 
+    /**
+     * Moves on, at most to this zxid, over the transactions that directly follow in {@link #array}.
+     */
+    void passBuffered(long zxid) throws IOException {
+        while (previous < zxid && reader.hasBuffered(previous + 1) && reader.next()) {
+            previous++;
+        }
+    }
+
     private void findBase() {
         base = Math.max(lastPassed, states.floor(after));
         if (base < 0) {

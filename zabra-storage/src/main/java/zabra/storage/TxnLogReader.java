@@ -129,6 +129,18 @@ public final class TxnLogReader implements Closeable {
         return true;
     }
 
+    /**
+     * Whether the next record has this zxid, and {@link #next} can check it without changing the
+     * array.
+     */
+    boolean hasBuffered(long zxid) {
+        int at = index(next);
+        int room = bufferLimit - at - LogFormat.FRAME_LENGTH;
+        return room >= LogFormat.PAYLOAD_MIN
+                && LogFormat.getInt(buffer, at + 8) <= room
+                && LogFormat.zxid(buffer, at + LogFormat.PREFIX_LENGTH) == zxid;
+    }
+
     /** The current record stays in its array for good, not only until the next one is read. */
     void keep() {
         isKept = true;

@@ -5,6 +5,7 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
@@ -19,6 +20,7 @@ import zabra.tools.backup.ContinuousBackup;
 import zabra.tools.backup.LocalServer;
 import zabra.tools.backup.ObjectStore;
 import zabra.tools.data.DataLocation;
+import zabra.tools.data.Ticker;
 import zabra.tools.text.Dates;
 import zabra.tools.text.Periods;
 
@@ -36,8 +38,9 @@ final class ContinuousOptions {
     @Option(
             names = "--keep",
             paramLabel = "PERIOD",
-            defaultValue = "7d",
-            description = "How far back a restore must be possible (7d).")
+            description =
+                    "How far back a restore must be possible (7d). With --once, nothing is deleted"
+                            + " unless you give it.")
     private String keep;
 
     @Option(
@@ -70,12 +73,7 @@ final class ContinuousOptions {
 
     void run(DataLocation location, TlsOption tls, boolean json, CommandLine command)
             throws IOException, InterruptedException {
-        Duration period =
-                Periods.parse(keep)
-                        .filter(Duration::isPositive)
-                        .orElseThrow(() ->
-                                new ParameterException(
-                                        command, "--keep must be a period, such as 36h or 7d"));
+        Optional<Duration> period = period(command);
         if (name != null && !name.matches("\\w[\\w.-]*")) {
             throw new ParameterException(command, "--name may have only letters, digits and . _ -");
         }
@@ -83,10 +81,11 @@ final class ContinuousOptions {
             throw new ParameterException(command, "--metrics-port must be a port number");
         }
         LocalServer server =
-                new LocalServer(
-                        location,
-                        address == null ? LocalServer.addressOf(location) : oneAddress(command),
-                        () -> tls.settings(null).sockets());
+                address == null
+                        ? LocalServer.configured(location, tls.settings(null))
+                        : new LocalServer(
+                                location, oneAddress(command), tls.settings(null)::sockets);
+        server.checkOutside(place);
         ContinuousBackup.Settings settings =
                 new ContinuousBackup.Settings(
                         ObjectStore.open(place, System.getenv()),
@@ -124,16 +123,29 @@ final class ContinuousOptions {
                                 ? Runnable::run
                                 : Thread.ofPlatform().name("zabra-upkeep").daemon()::start,
                         notes);
+        Ticker ticker = Ticker.every(BackupLoop.INTERVAL);
         if (once) {
-            notes.accept("The backup has everything up to " + Zxid.toString(loop.copyAll()));
+            notes.accept("The backup has everything up to " + Zxid.toString(loop.copyAll(ticker)));
             return;
         }
         try (var _ =
                 metricsPort == 0
                         ? null
                         : loop.metrics().serve(new HttpPortOptions(metricsPort, ""))) {
-            loop.run();
+            loop.run(ticker);
         }
+    }
+
+    /** A single run must not delete what a running backup keeps for longer. */
+    private Optional<Duration> period(CommandLine command) {
+        if (keep == null) {
+            return once ? Optional.empty() : Optional.of(Duration.ofDays(7));
+        }
+        Optional<Duration> period = Periods.parse(keep).filter(Duration::isPositive);
+        if (period.isEmpty()) {
+            throw new ParameterException(command, "--keep must be a period, such as 36h or 7d");
+        }
+        return period;
     }
 
     private InetSocketAddress oneAddress(CommandLine command) {

@@ -21,6 +21,7 @@ import zabra.cli.terminal.Report;
 import zabra.protocol.Paths;
 import zabra.server.audit.SessionFile;
 import zabra.server.audit.SessionRecord;
+import zabra.tools.data.Ticker;
 import zabra.tools.history.Change;
 import zabra.tools.history.LogFilter;
 import zabra.tools.history.LogSearch;
@@ -132,8 +133,9 @@ final class SearchOptions {
             if (follow) {
                 report.note("Following the log. Stop with Ctrl-C.");
             }
+            Ticker ticker = Ticker.every(FOLLOW_PAUSE);
             while (follow && search.poll()) {
-                Thread.sleep(FOLLOW_PAUSE);
+                ticker.await();
                 clients = null;
             }
             report.note(search.summary());

@@ -9,6 +9,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import zabra.protocol.Zxid;
 import zabra.storage.StoredHistory;
+import zabra.tools.data.Ticker;
 
 /**
  * Asks a server what is committed, copies that, and reports failures and recoveries. One thread.
@@ -22,7 +23,8 @@ public final class BackupLoop {
         StoredHistory files() throws IOException;
     }
 
-    private static final Duration INTERVAL = Duration.ofSeconds(4);
+    /** The time between two copies. */
+    public static final Duration INTERVAL = Duration.ofSeconds(4);
 
     private final Server server;
     private final ContinuousBackup.Settings settings;
@@ -58,9 +60,18 @@ public final class BackupLoop {
         Instant now = clock.instant();
         long committed = server.committed();
         if (backup == null) {
-            backup = new ContinuousBackup(server.files(), settings, background, notes);
+            backup = new ContinuousBackup(server.files(), settings, background, notes, metrics);
         }
         long stored = backup.copy(committed, now);
+        // Another backup of this server may have copied more in the meantime.
+        if (stored > committed && Zxid.counter(stored) != 0 && stored > server.committed()) {
+            throw new IOException(
+                    "the server is at "
+                            + Zxid.toString(committed)
+                            + ", but its backup is at "
+                            + Zxid.toString(stored)
+                            + ". Does this server own the files?");
+        }
         // A new leader reports the start of its epoch, which is not a transaction.
         if (stored >= committed || Zxid.counter(committed) == 0) {
             metrics.completeAt(now);
@@ -84,21 +95,20 @@ public final class BackupLoop {
     }
 
     /** Copies everything that is committed now, or fails. */
-    public long copyAll() throws IOException, InterruptedException {
+    public long copyAll(Ticker ticker) throws IOException, InterruptedException {
         long stored = copy();
         if (awaited == Long.MAX_VALUE) {
             return stored;
         }
-        Thread.sleep(INTERVAL);
+        ticker.await();
         return copy();
     }
 
     /** Copies until the thread is interrupted. No failure ends it. */
-    public void run() throws InterruptedException {
+    public void run(Ticker ticker) throws InterruptedException {
         while (true) {
-            long start = System.nanoTime();
             attempt();
-            Thread.sleep(INTERVAL.minusNanos(System.nanoTime() - start));
+            ticker.await();
         }
     }
 

@@ -13,7 +13,7 @@ import zabra.network.http.HttpPortOptions;
 import zabra.network.http.HttpServer;
 import zabra.server.prometheus.PrometheusReport;
 
-/** Says how old a continuous backup is. One thread writes, and any thread reads. */
+/** Says how old a continuous backup is. Thread-safe. */
 public final class BackupMetrics {
     private final InstantSource clock;
     private final AtomicLong failures = new AtomicLong();

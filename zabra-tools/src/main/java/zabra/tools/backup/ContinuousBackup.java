@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -19,10 +20,11 @@ public final class ContinuousBackup {
      * The settings.
      *
      * @param server the name of this server in the store
-     * @param keep how far back a restore must be possible
+     * @param keep how far back a restore must be possible; empty to delete nothing
      */
-    public record Settings(ObjectStore store, String server, Duration keep) {}
+    public record Settings(ObjectStore store, String server, Optional<Duration> keep) {}
 
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(30);
     private static final Duration UPKEEP_INTERVAL = Duration.ofHours(1);
     private static final Duration SNAPSHOT_INTERVAL = Duration.ofHours(6);
 
@@ -35,11 +37,14 @@ public final class ContinuousBackup {
     private final SnapshotUpload snapshots;
     private final Executor background;
     private final Consumer<String> notes;
+    private final BackupMetrics metrics;
+    private final PieceBuffer buffer = new PieceBuffer();
     private SeriesWriter writer;
 
     /** Completes with false if the store has lost a part of the series. */
     private CompletableFuture<Boolean> upkeep = CompletableFuture.completedFuture(true);
 
+    private Instant nextCheck = Instant.MIN;
     private Instant nextUpkeep = Instant.MIN;
     private long bytesAtSnapshot;
 
@@ -48,7 +53,12 @@ public final class ContinuousBackup {
      * wait for that.
      */
     public ContinuousBackup(
-            StoredHistory files, Settings settings, Executor background, Consumer<String> notes) {
+            StoredHistory files,
+            Settings settings,
+            Executor background,
+            Consumer<String> notes,
+            BackupMetrics metrics) {
+        this.metrics = metrics;
         this.files = files;
         this.settings = settings;
         this.background = background;
@@ -69,6 +79,7 @@ public final class ContinuousBackup {
             writer = null;
         }
         try {
+            checkStore(now);
             if (writer == null) {
                 resume();
             }
@@ -80,10 +91,10 @@ public final class ContinuousBackup {
                         "the store has no series that the server's files continue");
             }
             try {
-                writer.append(committed);
+                writer.append(committed, buffer);
             } catch (StorageException gap) {
                 begin(writer.zxid(), committed, now, gap.getMessage());
-                writer.append(committed);
+                writer.append(committed, buffer);
             }
         } catch (IOException e) {
             // Only the store knows whether a failed upload has arrived.
@@ -92,6 +103,16 @@ public final class ContinuousBackup {
         }
         startUpkeep(now);
         return writer.zxid();
+    }
+
+    /** An idle server causes no upload, and an upload does not show that a bucket was emptied. */
+    private void checkStore(Instant now) throws IOException {
+        if (writer != null && !now.isBefore(nextCheck)) {
+            nextCheck = now.plus(CHECK_INTERVAL);
+            if (!writer.hasSnapshot()) {
+                writer = null;
+            }
+        }
     }
 
     private void resume() throws IOException {
@@ -135,6 +156,7 @@ public final class ContinuousBackup {
                             try {
                                 return upkeep(name, zxid, muchLog, now);
                             } catch (IOException | RuntimeException e) {
+                                metrics.failed();
                                 notes.accept(
                                         "Cannot copy a snapshot or delete old objects: "
                                                 + e.getMessage());
@@ -158,8 +180,12 @@ public final class ContinuousBackup {
                     .newest(name, newest.zxid(), zxid, now)
                     .ifPresent(piece -> notes.accept("Copied " + piece.file()));
         }
+        if (settings.keep().isEmpty()) {
+            return true;
+        }
         for (Piece piece :
-                Retention.expired(own, current, settings.server(), now.minus(settings.keep()))) {
+                Retention.expired(
+                        own, current, settings.server(), now.minus(settings.keep().get()))) {
             store.delete(piece.key());
         }
         return true;

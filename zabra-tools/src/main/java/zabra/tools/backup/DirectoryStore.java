@@ -1,6 +1,7 @@
 package zabra.tools.backup;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,9 @@ import zabra.tools.data.DataLocation;
 record DirectoryStore(Path root) implements ObjectStore {
     @Override
     public List<String> list(String prefix) throws IOException {
+        if (Files.notExists(root)) {
+            throw new IOException(root + ": no such directory. Create or mount it");
+        }
         List<String> keys = new ArrayList<>();
         for (String name : names(root)) {
             if (!name.startsWith(prefix)) {
@@ -40,18 +44,24 @@ record DirectoryStore(Path root) implements ObjectStore {
     }
 
     @Override
-    public void put(String key, byte[] bytes) throws IOException {
+    public void put(String key, ByteBuffer bytes) throws IOException {
         Path file = root.resolve(key);
         Path directory = file.getParent();
-        // A log alone is useless, so only a snapshot may begin a series.
-        if (!Files.isDirectory(directory) && Piece.parse(key).filter(Piece::isLog).isEmpty()) {
+        if (!Files.isDirectory(directory)) {
+            // A log alone is useless, so only a snapshot may begin a series.
+            if (Piece.parse(key).filter(Piece::isLog).isPresent()) {
+                throw new IOException(directory + " has disappeared");
+            }
             Files.createDirectory(directory);
             new FileSystemDisk(root, false).syncDirectory();
         }
         Path temporary = Files.createTempFile(directory, "upload", ".tmp");
         try {
-            Files.write(temporary, bytes);
+
             try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
+                while (bytes.hasRemaining()) {
+                    channel.write(bytes);
+                }
                 channel.force(false);
             }
             Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
@@ -59,6 +69,11 @@ record DirectoryStore(Path root) implements ObjectStore {
             Files.deleteIfExists(temporary);
         }
         new FileSystemDisk(directory, false).syncDirectory();
+    }
+
+    @Override
+    public boolean exists(String key) {
+        return Files.isRegularFile(root.resolve(key));
     }
 
     @Override

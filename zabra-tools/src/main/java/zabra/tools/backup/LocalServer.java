@@ -2,10 +2,15 @@ package zabra.tools.backup;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import zabra.client.Sockets;
+import zabra.server.config.DataDirs;
+import zabra.server.config.ServerConfig;
 import zabra.storage.StoredHistory;
+import zabra.tools.connect.ClientSettings;
 import zabra.tools.connect.ServerAddress;
 import zabra.tools.connect.ServerProbe;
 import zabra.tools.data.DataLocation;
@@ -18,17 +23,39 @@ public record LocalServer(DataLocation location, InetSocketAddress address, Conn
         Sockets sockets() throws IOException;
     }
 
-    /** The client address in the server's configuration. */
-    public static InetSocketAddress addressOf(DataLocation location) throws IOException {
+    /** The server at the client address of its configuration. */
+    public static LocalServer configured(DataLocation location, ClientSettings settings)
+            throws IOException {
         if (!location.isConfigured()) {
             throw new IOException("give the server's zoo.cfg, or its address with --server");
         }
-        return ServerAddress.of(location.config()).stream()
-                .filter(ServerAddress::isOwn)
-                .findFirst()
-                .orElseThrow(
-                        () -> new IOException("the configuration has no client port. Use --server"))
-                .address();
+        ServerConfig config = location.config();
+        ServerAddress own =
+                ServerAddress.of(config).stream()
+                        .filter(ServerAddress::isOwn)
+                        .findFirst()
+                        .orElseThrow(() ->
+                                new IOException(
+                                        "the configuration has no client port. Use --server"));
+        return new LocalServer(
+                location, own.address(), () -> settings.tlsSockets(config).orElse(Socket::new));
+    }
+
+    /** Fails if the store would be lost together with the server's files. */
+    public void checkOutside(String store) throws IOException {
+        if (ObjectStore.isRemote(store) || !Files.exists(Path.of(store))) {
+            return;
+        }
+        Path real = Path.of(store).toRealPath();
+        DataDirs dirs = location.dirs();
+        for (Path own : List.of(dirs.data(), dirs.logFiles().getParent())) {
+            if (Files.exists(own)
+                    && real.startsWith(own.toRealPath())
+                    && Files.getFileStore(real).equals(Files.getFileStore(own))) {
+                throw new IOException(
+                        store + " is inside the server's directory " + own + ". Use other storage");
+            }
+        }
     }
 
     /** A name from the file {@code myid}. */

@@ -1,6 +1,7 @@
 package zabra.tools.backup;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,13 @@ public interface ObjectStore {
     List<String> list(String prefix) throws IOException;
 
     /** The object is durable when this returns. */
-    void put(String key, byte[] bytes) throws IOException;
+    void put(String key, ByteBuffer bytes) throws IOException;
+
+    default void put(String key, byte[] bytes) throws IOException {
+        put(key, ByteBuffer.wrap(bytes));
+    }
+
+    boolean exists(String key) throws IOException;
 
     byte[] get(String key) throws IOException;
 

@@ -1,6 +1,7 @@
 package zabra.tools.backup;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -51,8 +52,12 @@ record Piece(String series, String file, long from, long to, long timeMillis, lo
     }
 
     static long checksumOf(byte[] bytes) {
+        return checksumOf(ByteBuffer.wrap(bytes));
+    }
+
+    static long checksumOf(ByteBuffer bytes) {
         CRC32C crc = new CRC32C();
-        crc.update(bytes);
+        crc.update(bytes.duplicate());
         return crc.getValue();
     }
 

@@ -6,13 +6,20 @@ import com.github.davidmoten.aws.lw.client.HttpMethod;
 import com.github.davidmoten.aws.lw.client.Request;
 import com.github.davidmoten.aws.lw.client.xml.XmlElement;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import javax.net.ssl.SSLSocketFactory;
+import zabra.network.tls.StoreOptions;
+import zabra.network.tls.TlsContext;
 
 /** Keeps objects in an S3 bucket. It connects only to the endpoint that the user names. */
 final class S3Store implements ObjectStore {
@@ -47,10 +54,28 @@ final class S3Store implements ObjectStore {
                                         : Credentials.of(key, secret, token))
                         .baseUrlFactory(
                                 (_, _) -> endpoint.endsWith("/") ? endpoint : endpoint + "/")
+                        .httpClient(
+                                new S3Transport(
+                                        endpoint.startsWith("https")
+                                                ? tls(environment)
+                                                : Optional.empty(),
+                                        Duration.ofMinutes(1)))
                         .connectTimeout(5, TimeUnit.SECONDS)
                         .readTimeout(30, TimeUnit.SECONDS)
                         .retryMaxAttempts(3)
                         .build();
+    }
+
+    private static Optional<SSLSocketFactory> tls(Map<String, String> environment)
+            throws IOException {
+        String file = environment.getOrDefault("AWS_CA_BUNDLE", "");
+        return file.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        TlsContext.anonymous(
+                                        Optional.of(
+                                                StoreOptions.of("AWS_CA_BUNDLE", Path.of(file))))
+                                .getSocketFactory());
     }
 
     private static String required(Map<String, String> environment, String name)
@@ -93,7 +118,9 @@ final class S3Store implements ObjectStore {
     }
 
     @Override
-    public void put(String key, byte[] bytes) throws IOException {
+    public void put(String key, ByteBuffer content) throws IOException {
+        byte[] bytes = new byte[content.remaining()];
+        content.get(bytes);
         call(
                 key,
                 () ->
@@ -102,6 +129,11 @@ final class S3Store implements ObjectStore {
                                 .header("Content-Type", "application/octet-stream")
                                 .requestBody(bytes)
                                 .responseAsBytes());
+    }
+
+    @Override
+    public boolean exists(String key) throws IOException {
+        return list(key).contains(key);
     }
 
     @Override
@@ -123,7 +155,11 @@ final class S3Store implements ObjectStore {
         try {
             return request.get();
         } catch (RuntimeException e) {
-            String reason = e.getCause() == null ? e.getMessage() : e.getCause().toString();
+            Throwable cause = e;
+            while (!(cause instanceof IOException) && cause.getCause() != null) {
+                cause = cause.getCause();
+            }
+            String reason = cause.getMessage();
             throw new IOException(
                     describe(key)
                             + ": "

@@ -13,6 +13,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import zabra.protocol.Zxid;
 import zabra.storage.Disk;
+import zabra.storage.LogCursor;
+import zabra.storage.StorageException;
 import zabra.storage.StoredHistory;
 import zabra.tools.text.Dates;
 
@@ -94,7 +96,7 @@ public final class Series {
                                         .thenComparing(Series::isWhole)
                                         .reversed())
                         .toList();
-        if (endsTooEarly(all) || reusesZxids(all)) {
+        if (endsTooEarly(all) || reusesZxids(all) || contradicts(all, store)) {
             throw new IOException(
                     store.describe("")
                             + " holds different histories: a later transaction has a lower zxid."
@@ -137,6 +139,39 @@ public final class Series {
             }
         }
         return false;
+    }
+
+    /** Whether the first series spans the last transaction of another one, but does not have it. */
+    private static boolean contradicts(List<Series> all, ObjectStore store) throws IOException {
+        for (int i = 1; i < all.size(); i++) {
+            List<Piece> log = all.get(i).log;
+            if (!log.isEmpty() && all.getFirst().lacks(log.getLast(), store)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean lacks(Piece end, ObjectStore store) throws IOException {
+        Piece own =
+                log.stream()
+                        .filter(piece -> piece.from() < end.to() && end.to() <= piece.to())
+                        .findFirst()
+                        .orElse(null);
+        if (own == null) {
+            return false;
+        }
+        try (LogCursor cursor = history(store).after(own.from())) {
+            while (cursor.next()) {
+                if (cursor.zxid() >= end.to()) {
+                    return cursor.zxid() != end.to() || cursor.timeMillis() != end.timeMillis();
+                }
+            }
+            return true;
+        } catch (StorageException e) {
+            // A damaged object shows nothing. The command that needs it reports the damage.
+            return false;
+        }
     }
 
     public String name() {

@@ -1,7 +1,7 @@
 package zabra.tools.backup;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.Optional;
 import zabra.protocol.Zxid;
 import zabra.storage.LogCursor;
@@ -14,7 +14,6 @@ final class SeriesWriter {
     private final StoredHistory files;
     private final ObjectStore store;
     private final Piece snapshot;
-    private final ByteArrayOutputStream buffer = new ByteArrayOutputStream();
 
     /** The last transaction in the store; null if the series has only its snapshot. */
     private LogCursor.Bookmark last;
@@ -62,6 +61,11 @@ final class SeriesWriter {
         return bytes;
     }
 
+    /** Whether the store still has the snapshot that this writer began with. */
+    boolean hasSnapshot() throws IOException {
+        return store.exists(snapshot.key());
+    }
+
     /** Whether the server still has what the series ends with. */
     boolean matchesServer() throws IOException {
         if (last == null) {
@@ -87,37 +91,28 @@ final class SeriesWriter {
      *
      * @throws StorageException if the log does not lead there
      */
-    void append(long committed) throws IOException {
-        if (Zxid.epoch(committed) > Zxid.epoch(zxid())) {
-            checkLeadsIntoEpoch(committed);
+    void append(long committed, PieceBuffer buffer) throws IOException {
+        if (Zxid.epoch(committed) > Zxid.epoch(zxid()) && !leadsIntoEpoch(committed)) {
+            return;
         }
-        buffer.reset();
         try (LogCursor cursor = open()) {
-            LogCursor.Bookmark end = null;
-            long time = 0;
-            while (cursor.zxid() < committed && cursor.next() && cursor.zxid() <= committed) {
-                if (buffer.size() == 0) {
-                    LogRecords.begin(buffer);
+            do {
+                buffer.reset();
+                LogRecords.begin(buffer);
+                Optional<LogCursor.Copied> copied = cursor.copyUpTo(committed, Piece.BYTES, buffer);
+                if (copied.isPresent()) {
+                    upload(copied.get(), buffer.content());
                 }
-                cursor.copyTo(buffer);
-                end = cursor.bookmark();
-                time = cursor.timeMillis();
-                if (buffer.size() >= Piece.BYTES) {
-                    upload(end, time);
-                }
-            }
-            if (buffer.size() > 0) {
-                upload(end, time);
-            }
+            } while (buffer.size() >= Piece.BYTES);
             checkReached(cursor, committed);
         }
     }
 
     /**
      * A ZooKeeper that receives a snapshot keeps its uncommitted proposals in the log, before a
-     * gap.
+     * gap. So does a stopped server, if another one answers at its address.
      */
-    private void checkLeadsIntoEpoch(long committed) throws IOException {
+    private boolean leadsIntoEpoch(long committed) throws IOException {
         long zxid = Zxid.of(Zxid.epoch(committed), 1);
         try (LogCursor cursor = open()) {
             while (cursor.zxid() < zxid && cursor.next()) {
@@ -126,6 +121,8 @@ final class SeriesWriter {
             if (cursor.zxid() < zxid) {
                 checkReached(cursor, committed);
             }
+            // A new leader has committed its whole log.
+            return cursor.zxid() >= zxid || committed < zxid;
         }
     }
 
@@ -140,20 +137,17 @@ final class SeriesWriter {
         cursor.checkEnd();
     }
 
-    private void upload(LogCursor.Bookmark end, long timeMillis) throws IOException {
-        byte[] content = buffer.toByteArray();
-        store.put(
+    private void upload(LogCursor.Copied copied, ByteBuffer content) throws IOException {
+        Piece piece =
                 new Piece(
-                                series(),
-                                Piece.LOG,
-                                zxid(),
-                                end.zxid(),
-                                timeMillis,
-                                Piece.checksumOf(content))
-                        .key(),
-                content);
-        last = end;
-        bytes += content.length;
-        buffer.reset();
+                        series(),
+                        Piece.LOG,
+                        zxid(),
+                        copied.last().zxid(),
+                        copied.timeMillis(),
+                        Piece.checksumOf(content));
+        store.put(piece.key(), content);
+        last = copied.last();
+        bytes += content.limit();
     }
 }

@@ -89,17 +89,23 @@ public final class ClientSettings {
      * server's certificate and trust store.
      */
     public Connector connector(ServerConfig server) throws IOException {
+        Optional<Sockets> secure = tlsSockets(server);
+        return new Connector(secure.orElse(Socket::new), secure.isPresent(), login());
+    }
+
+    /** The sockets of {@link #connector(ServerConfig)}; empty for plain text. */
+    public Optional<Sockets> tlsSockets(ServerConfig server) throws IOException {
         PortMode mode =
                 server.clientPort().isListening() ? server.tls().clientPort() : PortMode.TLS;
         if (mode.takesTls() && tls().isPresent()) {
-            return connector();
+            return Optional.of(sockets());
         }
         if (mode.takesPlain() || server.tls().clients().isEmpty()) {
-            return new Connector(Socket::new, false, login());
+            return Optional.empty();
         }
         // The file does not say by which names clients call the servers.
         SSLContext context = TlsContext.read(server.tls().clients().get()).context();
-        return new Connector(Sockets.tls(context, false), true, login());
+        return Optional.of(Sockets.tls(context, false));
     }
 
     /** Plain or TLS sockets. Four-letter words need no more than this. */

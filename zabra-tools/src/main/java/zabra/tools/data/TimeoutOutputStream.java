@@ -33,11 +33,12 @@ public final class TimeoutOutputStream extends FilterOutputStream {
 
     private void watch() {
         try {
+            Ticker ticker = Ticker.every(timeout);
             long before;
             long now = steps;
             do {
                 before = now;
-                Thread.sleep(timeout);
+                ticker.await();
                 now = steps;
             } while (now != before || now % 2 == 0);
             onTimeout.run();

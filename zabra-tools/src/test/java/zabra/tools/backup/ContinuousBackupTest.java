@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +30,7 @@ final class ContinuousBackupTest implements BackupLoop.Server {
     private ScriptedServer server;
     private BackupLoop loop;
     private long committed;
+    private Optional<Duration> keep = Optional.of(Duration.ofDays(1));
     private Instant now = Instant.ofEpochSecond(1000);
 
     @BeforeEach
@@ -55,7 +57,7 @@ final class ContinuousBackupTest implements BackupLoop.Server {
         loop =
                 new BackupLoop(
                         this,
-                        new ContinuousBackup.Settings(store, "one", Duration.ofDays(1)),
+                        new ContinuousBackup.Settings(store, "one", keep),
                         () -> now,
                         Runnable::run,
                         _ -> {});
@@ -223,9 +225,86 @@ final class ContinuousBackupTest implements BackupLoop.Server {
         server.commit(1, 5);
         restart();
         copy(5);
-        assertGoodUpTo(5, 2);
+        assertThat(series()).hasSize(2);
+        assertThatThrownBy(() -> treeAt(place, "end")).hasMessageContaining("different histories");
         now = now.plus(Duration.ofDays(2));
         copy(5);
         assertGoodUpTo(5, 1);
+    }
+
+    @Test
+    void emptyServersInAHigherEpochDoNotPassForTheEnd() throws IOException {
+        server = new ScriptedServer(home.resolve("empty"), 500_000);
+        server.commit(EPOCH_1 + 1, EPOCH_1 + 1);
+        restart();
+        copy(EPOCH_1 + 1);
+        assertThatThrownBy(() -> treeAt(place, "end")).hasMessageContaining("different histories");
+    }
+
+    @Test
+    void theZxidOfAnotherServerCommitsNoProposal() throws IOException {
+        server.propose(4, 5);
+        copy(EPOCH_1 + 7);
+        copy(EPOCH_1 + 8);
+        assertThat(logged()).containsExactly("/1", "/2", "/3");
+        assertThat(loop.metrics().text()).contains("backup_failures_total 1");
+    }
+
+    @Test
+    void aServerBehindItsBackupIsAFailure() {
+        copy(0);
+        assertThat(loop.metrics().text())
+                .contains("backup_age_seconds 4.0", "backup_failures_total 1");
+    }
+
+    @Test
+    void anIdleServerNoticesALostStore() throws IOException {
+        Files.move(place, home.resolve("away"));
+        now = now.plusSeconds(30);
+        copy(3);
+        assertThat(loop.metrics().text()).contains("backup_age_seconds 34.0");
+        Files.createDirectory(place);
+        copy(3);
+        assertGoodUpTo(3, 1);
+    }
+
+    @Test
+    void nothingIsDeletedWithoutAPeriod() throws IOException {
+        keep = Optional.empty();
+        restart();
+        for (long zxid = 4; zxid <= 7; zxid++) {
+            server.commit(zxid, zxid);
+            server.snapshot();
+            now = now.plus(Duration.ofDays(10));
+            copy(zxid);
+        }
+        assertThat(logged()).hasSize(7);
+    }
+
+    @Test
+    void aSingleRunWaitsOnceForTheLog() {
+        committed = 4;
+        assertThatThrownBy(() -> loop.copyAll(() -> {})).hasMessageContaining("ends at 0x3");
+    }
+
+    @Test
+    void aLongLogIsCopiedExactlyUpToTheCommittedZxid() throws IOException {
+        server.commit(4, 3000);
+        server.commit(3001, new byte[Piece.BYTES]);
+        server.commit(3002, 3003);
+        for (long zxid : new long[] {5, 1500, 3002}) {
+            copy(zxid);
+            assertGoodUpTo(zxid, 1);
+        }
+    }
+
+    @Test
+    void aDamagedRecordIsNotCopied() throws IOException {
+        server.commit(4, 9);
+        ScriptedServer.damage(server.file("log.4"), 300);
+        copy(9);
+        assertThat(loop.metrics().text()).contains("backup_failures_total 1");
+        assertThat(logged()).endsWith("/5");
+        assertThat(verifies(place)).isTrue();
     }
 }
