@@ -3,10 +3,25 @@
 {{- (.Values.backup | default dict).to | default "" -}}
 {{- end -}}
 
+{{- define "zabra.backupSecret" -}}
+{{- .Values.backup.secret | default (printf "%s-backup" (include "zabra.fullname" .)) -}}
+{{- end -}}
+
+{{/* The store's authority, if the secret has one. */}}
+{{- define "zabra.backupVolume" -}}
+- name: backup
+  secret:
+    secretName: {{ include "zabra.backupSecret" . }}
+    optional: true
+    items:
+      - key: ca.crt
+        path: ca.crt
+{{- end -}}
+
 {{- define "zabra.backupEnv" -}}
 envFrom:
   - secretRef:
-      name: {{ .Values.backup.secret | default (printf "%s-backup" (include "zabra.fullname" .)) }}
+      name: {{ include "zabra.backupSecret" . }}
 {{- end -}}
 
 {{/* It has no probes, because an absent store must not make the server's pod unready. */}}
@@ -55,6 +70,9 @@ envFrom:
   securityContext:
     {{- include "zabra.containerSecurity" . | nindent 4 }}
   volumeMounts:
+    - name: backup
+      mountPath: /backup
+      readOnly: true
     - name: data
       mountPath: /data
       readOnly: true

@@ -223,6 +223,9 @@ spec:
         {{- include "zabra.backupContainer" $top | nindent 8 }}
         {{- end }}
       volumes:
+        {{- if and (include "zabra.backupTo" $top) (eq $component "server") }}
+        {{- include "zabra.backupVolume" $top | nindent 8 }}
+        {{- end }}
         - name: config
           configMap:
             name: {{ $full }}

@@ -55,7 +55,15 @@ spec:
       volumeMounts:
         - name: data
           mountPath: /data
+        {{- if include "zabra.backupTo" $ }}
+        - name: backup
+          mountPath: /backup
+          readOnly: true
+        {{- end }}
   volumes:
+    {{- if include "zabra.backupTo" $ }}
+    {{- include "zabra.backupVolume" $ | nindent 4 }}
+    {{- end }}
     - name: data
       persistentVolumeClaim:
         claimName: data-{{ $full }}-{{ $i }}
