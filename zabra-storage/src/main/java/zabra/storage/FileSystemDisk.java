@@ -28,7 +28,7 @@ public final class FileSystemDisk implements Disk {
      * @param create whether a missing directory is made, durably; otherwise it is refused
      */
     public FileSystemDisk(Path directory, boolean create) throws IOException {
-        this.directory = directory.toAbsolutePath();
+        this(directory);
         if (!Files.exists(this.directory)) {
             checkReachable(this.directory);
             if (!create) {
@@ -49,6 +49,18 @@ public final class FileSystemDisk implements Disk {
                 || !Files.isExecutable(this.directory)) {
             throw denied(this.directory.toString());
         }
+    }
+
+    private FileSystemDisk(Path directory) {
+        this.directory = directory.toAbsolutePath();
+    }
+
+    /** An existing directory that need not be writable, such as one on a read-only mount. */
+    public static FileSystemDisk forReading(Path directory) throws IOException {
+        checkReachable(directory.resolve("."));
+        return Files.isDirectory(directory) && Files.isReadable(directory)
+                ? new FileSystemDisk(directory)
+                : new FileSystemDisk(directory, false);
     }
 
     /** Fails if this user may not even find out whether the path exists. */

@@ -122,8 +122,8 @@ public record DataLocation(Path place, Path log) {
             checkNothingLogged(dirs);
         }
         return new StoredHistory(
-                new FileSystemDisk(dirs.snapshotFiles(), false),
-                new FileSystemDisk(dirs.logFiles(), false));
+                FileSystemDisk.forReading(dirs.snapshotFiles()),
+                FileSystemDisk.forReading(dirs.logFiles()));
     }
 
     /** Refuses a directory without a log, because the log may be somewhere else. */

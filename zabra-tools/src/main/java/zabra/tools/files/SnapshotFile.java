@@ -33,7 +33,7 @@ public record SnapshotFile(Path file) {
     private SnapshotReader.Summary read(StateVisitor visitor) throws IOException {
         Path directory = file.toAbsolutePath().getParent();
         return SnapshotReader.read(
-                new FileSystemDisk(directory, false), file.getFileName().toString(), visitor);
+                FileSystemDisk.forReading(directory), file.getFileName().toString(), visitor);
     }
 
     /** Old snapshots have their last zxid only in the file name. */

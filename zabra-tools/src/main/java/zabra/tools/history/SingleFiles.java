@@ -70,7 +70,7 @@ final class SingleFiles extends DelegatingDisk {
     }
 
     private static FileSystemDisk directoryOf(Path file) throws IOException {
-        return new FileSystemDisk(file.toAbsolutePath().getParent(), false);
+        return FileSystemDisk.forReading(file.toAbsolutePath().getParent());
     }
 
     @Override

@@ -113,7 +113,7 @@ public final class Source implements Closeable {
         } else if (absolute.endsWith("version-2")) {
             addServer(new DataLocation(absolute.getParent(), log));
         } else if (log == null && DataLocation.holds(path, "log.")) {
-            Disk disk = new FileSystemDisk(path, false);
+            Disk disk = FileSystemDisk.forReading(path);
             addFiles(path, new StoredHistory(disk, disk));
         } else {
             addSeries(path.toString());

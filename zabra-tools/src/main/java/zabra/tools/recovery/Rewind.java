@@ -52,7 +52,7 @@ public record Rewind(RestoreTool target) {
         if (!Files.isDirectory(dirs.snapshotFiles())) {
             return 0;
         }
-        Disk disk = new FileSystemDisk(dirs.snapshotFiles(), false);
+        Disk disk = FileSystemDisk.forReading(dirs.snapshotFiles());
         StoredHistory own = new StoredHistory(disk, disk);
         long snapshot =
                 own.snapshots().stream().mapToLong(StoredHistory.DataFile::zxid).max().orElse(0);
