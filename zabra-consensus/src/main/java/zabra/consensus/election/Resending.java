@@ -13,17 +13,24 @@ final class Resending {
 
     static final int MAX_MILLIS = 60_000;
 
+    /**
+     * Nobody tells a server without a vote that an election has ended, so it asks often at first.
+     */
+    private static final int QUICK_REPEATS = 10;
+
     private static final long NEVER = Long.MAX_VALUE;
 
     /** Voters that were heard since the vote was sent. */
     private final SortedSet<Long> heard = new TreeSet<>();
 
     private long pauseMillis;
+    private int repeats;
     private long at = NEVER;
 
     /** A new round begins. */
     void begin() {
         pauseMillis = MIN_MILLIS;
+        repeats = 0;
     }
 
     /** The vote was sent to all. */
@@ -56,6 +63,10 @@ final class Resending {
      * @param patient whether this server can wait long: the others will tell it about a leader
      */
     void slowDown(boolean patient) {
+        if (!patient && !heard.isEmpty() && repeats < QUICK_REPEATS) {
+            repeats++;
+            return;
+        }
         boolean silent = patient && heard.isEmpty();
         pauseMillis = Math.min(2 * pauseMillis, silent ? MAX_MILLIS : ANSWERED_MAX_MILLIS);
     }
