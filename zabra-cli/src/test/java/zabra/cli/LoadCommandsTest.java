@@ -180,7 +180,7 @@ final class LoadCommandsTest {
                                         .await())
                         .isInstanceOfSatisfying(
                                 ClientException.class,
-                                e -> assertThat(e.code()).isEqualTo(ErrorCode.QUOTAEXCEEDED));
+                                e -> assertThat(e.code()).isEqualTo(ErrorCode.SYSTEMERROR));
             }
         }
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static zabra.protocol.ErrorCode.NOAUTH;
 import static zabra.protocol.ErrorCode.NONODE;
 import static zabra.protocol.ErrorCode.OK;
-import static zabra.protocol.ErrorCode.QUOTAEXCEEDED;
+import static zabra.protocol.ErrorCode.SYSTEMERROR;
 
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
@@ -232,10 +232,10 @@ final class TenantLimitsTest {
         watch(idle, "/a/1", "/ab");
         limit("l path=/a watches=2");
         watch(ann, "/a", "/a/2", "/a", "/ab");
-        assertThat(errors(ann)).containsExactly(OK, QUOTAEXCEEDED, OK, OK);
+        assertThat(errors(ann)).containsExactly(OK, SYSTEMERROR, OK, OK);
         ann.setData(1, "/a", "fires");
         watch(ann, "/a/2", "/a/3");
-        assertThat(errors(ann)).containsExactly(OK, NONODE, QUOTAEXCEEDED);
+        assertThat(errors(ann)).containsExactly(OK, NONODE, SYSTEMERROR);
         idle.connection.onClosed();
         pass(5);
         assertThat(active().used().get(Resource.WATCHES)).isEqualTo(1);
@@ -251,7 +251,7 @@ final class TenantLimitsTest {
         multi(ann, "/ab/2", "/a/4");
         ann.create(1, "/a/persistent", "");
         assertThat(errors(ann))
-                .containsExactly(OK, NONODE, OK, OK, QUOTAEXCEEDED, OK, OK, QUOTAEXCEEDED, OK, OK);
+                .containsExactly(OK, NONODE, OK, OK, SYSTEMERROR, OK, OK, SYSTEMERROR, OK, OK);
         assertThat(active().used().get(Resource.EPHEMERALS)).isEqualTo(3);
     }
 
@@ -261,7 +261,7 @@ final class TenantLimitsTest {
         Client late = login("ann");
         read(late, "/a", 1);
         read(ann, "/a", 1);
-        assertThat(errors(late)).containsExactly(QUOTAEXCEEDED);
+        assertThat(errors(late)).containsExactly(SYSTEMERROR);
         assertThat(errors(ann)).containsExactly(OK);
         assertThat(server.peer.tree().sessions()).doesNotContainKey(late.sessionId);
 
@@ -282,7 +282,7 @@ final class TenantLimitsTest {
         read(late, "/ab", 1);
         ann.connection.onClosed();
         read(late, "/a", 1);
-        assertThat(errors(late)).containsExactly(QUOTAEXCEEDED, OK, OK);
+        assertThat(errors(late)).containsExactly(SYSTEMERROR, OK, OK);
     }
 
     @Test

@@ -159,9 +159,7 @@ final class Admission {
         LimitRule full = limits.admitSession(request);
         if (full != null) {
             Verdict verdict =
-                    refuse(
-                            xid,
-                            request.op() == OpCode.PING ? ErrorCode.OK : ErrorCode.QUOTAEXCEEDED);
+                    refuse(xid, request.op() == OpCode.PING ? ErrorCode.OK : ErrorCode.SYSTEMERROR);
             if (verdict == Verdict.ANSWERED && full.path() == null) {
                 connection.expire(
                         EndedSessions.Reason.LIMIT,
@@ -175,7 +173,7 @@ final class Admission {
         // A delete that was sent before it must not be applied between the check and the refusal.
         lane.lockForRead();
         if (!limits.hasRoomForEphemerals(request, false)) {
-            return refuse(xid, ErrorCode.QUOTAEXCEEDED);
+            return refuse(xid, ErrorCode.SYSTEMERROR);
         }
         // The requests in flight decide.
         suspend(DELAY_MILLIS_MIN);

@@ -195,7 +195,7 @@ public final class ReadExecutor {
                     (data && !watches.has(path, watcher, false) ? 1 : 0)
                             + (children && !watches.has(path, watcher, true) ? 1 : 0);
             if (more > 0 && watcher.limits().refusesWatch(path, more)) {
-                return ErrorCode.QUOTAEXCEEDED;
+                return ErrorCode.SYSTEMERROR;
             }
         }
         return hasRoom(watcher, Watches.heapBytes(path), Limit.WATCHES)
