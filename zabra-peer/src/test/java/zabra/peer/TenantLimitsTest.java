@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -187,7 +188,10 @@ final class TenantLimitsTest {
 
     @Test
     void aClientThatWaitsLongerThanItsTimeoutKeepsItsSessionAndHoldsNoMemory() {
+        List<Client> others = Stream.generate(server::connect).limit(19).toList();
         limit("l path=/a bytes=1000");
+        // Each of these costs five seconds.
+        others.forEach(other -> other.setData(1, "/a", "x".repeat(100_000)));
         ann.setData(1, "/a", "x".repeat(100_000));
         ann.setData(2, "/a", "y".repeat(100_000));
         assertThat(errors(ann)).containsExactly(OK);

@@ -4,6 +4,9 @@ package zabra.peer.tenant;
 final class RateBucket {
     private static final int BURST_MILLIS = 1_000;
 
+    /** One huge request must not stop its tenant for minutes. */
+    private static final int COST_MILLIS_MAX = 5_000;
+
     private final double perMilli;
     private double tokens;
     private long filledMillis;
@@ -27,7 +30,7 @@ final class RateBucket {
                             tokens + (nowMillis - filledMillis) * perMilli);
             filledMillis = nowMillis;
         }
-        double left = tokens - amount;
+        double left = tokens - Math.min(amount, perMilli * COST_MILLIS_MAX);
         if (keepsDebt || tokens >= 0) {
             tokens = left;
         }
