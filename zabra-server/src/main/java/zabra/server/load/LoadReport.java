@@ -70,14 +70,20 @@ record LoadReport(List<Sample> samples, double seconds) {
                 samples.stream()
                         .filter(sample -> sample.client().sessionId() == sessionId)
                         .toList();
-        Map<OpCode, Rate> operations = group(own, sample -> List.of(sample.op()));
-        double all = operations.values().stream().mapToDouble(Rate::requests).sum();
+        double all = own.stream().mapToDouble(sample -> sample.weight() * sample.requests()).sum();
         String path =
                 group(own, sample -> Subtrees.around(sample.path())).entrySet().stream()
                         .filter(each -> each.getValue().requests() > all / 2)
                         .map(Map.Entry::getKey)
                         .max(Comparator.comparingInt(String::length))
                         .orElse(Paths.ROOT);
+        Map<OpCode, Rate> operations =
+                group(
+                        own,
+                        sample ->
+                                path.equals(Paths.ROOT) || Paths.isIn(sample.path(), path)
+                                        ? List.of(sample.op())
+                                        : List.of());
         OpCode op =
                 Collections.max(
                         operations.keySet(),
