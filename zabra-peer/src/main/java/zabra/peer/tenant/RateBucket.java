@@ -30,7 +30,7 @@ final class RateBucket {
                             tokens + (nowMillis - filledMillis) * perMilli);
             filledMillis = nowMillis;
         }
-        double left = tokens - Math.min(amount, perMilli * COST_MILLIS_MAX);
+        double left = tokens - Math.min((double) amount, perMilli * COST_MILLIS_MAX);
         if (keepsDebt || tokens >= 0) {
             tokens = left;
         }
