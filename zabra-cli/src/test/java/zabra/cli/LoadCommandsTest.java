@@ -197,6 +197,7 @@ final class LoadCommandsTest {
                     .contains("only an administrator");
         }
         assertThat(admin(2, "limit set l --requests 5").err()).contains("needs a path");
+        assertThat(admin(2, "top --identity bob").err()).contains("such as sasl:bob");
         assertThat(admin(1, "limit remove l").err()).contains("no limit named l");
         assertThat(admin(1, "session expire 0x7").err()).contains("no server reports a session");
     }

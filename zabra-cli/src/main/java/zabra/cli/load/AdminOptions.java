@@ -57,4 +57,15 @@ final class AdminOptions {
             return text;
         }
     }
+
+    static final class IdentityName implements ITypeConverter<String> {
+        @Override
+        public String convert(String text) {
+            if (text.indexOf(':') < 1) {
+                throw new TypeConversionException(
+                        "'" + text + "' is not an identity, such as sasl:bob");
+            }
+            return text;
+        }
+    }
 }

@@ -39,6 +39,7 @@ final class TopOptions {
         @Option(
                 names = "--identity",
                 paramLabel = "SCHEME:NAME",
+                converter = AdminOptions.IdentityName.class,
                 description = "Only the load of this identity, such as sasl:bob or ip:10.0.0.7.")
         String identity;
 

@@ -21,6 +21,9 @@ record TopScreen(Servers servers, TopOptions options) {
     private static final int REFRESH_MILLIS = 2_000;
     private static final int DEFAULT_HEIGHT = 24;
 
+    /** In raw mode it arrives as a key, not as a signal. */
+    private static final int CTRL_C = 3;
+
     /** The alternate screen, without cursor and without wrapping of lines. */
     private static final String ENTER = "\033[?1049h\033[?25l\033[?7l";
 
@@ -49,13 +52,14 @@ record TopScreen(Servers servers, TopOptions options) {
         }
     }
 
-    private boolean continues(int key) {
+    /** Applies a key. Returns false if it ends the view. */
+    boolean continues(int key) {
         if (key >= '1' && key < '1' + View.values().length) {
             options.view = List.of(View.values()).get(key - '1');
         }
         options.byBytes ^= key == 'b';
         options.recent ^= key == 'r';
-        return key != 'q' && key != NonBlockingReader.EOF;
+        return key != 'q' && key != CTRL_C && key != NonBlockingReader.EOF;
     }
 
     private List<String> refresh(Terminal terminal) throws InterruptedException {

@@ -1,0 +1,18 @@
+package zabra.cli.load;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import zabra.tools.load.View;
+
+final class TopScreenTest {
+    @Test
+    void keysChooseAViewOrEndIt() {
+        TopOptions options = new TopOptions();
+        TopScreen screen = new TopScreen(null, options);
+        assertThat(screen.continues('8')).isTrue();
+        assertThat(options.view).isEqualTo(View.LIMITS);
+        assertThat(screen.continues('q')).isFalse();
+        assertThat(screen.continues(3)).as("Ctrl-C").isFalse();
+    }
+}
