@@ -2,7 +2,7 @@ package zabra.tools.history;
 
 import java.util.List;
 import java.util.Set;
-import zabra.tools.text.TreeOrder;
+import zabra.protocol.Paths;
 
 /**
  * Selects changes. All conditions must hold. An empty list or set selects everything.
@@ -21,7 +21,6 @@ public record LogFilter(
         return (kinds.isEmpty() || kinds.contains(change.kind()))
                 && (sessions.isEmpty() || sessions.contains(change.txn().sessionId()))
                 && (paths.isEmpty()
-                        || paths.stream()
-                                .anyMatch(path -> TreeOrder.contains(path, change.path())));
+                        || paths.stream().anyMatch(path -> Paths.isIn(change.path(), path)));
     }
 }

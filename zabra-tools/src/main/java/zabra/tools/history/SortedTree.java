@@ -43,16 +43,14 @@ public final class SortedTree implements Closeable {
             public Entry next() throws IOException {
                 for (ZnodeUpdate each = all.next(); each != null; each = all.next()) {
                     String path = each.path;
-                    boolean wanted =
-                            TreeOrder.contains(root, path) || TreeOrder.contains(path, root);
+                    boolean wanted = Paths.isIn(path, root) || Paths.isIn(root, path);
                     if (!wanted && TreeOrder.compare(path, root) > 0) {
                         break;
                     }
                     // Only an inexact tree has znodes without a parent.
                     if (wanted
                             && each.exists()
-                            && (previous == null
-                                    || TreeOrder.contains(Paths.parent(path), previous))) {
+                            && (previous == null || Paths.isIn(previous, Paths.parent(path)))) {
                         previous = path;
                         int key = (int) each.row.aclKey;
                         return new Entry(

@@ -84,14 +84,14 @@ final class ExportReader implements Nodes, Closeable {
     }
 
     private void checkPath(String path) throws IOException {
-        if (!Paths.isValid(path) || Node.isSystem(path) || !TreeOrder.contains(root, path)) {
+        if (!Paths.isValid(path) || Node.isSystem(path) || !Paths.isIn(path, root)) {
             throw invalid("the path is invalid, or outside " + root);
         }
         boolean follows =
                 previous == null
                         ? path.equals(root)
                         : TreeOrder.compare(previous, path) < 0
-                                && TreeOrder.contains(Paths.parent(path), previous);
+                                && Paths.isIn(previous, Paths.parent(path));
         if (!follows) {
             throw invalid(path + " is out of order, or its parent is missing");
         }

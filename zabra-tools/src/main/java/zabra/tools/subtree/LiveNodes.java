@@ -8,9 +8,9 @@ import zabra.client.Reply;
 import zabra.client.ZabraClient;
 import zabra.client.Znode;
 import zabra.protocol.Acl;
+import zabra.protocol.Paths;
 import zabra.protocol.Slice;
 import zabra.protocol.Stat;
-import zabra.tools.text.TreeOrder;
 
 /**
  * Reads a subtree of a running ensemble. Each revision is read before its data and ACL. The stream
@@ -50,7 +50,7 @@ final class LiveNodes implements Nodes {
             bytes -= stat.dataLength();
             Znode znode = LiveWalk.unlessDeleted(read.znode());
             Permissions permissions = LiveWalk.unlessDeleted(read.permissions());
-            if (deleted != null && TreeOrder.contains(deleted, path)) {
+            if (deleted != null && Paths.isIn(path, deleted)) {
                 continue;
             }
             if (znode != null && permissions != null) {

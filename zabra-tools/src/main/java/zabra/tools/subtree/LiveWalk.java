@@ -93,7 +93,7 @@ final class LiveWalk {
             String path = Paths.child(siblings.parent(), siblings.names().next());
             frontier.push(siblings);
             if (!Node.isSystem(path)
-                    && (TreeOrder.compare(path, after) > 0 || TreeOrder.contains(path, after))) {
+                    && (TreeOrder.compare(path, after) > 0 || Paths.isIn(after, path))) {
                 frontier.push(new Unread(path));
             }
         }

@@ -5,12 +5,12 @@ import java.util.Objects;
 import java.util.Set;
 import zabra.protocol.Acl;
 import zabra.protocol.EphemeralOwner;
+import zabra.protocol.Paths;
 import zabra.protocol.Slice;
 import zabra.protocol.Stat;
 import zabra.protocol.snapshot.ZnodeRecord;
 import zabra.tools.history.PastTree;
 import zabra.tools.history.SortedTree;
-import zabra.tools.text.TreeOrder;
 
 /**
  * A znode outside a server.
@@ -54,7 +54,7 @@ public record Node(
 
     /** Whether the path belongs to the servers. No command copies those znodes. */
     public static boolean isSystem(String path) {
-        return TreeOrder.contains("/zookeeper", path);
+        return Paths.isIn(path, "/zookeeper");
     }
 
     static Node of(String path, Slice data, List<Acl> acl, Stat stat, long owner) {

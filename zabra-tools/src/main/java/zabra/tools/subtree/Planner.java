@@ -3,8 +3,8 @@ package zabra.tools.subtree;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import zabra.protocol.Paths;
 import zabra.tools.subtree.Step.Action;
-import zabra.tools.text.TreeOrder;
 
 /**
  * Compares a wanted subtree with a live one, and decides the steps. It keeps only the ancestors of
@@ -59,7 +59,7 @@ final class Planner {
             return;
         }
         Parent self = new Parent(wanted == null || wanted.isEphemeral() ? null : wanted, live);
-        while (!parents.isEmpty() && !TreeOrder.contains(parents.peek().path(), self.path())) {
+        while (!parents.isEmpty() && !Paths.isIn(self.path(), parents.peek().path())) {
             leave();
         }
         Parent parent = parents.peek();

@@ -1,7 +1,5 @@
 package zabra.tools.text;
 
-import zabra.protocol.Paths;
-
 /**
  * Orders paths so that each znode is directly followed by its descendants, and siblings are sorted
  * by name.
@@ -20,10 +18,5 @@ public final class TreeOrder {
 
     private static int rank(char letter) {
         return letter == '/' ? -1 : letter;
-    }
-
-    /** Whether {@code path} is {@code root} or below it. */
-    public static boolean contains(String root, String path) {
-        return Paths.isIn(path, root);
     }
 }
