@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.KeyStoreException;
+import java.security.UnrecoverableKeyException;
 import java.security.cert.CertPathBuilder;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
@@ -47,6 +48,8 @@ public final class TlsContext {
      * withdrawn, or no longer believed, is good for no longer than that.
      */
     private static final int RESUMPTION_SECONDS = 600;
+
+    private static final char[] NO_PASSWORD = {};
 
     private final TlsOptions options;
     private final List<String> cipherSuites;
@@ -123,8 +126,27 @@ public final class TlsContext {
     private static KeyManager[] keyManagers(KeyStore keys, char[] password)
             throws GeneralSecurityException {
         KeyManagerFactory factory = KeyManagerFactory.getInstance("PKIX");
-        factory.init(keys, password);
+        factory.init(forHandshakes(keys, password), NO_PASSWORD);
         return factory.getKeyManagers();
+    }
+
+    /**
+     * Copies the keys into a store in memory that is cheap to read. The JDK reads the key again for
+     * each handshake. From a PKCS12 store that takes longer than the handshake itself, because it
+     * derives a key from the password each time.
+     */
+    private static KeyStore forHandshakes(KeyStore keys, char[] password)
+            throws GeneralSecurityException {
+        KeyStore copy = emptyStore("JKS");
+        for (String alias : Collections.list(keys.aliases())) {
+            try {
+                Certificate[] chain = keys.getCertificateChain(alias);
+                copy.setKeyEntry(alias, keys.getKey(alias, password), NO_PASSWORD, chain);
+            } catch (UnrecoverableKeyException e) {
+                LOG.warn("The key {} has another password than its store, and is not used", alias);
+            }
+        }
+        return copy;
     }
 
     private static X509ExtendedTrustManager trust(TlsOptions options, TlsFiles.Stores files)
@@ -141,13 +163,18 @@ public final class TlsContext {
         return (X509ExtendedTrustManager) factory.getTrustManagers()[0];
     }
 
-    private static KeyStore store(List<X509Certificate> trusted) throws GeneralSecurityException {
-        KeyStore store = KeyStore.getInstance("PKCS12");
+    private static KeyStore emptyStore(String type) throws GeneralSecurityException {
+        KeyStore store = KeyStore.getInstance(type);
         try {
             store.load(null, null);
         } catch (IOException e) {
             throw new KeyStoreException("an empty store cannot be made", e);
         }
+        return store;
+    }
+
+    private static KeyStore store(List<X509Certificate> trusted) throws GeneralSecurityException {
+        KeyStore store = emptyStore("PKCS12");
         for (X509Certificate certificate : trusted) {
             store.setCertificateEntry("trusted " + store.size(), certificate);
         }

@@ -1,13 +1,16 @@
 package zabra.network.tls;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.netty.pkitesting.X509Bundle;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
+import java.security.PrivateKey;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
@@ -117,6 +120,39 @@ class TlsContextTest {
         }
     }
 
+    @Test
+    void aKeyWithAnotherPasswordIsLeftOut() throws Exception {
+        TestStores stores = new TestStores(directory);
+        X509Bundle bundle = stores.certificate("CN=server").buildIssuedBy(stores.authority());
+        char[] password = "secret".toCharArray();
+        KeyStore keys = KeyStore.getInstance("PKCS12");
+        keys.load(null, null);
+        PrivateKey key = bundle.getKeyPair().getPrivate();
+        keys.setKeyEntry("first", key, password, bundle.getCertificatePath());
+        keys.setKeyEntry("second", key, "other".toCharArray(), bundle.getCertificatePath());
+        Path file = directory.resolve("keys.p12");
+        try (OutputStream out = Files.newOutputStream(file)) {
+            keys.store(out, password);
+        }
+        assertThatCode(TlsContext.read(TestStores.options(file, "secret"))::tryHandshake)
+                .doesNotThrowAnyException();
+    }
+
+    @Test
+    void aReturningCallerResumesItsSessionAndKeepsItsName() throws Exception {
+        TestStores stores = new TestStores(directory);
+        Path keys = stores.write(stores.certificate("CN=server").buildIssuedBy(stores.authority()));
+        Path authority = stores.write("ca.pem", stores.authority().getCertificatePEM());
+        TlsContext context =
+                TlsContext.read(TestStores.mutual(keys, authority, NameRules.UNCHECKED));
+        SSLEngine first = context.serverEngine("127.0.0.1", 2);
+        SSLEngine second = context.serverEngine("127.0.0.1", 3);
+        connect(context.clientEngine("localhost", 1), first);
+        second.setEnableSessionCreation(false);
+        connect(context.clientEngine("localhost", 1), second);
+        assertThat(second.getSession().getPeerPrincipal().getName()).isEqualTo("CN=server");
+    }
+
     private static Optional<StoreOptions> store(Path file) {
         return Optional.of(StoreOptions.of("store", file));
     }
@@ -139,13 +175,16 @@ class TlsContextTest {
 
     /** Connects a context to itself, and returns whom the accepting side sees. */
     private static String callerOf(TlsContext context) throws SSLException {
-        SSLEngine client = context.clientEngine("localhost", 1);
         SSLEngine server = context.serverEngine("127.0.0.1", 2);
+        connect(context.clientEngine("localhost", 1), server);
+        return server.getSession().getPeerPrincipal().getName();
+    }
+
+    private static void connect(SSLEngine client, SSLEngine server) throws SSLException {
         for (int round = 0; round < 10; round++) {
             send(client, server);
             send(server, client);
         }
-        return server.getSession().getPeerPrincipal().getName();
     }
 
     private static void send(SSLEngine from, SSLEngine to) throws SSLException {
