@@ -203,6 +203,17 @@ final class RecoveryCommandsTest {
     }
 
     @Test
+    void aZnodeThatIsDeletedAfterThePlanDoesNotComeBack() throws Exception {
+        run(0, "export /app --from ~/data -o ~/export");
+        MergeRules rules = new MergeRules(false, false, true);
+        Merge merge = new Import(client, home.resolve("export"), null, rules, _ -> {});
+        merge.plan(new Plan(1));
+        client.delete("/app/binary", -1).await();
+        assertThatThrownBy(merge::apply).hasMessageContaining("/app/binary has changed");
+        assertThat(client.exists("/app/binary").await()).isEmpty();
+    }
+
+    @Test
     void anExportOfFilesKeepsKindsAndALiveOneSaysThatItCannot() throws Exception {
         run(0, "export /app --from ~/data -o ~/past");
         assertThat(run(0, "export /app LIVE -o ~/live" + AUTH).err())

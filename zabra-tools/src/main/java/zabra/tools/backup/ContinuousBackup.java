@@ -46,6 +46,7 @@ public final class ContinuousBackup {
 
     private Instant nextCheck = Instant.MIN;
     private Instant nextUpkeep = Instant.MIN;
+    private Instant nextDeletion = Instant.MIN;
     private long bytesAtSnapshot;
 
     /**
@@ -99,6 +100,7 @@ public final class ContinuousBackup {
         } catch (IOException e) {
             // Only the store knows whether a failed upload has arrived.
             writer = null;
+            startDeletion(now);
             throw e;
         }
         startUpkeep(now);
@@ -166,6 +168,29 @@ public final class ContinuousBackup {
                         background);
     }
 
+    /** A full store accepts uploads again only after old objects are deleted. */
+    private void startDeletion(Instant now) {
+        if (settings.keep().isEmpty() || !upkeep.isDone() || now.isBefore(nextDeletion)) {
+            return;
+        }
+        nextDeletion = now.plus(CHECK_INTERVAL);
+        upkeep =
+                CompletableFuture.supplyAsync(
+                        () -> {
+                            try {
+                                List<Series> own = Series.ofServer(store, settings.server());
+                                List<Series> whole = own.stream().filter(Series::isWhole).toList();
+                                if (!whole.isEmpty()) {
+                                    deleteExpired(own, whole.getLast(), now);
+                                }
+                            } catch (IOException | RuntimeException e) {
+                                notes.accept("Cannot delete old objects: " + e.getMessage());
+                            }
+                            return true;
+                        },
+                        background);
+    }
+
     private boolean upkeep(String name, long zxid, boolean muchLog, Instant now)
             throws IOException {
         List<Series> own = Series.ofServer(store, settings.server());
@@ -180,14 +205,25 @@ public final class ContinuousBackup {
                     .newest(name, newest.zxid(), zxid, now)
                     .ifPresent(piece -> notes.accept("Copied " + piece.file()));
         }
-        if (settings.keep().isEmpty()) {
-            return true;
-        }
-        for (Piece piece :
-                Retention.expired(
-                        own, current, settings.server(), now.minus(settings.keep().get()))) {
-            store.delete(piece.key());
+        if (settings.keep().isPresent()) {
+            deleteExpired(own, current, now);
         }
         return true;
+    }
+
+    private void deleteExpired(List<Series> own, Series current, Instant now) throws IOException {
+        if (Series.areDifferentHistories(own, store)) {
+            metrics.failed();
+            notes.accept(
+                    "Nothing is deleted, because "
+                            + store.describe("")
+                            + " holds different histories of this server. One may be the only copy"
+                            + " of lost data. Move the wrong series away");
+            return;
+        }
+        Instant cutoff = now.minus(settings.keep().orElseThrow());
+        for (Piece piece : Retention.expired(own, current, settings.server(), cutoff)) {
+            store.delete(piece.key());
+        }
     }
 }

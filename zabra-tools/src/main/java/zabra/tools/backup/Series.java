@@ -88,15 +88,8 @@ public final class Series {
      * @throws IOException if zxids have gone backwards, so that the user must choose
      */
     public static List<Series> restorable(ObjectStore store) throws IOException {
-        List<Series> all =
-                list(store, "").stream()
-                        .filter(series -> !series.snapshots.isEmpty() || !series.log.isEmpty())
-                        .sorted(
-                                Comparator.comparingLong(Series::lastZxid)
-                                        .thenComparing(Series::isWhole)
-                                        .reversed())
-                        .toList();
-        if (endsTooEarly(all) || reusesZxids(all) || contradicts(all, store)) {
+        List<Series> all = furthestFirst(list(store, ""));
+        if (areDifferentHistories(all, store)) {
             throw new IOException(
                     store.describe("")
                             + " holds different histories: a later transaction has a lower zxid."
@@ -113,6 +106,23 @@ public final class Series {
                                     .collect(Collectors.joining()));
         }
         return all;
+    }
+
+    private static List<Series> furthestFirst(List<Series> all) {
+        return all.stream()
+                .filter(series -> !series.snapshots.isEmpty() || !series.log.isEmpty())
+                .sorted(
+                        Comparator.comparingLong(Series::lastZxid)
+                                .thenComparing(Series::isWhole)
+                                .reversed())
+                .toList();
+    }
+
+    /** Whether zxids have gone backwards, as after a start without data. */
+    static boolean areDifferentHistories(List<Series> series, ObjectStore store)
+            throws IOException {
+        List<Series> all = furthestFirst(series);
+        return endsTooEarly(all) || reusesZxids(all) || contradicts(all, store);
     }
 
     /** Whether the series with the highest zxid lacks the latest transaction. */

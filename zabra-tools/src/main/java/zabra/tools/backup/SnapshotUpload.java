@@ -4,6 +4,8 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import zabra.protocol.snapshot.EmptyVisitor;
 import zabra.storage.DiskFile;
@@ -45,15 +47,31 @@ record SnapshotUpload(StoredHistory files, ObjectStore store) {
 
     private Piece upload(String series, String name, DiskFile file, long size, Instant now)
             throws IOException {
-        Piece piece = null;
-        for (long from = 0; from < size; from += Piece.BYTES) {
-            byte[] bytes = read(file, from, size);
-            piece =
-                    new Piece(
-                            series, name, from, size, now.toEpochMilli(), Piece.checksumOf(bytes));
-            store.put(piece.key(), bytes);
+        List<Piece> pieces = new ArrayList<>();
+        try {
+            for (long from = 0; from < size; from += Piece.BYTES) {
+                byte[] bytes = read(file, from, size);
+                long time = now.toEpochMilli();
+                Piece piece = new Piece(series, name, from, size, time, Piece.checksumOf(bytes));
+                store.put(piece.key(), bytes);
+                pieces.add(piece);
+            }
+        } catch (IOException e) {
+            discard(pieces, e);
+            throw e;
         }
-        return piece;
+        return pieces.getLast();
+    }
+
+    /** Otherwise each failed attempt would take more room in a store that is nearly full. */
+    private void discard(List<Piece> pieces, IOException failure) {
+        try {
+            for (Piece piece : pieces) {
+                store.delete(piece.key());
+            }
+        } catch (IOException e) {
+            failure.addSuppressed(e);
+        }
     }
 
     /** Whether the server still has the snapshot that this piece came from. */

@@ -5,8 +5,8 @@ import java.util.Arrays;
 import java.util.stream.LongStream;
 
 /**
- * Remembers which znodes a plan overwrites or deletes, and in which revision. It keeps eight bytes
- * for each.
+ * Remembers which znodes a plan creates, overwrites or deletes, and in which revision. It keeps
+ * eight bytes for each.
  */
 final class ShownSteps {
     private final LongStream.Builder added = LongStream.builder();
@@ -15,20 +15,20 @@ final class ShownSteps {
     Step.Visitor record(Plan plan) {
         return step -> {
             plan.visit(step);
-            if (step.action().destroys()) {
+            if (isGuarded(step)) {
                 added.add(hash(step));
             }
         };
     }
 
     /**
-     * Passes steps on to a writer, but fails if one would destroy something that the plan has not
+     * Passes steps on to a writer, but fails if one would undo a change that the plan has not
      * shown.
      */
     Step.Visitor guard(StepWriter writer) {
         long[] sorted = added.build().sorted().toArray();
         return step -> {
-            if (step.action().destroys() && Arrays.binarySearch(sorted, hash(step)) < 0) {
+            if (isGuarded(step) && Arrays.binarySearch(sorted, hash(step)) < 0) {
                 throw new IOException(
                         "stopped, because "
                                 + step.path()
@@ -38,8 +38,15 @@ final class ShownSteps {
         };
     }
 
+    private static boolean isGuarded(Step step) {
+        return step.action().destroys() || step.action() == Step.Action.CREATE;
+    }
+
     /** New children do not matter: they have their own steps. */
     private static long hash(Step step) {
+        if (step.live() == null) {
+            return new Node.Revision(0, 0, -1, -1).hash(0, step.path());
+        }
         Node.Revision live = step.live().revision();
         return new Node.Revision(live.mzxid(), 0, live.version(), live.aversion())
                 .hash(0, step.path());

@@ -9,7 +9,7 @@ import zabra.protocol.Stat;
 import zabra.tools.history.PastTree;
 import zabra.tools.history.SortedTree;
 
-/** Puts a subtree of a past tree back. It overwrites and deletes only what its plan has shown. */
+/** Puts a subtree of a past tree back. It changes only what its plan has shown. */
 public final class Undo implements Merge {
     private final ZabraClient client;
     private final PastTree<SortedTree> past;

@@ -130,7 +130,7 @@ final class ContinuousBackupTest implements BackupLoop.Server {
     }
 
     @Test
-    void beginsANewSeriesAfterAPurge() throws IOException {
+    void beginsANewSeriesAfterAPurgeAndDeletesTheOldOneLater() throws IOException {
         server.commit(4, new byte[Piece.BYTES + 100]);
         server.snapshot();
         server.commit(5, 6);
@@ -140,6 +140,9 @@ final class ContinuousBackupTest implements BackupLoop.Server {
         copy(6);
         assertGoodUpTo(6, 2);
         assertThat(series().getLast().snapshots().getFirst()).hasSize(2);
+        now = now.plus(Duration.ofDays(2));
+        copy(6);
+        assertGoodUpTo(6, 1);
     }
 
     @Test
@@ -229,7 +232,39 @@ final class ContinuousBackupTest implements BackupLoop.Server {
         assertThatThrownBy(() -> treeAt(place, "end")).hasMessageContaining("different histories");
         now = now.plus(Duration.ofDays(2));
         copy(5);
-        assertGoodUpTo(5, 1);
+        assertThat(series()).hasSize(2);
+        assertThat(loop.metrics().text()).contains("backup_failures_total 2");
+    }
+
+    @Test
+    void aFullStoreRecoversByDeletingOldObjects() throws IOException {
+        keep = Optional.empty();
+        restart();
+        for (long zxid = 4; zxid <= 9; zxid++) {
+            server.commit(zxid, zxid);
+            server.snapshot();
+            now = now.plus(Duration.ofDays(10));
+            copy(zxid);
+        }
+        store = new SmallStore(store, store.list("").size());
+        keep = Optional.of(Duration.ofDays(1));
+        restart();
+        server.commit(10, 10);
+        copy(10);
+        copy(10);
+        assertGoodUpTo(10, 1);
+    }
+
+    @Test
+    void aFailedUploadOfASnapshotLeavesNoPieces() throws IOException {
+        server.commit(4, new byte[Piece.BYTES + 100]);
+        server.snapshot();
+        List<String> before = store.list("");
+        SnapshotUpload upload =
+                new SnapshotUpload(server.files(), new SmallStore(store, before.size() + 1));
+        assertThatThrownBy(() -> upload.newest(Series.nameOf("one", now), 3, 4, now))
+                .hasMessage("full");
+        assertThat(store.list("")).containsExactlyInAnyOrderElementsOf(before);
     }
 
     @Test
