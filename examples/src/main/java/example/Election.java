@@ -25,8 +25,8 @@ public final class Election {
                     work(name, term.fencingNumber());
                 }
             } catch (ClientException e) {
-                // After an expiry, the next round opens a new session.
-                if (e.code() != ErrorCode.SESSIONEXPIRED) {
+                // After an expiry, or without any server, the next round opens a new session.
+                if (e.code() != ErrorCode.SESSIONEXPIRED && e.code() != ErrorCode.CONNECTIONLOSS) {
                     throw e;
                 }
             }

@@ -24,7 +24,7 @@ public final class ClientBuilder {
     private @Nullable Duration connectionWait;
     private int requestTimeoutMillis;
     private int silenceMillis;
-    private long pendingBytesMax = 256L << 20;
+    private long pendingBytesMax = Math.min(256L << 20, Runtime.getRuntime().maxMemory() / 4);
     private boolean readOnly;
     private Sockets sockets = Socket::new;
     private SessionOptions.@Nullable SaslSource sasl;
@@ -86,8 +86,8 @@ public final class ClientBuilder {
     }
 
     /**
-     * Limits the requests without a reply; 256 MiB by default. Each counts its size plus 256 bytes.
-     * Further requests fail at once with {@code THROTTLEDOP}.
+     * Limits the requests without a reply; by default to a quarter of the heap, at most 256 MiB.
+     * Each counts its size plus 256 bytes. Further requests fail at once with {@code THROTTLEDOP}.
      */
     public ClientBuilder maxPendingBytes(long value) {
         if (value <= 0) {
@@ -105,7 +105,7 @@ public final class ClientBuilder {
 
     /** Connects by TLS. The server's certificate must name the host of the connect string. */
     public ClientBuilder tls(SSLContext context) {
-        return sockets(Sockets.tls(context, true));
+        return sockets(Sockets.tls(Objects.requireNonNull(context, "context"), true));
     }
 
     /**

@@ -111,6 +111,7 @@ public class ClientException extends RuntimeException {
             case NOTREADONLY -> "this server has no quorum and only answers reads";
             case NOWATCHER -> "there is no such watch";
             case AUTHFAILED -> "authentication failed";
+            case SESSIONCLOSEDREQUIRESASLAUTH -> "the server requires a login";
             case SESSIONEXPIRED -> "the session has expired";
             case THROTTLEDOP -> "the server is too busy";
             case RECONFIGDISABLED -> "reconfiguration is disabled";

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -144,6 +145,11 @@ public final class ClientSession implements SessionEvents {
         }
         nextRenewalMillis = now + machine.timeoutMillis() / 16;
         return true;
+    }
+
+    /** The result of a recipe. It can be cancelled while {@code claimed} is false. */
+    public static <T> Reply<T> reply(AtomicBoolean claimed) {
+        return new Reply<>(claimed);
     }
 
     /** The exception of a recipe that has failed. */

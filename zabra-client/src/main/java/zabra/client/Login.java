@@ -1,6 +1,7 @@
 package zabra.client;
 
 import java.net.InetSocketAddress;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import javax.security.auth.Subject;
 import javax.security.sasl.SaslClient;
@@ -18,6 +19,8 @@ public interface Login {
 
     /** Logs in with a password, by DIGEST-MD5. */
     static Login digest(String user, String password) {
+        Objects.requireNonNull(user, "user");
+        Objects.requireNonNull(password, "password");
         return server -> SaslClients.digest(user, password);
     }
 

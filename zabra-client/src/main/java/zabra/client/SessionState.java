@@ -15,7 +15,10 @@ public enum SessionState {
     EXPIRED,
     /** A server has refused the login or the credentials. The application needs a new client. */
     AUTH_FAILED,
-    /** Ended by {@link ZabraClient#close}. */
+    /**
+     * Ended by {@link ZabraClient#close}, or by the client when it cannot go on, as with a full
+     * heap.
+     */
     CLOSED;
 
     /** Whether requests are answered. */

@@ -27,6 +27,7 @@ final class ScriptedDriver implements Driver {
     static final long SESSION = 77;
 
     final List<Line> lines = new ArrayList<>();
+    boolean backgroundHangs;
     private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
     private final TreeMap<Long, List<Runnable>> timers = new TreeMap<>();
     private final RandomGenerator random;
@@ -166,7 +167,9 @@ final class ScriptedDriver implements Driver {
 
     @Override
     public void background(Runnable task) {
-        execute(task);
+        if (!backgroundHangs) {
+            execute(task);
+        }
     }
 
     /** The name "pair" has two addresses. */

@@ -298,6 +298,17 @@ final class SessionRulesTest {
     }
 
     @Test
+    void aSessionWhoseHandshakesAlwaysFailExpires() {
+        ZabraClient client = connected();
+        watch(client, seen::add);
+        driver.line().cut();
+        while (!client.state().isFinal() && driver.nowMillis() < 60_000) {
+            driver.line().accept().cut();
+        }
+        assertThat(client.state()).isEqualTo(SessionState.EXPIRED);
+    }
+
+    @Test
     void afterAPauseTheLeaseCountsFromTheLastPingBeforeIt() {
         ZabraClient client = connected();
         driver.advance(20_000);

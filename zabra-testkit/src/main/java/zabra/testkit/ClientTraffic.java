@@ -50,7 +50,7 @@ final class ClientTraffic {
             throw new IllegalArgumentException(
                     "these servers have no session 0x"
                             + Long.toHexString(id)
-                            + "; wait until the client has connected");
+                            + "; wait until the client has connected, and use no TLS");
         }
         return found;
     }
@@ -58,6 +58,7 @@ final class ClientTraffic {
     CompletableFuture<Void> loseReply(@Nullable String writePrefix) {
         Loss loss = new Loss(writePrefix, new CompletableFuture<>());
         losses.add(loss);
+        loss.done().whenComplete((done, cancelled) -> losses.remove(loss));
         return loss.done();
     }
 

@@ -10,7 +10,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
@@ -190,7 +189,11 @@ public final class TestEnsemble implements AutoCloseable {
      * includes a chroot. A multi counts by its first write.
      */
     public CompletableFuture<Void> loseNextWriteReply(String pathPrefix) {
-        return traffic.loseReply(Objects.requireNonNull(pathPrefix));
+        if (!pathPrefix.isEmpty() && !pathPrefix.startsWith("/")) {
+            throw new IllegalArgumentException(
+                    "the prefix '" + pathPrefix + "' does not begin with /");
+        }
+        return traffic.loseReply(pathPrefix);
     }
 
     /** The last 1,000 log lines of all test servers of this JVM. */

@@ -179,7 +179,8 @@ final class Contender extends Recipe {
             if (driver.nowMillis() >= leaveMillis) {
                 timeOut();
             } else {
-                watch(Paths.child(path, blocker.name()), this::wake);
+                String before = Paths.child(path, blocker.name());
+                ask(client.get(before, watcher), found -> watched = before, this::wake);
             }
         } else if (!tryGrant()) {
             renew(
@@ -206,10 +207,6 @@ final class Contender extends Recipe {
 
     private void delete(String znode, Runnable next) {
         ask(client.delete(znode, ZabraClient.ANY_VERSION), done -> next.run(), next);
-    }
-
-    private void watch(String znode, Runnable onMissing) {
-        ask(client.get(znode, watcher), found -> watched = znode, onMissing);
     }
 
     private void onEvent(WatchEvent event) {
@@ -254,10 +251,20 @@ final class Contender extends Recipe {
     /** First runs at a tick, so a lock that is held only briefly needs no watch. */
     private void maintain() {
         if (watched == null) {
-            watch(znode(), this::onTicketDeleted);
+            String own = znode();
+            handle(client.get(own, watcher), found -> watched = own, this::onOwnWatchFailed);
         }
         if (session.claimRenewal()) {
             renew(this::checkLease, this::onTicketDeleted);
+        }
+    }
+
+    /** A limit on watches is no reason to give the lock up. The next tick asks again. */
+    private void onOwnWatchFailed(ClientException error) {
+        if (error.code() == ErrorCode.NONODE) {
+            onTicketDeleted();
+        } else if (error.code() != ErrorCode.SYSTEMERROR) {
+            retryOrFail(error);
         }
     }
 
@@ -278,7 +285,14 @@ final class Contender extends Recipe {
         phase = Phase.LOST;
         List<Consumer<String>> callbacks = Objects.requireNonNull(grant).lose(reason);
         // If the session survives, the ticket stays a little, so that the application can stop.
-        Runnable leaveLater = () -> leaveMillis = driver.nowMillis() + client.timeoutMillis() / 4;
+        // A callback that hangs, or waits for this lock again, must not keep it for ever.
+        leaveMillis = driver.nowMillis() + client.timeoutMillis();
+        Runnable leaveLater =
+                () ->
+                        leaveMillis =
+                                Math.min(
+                                        leaveMillis,
+                                        driver.nowMillis() + client.timeoutMillis() / 4);
         if (callbacks.isEmpty()) {
             leaveLater.run();
         } else {
@@ -354,6 +368,9 @@ final class Contender extends Recipe {
         if (phase == Phase.WAITING) {
             failAcquire(failure);
             leave();
+        } else if (deleting && failure.code() == ErrorCode.SYSTEMERROR) {
+            // A limit has refused the delete. The ticket would block all others.
+            retry();
         } else if (deleting) {
             finish();
             left.completeExceptionally(failure);

@@ -3,6 +3,7 @@ package zabra.client.recipes;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import zabra.client.ClientException;
@@ -19,7 +20,10 @@ import zabra.protocol.ErrorCode;
  * with Curator's {@code DistributedAtomicLong}.
  */
 public final class Counter {
+    private static final int PENDING_MAX = 100_000;
+
     private final Location location;
+    private final AtomicInteger pending = new AtomicInteger();
     private final AtomicReference<CompletableFuture<?>> last =
             new AtomicReference<>(CompletableFuture.completedFuture(null));
 
@@ -40,10 +44,20 @@ public final class Counter {
 
     /**
      * Adds to the value at most once, and returns the sum. If the reply is lost, the result fails
-     * and is {@linkplain ClientException#isUncertain uncertain}.
+     * and is {@linkplain ClientException#isUncertain uncertain}. With 100,000 additions pending, it
+     * fails with {@code THROTTLEDOP}.
      */
     public Reply<Long> add(long delta) {
         Addition addition = new Addition(location, "add", delta);
+        if (pending.incrementAndGet() > PENDING_MAX) {
+            pending.decrementAndGet();
+            addition.result.completeExceptionally(
+                    addition.failure(
+                            ErrorCode.THROTTLEDOP,
+                            "too many additions wait: add larger amounts at once"));
+            return addition.result;
+        }
+        addition.result.whenComplete((value, failure) -> pending.decrementAndGet());
         // Concurrent additions would make each other repeat.
         last.getAndSet(addition.result).whenComplete((value, failure) -> addition.start());
         return addition.result;
@@ -104,6 +118,10 @@ public final class Counter {
                 succeed(sum);
                 return;
             }
+            if (!claimed.compareAndSet(false, true)) {
+                finish();
+                return;
+            }
             writing = true;
             handle(
                     request.apply(ByteBuffer.allocate(Long.BYTES).putLong(sum).array()),
@@ -115,7 +133,10 @@ public final class Counter {
             writing = false;
             if (error.isUncertain()) {
                 onFailure(error);
-            } else if (error.code() == ErrorCode.NONODE && error.operation().equals("create")) {
+                return;
+            }
+            claimed.set(false);
+            if (error.code() == ErrorCode.NONODE && error.operation().equals("create")) {
                 createParent(path);
             } else {
                 switch (error.code()) {

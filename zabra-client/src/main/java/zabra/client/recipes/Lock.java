@@ -45,15 +45,16 @@ public final class Lock {
     /**
      * Waits for the lock. An interrupt withdraws the request.
      *
-     * @throws ClientException if the session ends, or a server refuses a request
+     * @throws ClientException if the session ends, a server refuses a request, or the client has
+     *     never reached a server
      */
     public Grant acquire() throws InterruptedException {
         return await(Contender.NEVER);
     }
 
     /**
-     * Waits for the lock, and returns empty after the timeout. It waits up to a second longer for
-     * the server's first answer, so a timeout of zero gets a free lock.
+     * Waits for the lock, and returns empty after the timeout, also if no server answers. It waits
+     * up to a second longer for the server's first answer, so a timeout of zero gets a free lock.
      */
     public Optional<Grant> tryAcquire(Duration timeout) throws InterruptedException {
         try {

@@ -74,7 +74,10 @@ public final class TreeCache implements AutoCloseable {
         return copy;
     }
 
-    /** Stops following the changes, and removes the watch. */
+    /**
+     * Stops following the changes, and removes the watch. The listener still gets the earlier
+     * changes, until {@link #stopped} completes.
+     */
     @Override
     public void close() {
         loader.driver.execute(loader::close);

@@ -151,7 +151,7 @@ final class Connection implements Driver.Receiver {
                             ? reason
                             : "the server closed the connection: it has no quorum, accepts no more"
                                     + " clients, has older data than this client has seen, or"
-                                    + " requires TLS");
+                                    + " requires TLS or a client certificate");
         }
     }
 

@@ -49,6 +49,12 @@ public final class SessionMachine {
     private boolean closing;
     private long heardMillis;
 
+    /**
+     * Whether the last handshake has failed. Each attempt renews the session at the servers, so
+     * attempts that always fail would keep its locks for ever.
+     */
+    private boolean handshakeFailed;
+
     /** The session and zxid that a quorum knows. A read-only server's do not count. */
     private SessionKey quorumKey;
 
@@ -145,6 +151,7 @@ public final class SessionMachine {
 
     void onReady(Connection from) {
         handshake = null;
+        handshakeFailed = false;
         ready = true;
         dialer.onConnected();
         if (readOnly) {
@@ -162,7 +169,9 @@ public final class SessionMachine {
     }
 
     void onHeard(long now) {
-        heardMillis = now;
+        if (!handshakeFailed) {
+            heardMillis = now;
+        }
         timeouts.onHeard(now);
     }
 
@@ -206,7 +215,7 @@ public final class SessionMachine {
         if (quorumKey.id() != 0 && now - heardMillis > timeouts.expiryMillis()) {
             end(
                     End.EXPIRED,
-                    EXPIRED + ": no server has answered for " + timeouts.expiryMillis() + " ms");
+                    EXPIRED + ": no working connection for " + timeouts.expiryMillis() + " ms");
         }
         if (endCode == null) {
             events.onTick();
@@ -262,6 +271,7 @@ public final class SessionMachine {
         if (search != null) {
             search.stop();
         }
+        handshakeFailed |= handshake != null;
         connection = null;
         handshake = null;
         search = null;
