@@ -141,7 +141,7 @@ final class LoadCommandsTest {
         assertThat(outputs.get(6)).contains("(none)");
         assertThat(admin(0, "who /batch/lock").out()).contains("does not exist");
         assertThat(admin(0, "top --view ended").out())
-                .containsPattern(session + " .*digest:bob +operator");
+                .containsPattern(session + " +operator.*digest:bob");
     }
 
     @Test
@@ -196,6 +196,9 @@ final class LoadCommandsTest {
             assertThat(run(1, line + " -s zk1:2181 --auth digest:admin:wrong").err())
                     .contains("only an administrator");
         }
+        assertThat(admin(0, "limit set typo --path /a/* --identity sals:bob --requests 5").err())
+                .contains("no wildcard", "the scheme of sals:bob");
+        admin(0, "limit remove typo");
         assertThat(admin(2, "limit set l --requests 5").err()).contains("needs a path");
         assertThat(admin(2, "top --identity bob").err()).contains("such as sasl:bob");
         assertThat(admin(1, "limit remove l").err()).contains("no limit named l");

@@ -7,6 +7,7 @@ import java.util.Locale;
 import org.jline.terminal.Attributes;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
+import org.jline.utils.AttributedString;
 import org.jline.utils.NonBlockingReader;
 import zabra.cli.terminal.Failure;
 import zabra.cli.terminal.ShutdownHook;
@@ -20,6 +21,7 @@ import zabra.tools.load.View;
 record TopScreen(Servers servers, TopOptions options) {
     private static final int REFRESH_MILLIS = 2_000;
     private static final int DEFAULT_HEIGHT = 24;
+    private static final String CUT = "More rows: use a larger window, or --once";
 
     /** In raw mode it arrives as a key, not as a signal. */
     private static final int CTRL_C = 3;
@@ -80,7 +82,18 @@ record TopScreen(Servers servers, TopOptions options) {
             rows--;
         }
         page.addAll(options.lines(result, rows));
+        if (options.view != View.LOAD && page.size() >= room && room > 0) {
+            page.set(room - 1, CUT);
+        }
         return page.subList(0, Math.min(page.size(), Math.max(0, room)));
+    }
+
+    /** Marks the cut, so that nobody copies a part of an id. A width of 0 is unknown. */
+    static String fit(String line, int width) {
+        AttributedString text = new AttributedString(line);
+        return width <= 0 || text.columnLength() <= width
+                ? line
+                : text.columnSubSequence(0, width - 1) + ">";
     }
 
     private void draw(Terminal terminal, List<String> lines) {
@@ -96,7 +109,8 @@ record TopScreen(Servers servers, TopOptions options) {
                 .append(marked("b by bytes", options.byBytes))
                 .append(marked("r five minutes", options.recent))
                 .append("q quit");
-        lines.forEach(line -> screen.append("\r\n\033[2K").append(line));
+        int width = terminal.getSize().getColumns();
+        lines.forEach(line -> screen.append("\r\n\033[2K").append(fit(line, width)));
         terminal.writer().print(screen.append("\033[J"));
         terminal.flush();
     }

@@ -275,7 +275,9 @@ record Values<T>(Function<String, T> parse, String allowed, Otherwise<T> otherwi
 
     static Values<List<String>> subtrees() {
         Values<List<String>> list =
-                list("true, false, or paths separated by commas, such as /locks,/app/config");
+                list(
+                        "true, false, or paths without wildcards, separated by commas, such as"
+                                + " /locks,/app/config");
         return new Values<List<String>>(
                         text -> {
                             List<String> paths =
@@ -287,7 +289,7 @@ record Values<T>(Function<String, T> parse, String allowed, Otherwise<T> otherwi
                             if (!paths.stream()
                                     .allMatch(path ->
                                             Paths.isValid(path)
-                                                    && !path.matches(".*( /|;/| #).*"))) {
+                                                    && !path.matches(".*( /|;/| #|\\*).*"))) {
                                 throw new IllegalArgumentException("invalid path");
                             }
                             return paths;

@@ -48,7 +48,8 @@ final class ApiException extends Exception {
             case NOCHILDRENFOREPHEMERALS -> "An ephemeral znode cannot have children.";
             case INVALIDACL -> "The server does not accept this ACL.";
             case QUOTAEXCEEDED -> "This change would exceed a quota.";
-            case NOTREADONLY -> "This server has no quorum, and only answers reads.";
+            case NOTREADONLY ->
+                    "This server has no quorum. Writes and linearizable reads need one.";
             case CONNECTIONLOSS ->
                     "The server did not answer. If you sent a change, check whether it was made.";
             default -> "The server refused the request: " + error + ".";

@@ -2,6 +2,7 @@ package zabra.tools.load;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -16,6 +17,7 @@ import zabra.protocol.ErrorCode;
 public record Limits(Servers servers) {
     private static final String REPORT = "/limits";
     private static final int ATTEMPTS_MAX = 20;
+    private static final List<String> SCHEMES = List.of("digest", "ip", "sasl", "x509");
 
     /** One row for each limit on each server. */
     public Row list() throws IOException, InterruptedException {
@@ -37,9 +39,17 @@ public record Limits(Servers servers) {
                                 .toList());
     }
 
-    /** Returns the new {@link #list}. */
+    /** Returns the new {@link #list}, with a warning if the limit seems to be mistyped. */
     public Row set(LimitRule rule) throws IOException, InterruptedException {
-        return change(text -> LimitText.with(text, rule));
+        Row result = change(text -> LimitText.with(text, rule));
+        List<Object> problems = new ArrayList<>(result.list("problems"));
+        if (rule.path() != null && rule.path().contains("*")) {
+            problems.add("* is no wildcard in " + rule.path() + ". A path covers its subtree");
+        }
+        if (rule.identity() != null && !SCHEMES.contains(rule.identity().split(":", 2)[0])) {
+            problems.add("the scheme of " + rule.identity() + " is none of " + SCHEMES);
+        }
+        return result.put("problems", problems);
     }
 
     /** Returns the new {@link #list}. */

@@ -20,7 +20,8 @@ import zabra.tools.text.Table;
 public record LoadText(Row report, int rowsMax, boolean byBytes) {
     private static final Dates TIME =
             new Dates(DateTimeFormatter.ofPattern("MMM dd HH:mm:ss.SSS", Locale.US));
-    private static final String CLIENT = "SESSION|SERVER|ADDRESS|IDENTITIES";
+    private static final String ORIGIN = "SERVER|ADDRESS|IDENTITIES";
+    private static final String CLIENT = "SESSION|" + ORIGIN;
 
     /** With all rows. */
     public LoadText(Row report) {
@@ -171,11 +172,14 @@ public record LoadText(Row report, int rowsMax, boolean byBytes) {
         return table(
                 ended(),
                 0,
-                "TIME|" + CLIENT + "|WHY IT ENDED",
+                "TIME|SESSION|WHY IT ENDED|" + ORIGIN,
                 row ->
                         join(
-                                join(List.of(time(row)), client(row)),
-                                List.of(row.text("reason") + ": " + row.text("detail"))));
+                                List.of(
+                                        time(row),
+                                        row.text("session"),
+                                        row.text("reason") + ": " + row.text("detail")),
+                                origin(row)));
     }
 
     private List<String> timelineTable() {
@@ -207,7 +211,9 @@ public record LoadText(Row report, int rowsMax, boolean byBytes) {
 
     private List<String> clients() {
         return rates(
-                "clients", "MOSTLY|" + CLIENT, row -> join(List.of(request(row)), client(row)));
+                "clients",
+                "SESSION|MOSTLY|" + ORIGIN,
+                row -> join(List.of(row.text("session"), request(row)), origin(row)));
     }
 
     private List<String> rates(String table, String key) {
@@ -251,16 +257,16 @@ public record LoadText(Row report, int rowsMax, boolean byBytes) {
     }
 
     private static List<String> client(Row row) {
+        return join(List.of(row.text("session")), origin(row));
+    }
+
+    private static List<String> origin(Row row) {
         String names =
                 row.list("identities").stream()
                         .map(Object::toString)
                         .filter(name -> !name.startsWith("ip:"))
                         .collect(Collectors.joining(" "));
-        return List.of(
-                row.text("session"),
-                orDash(row.text("server")),
-                orDash(row.text("address")),
-                orDash(names));
+        return List.of(orDash(row.text("server")), orDash(row.text("address")), orDash(names));
     }
 
     private static List<String> limit(Row row) {

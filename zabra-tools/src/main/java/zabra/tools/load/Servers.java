@@ -162,7 +162,10 @@ public final class Servers implements AutoCloseable {
                 add(Membership.parse(first.join()));
             }
         } catch (ExecutionException e) {
-            throw new IOException("no server answers: " + explain(e.getCause()), e);
+            throw new IOException(
+                    "no server answers, or there is no quorum (zabra ensemble shows each server): "
+                            + explain(e.getCause()),
+                    e);
         } catch (InvalidMembershipException e) {
             throw new IOException(CONFIG + " cannot be read: " + e.getMessage(), e);
         }
