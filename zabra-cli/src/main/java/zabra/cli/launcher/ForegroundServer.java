@@ -41,6 +41,7 @@ public final class ForegroundServer {
      */
     public static int run(Path file, List<String> overrides, boolean untilEof, PrintWriter err) {
         RunningServer running = RunningServer.announced();
+        disableNettyRecording();
         try {
             return run(running, file, overrides, untilEof, err);
         } finally {
@@ -78,6 +79,14 @@ public final class ForegroundServer {
             return ServerExit.INVALID.number();
         }
         return serve(running, loaded, err);
+    }
+
+    /**
+     * Netty would load the flight recorder's classes to offer events about its buffers, which slows
+     * the start. Recordings of the server work without them.
+     */
+    private static void disableNettyRecording() {
+        System.getProperties().putIfAbsent("io.netty.jfr.enabled", "false");
     }
 
     private static Optional<String> settleLog(Path file) {

@@ -48,6 +48,7 @@ final class RunningServer {
         if (members != null) {
             TrainedMembers.start(members);
         }
+        StartGarbage.releaseLater(running.exitCode());
         int ended = running.exitCode().join();
         code.set(ended);
         return ended;
