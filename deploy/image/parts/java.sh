@@ -22,7 +22,7 @@ small_runtime() {
     for program in "$@"; do mv "$runtime/bin/$program" "$runtime/programs/"; done
     rm -rf "${runtime:?}/bin"
     mv "$runtime/programs" "$runtime/bin"
-    # Archives of classes would make it faster by a quarter of a second, and larger by a quarter.
+    # The AOT cache replaces these archives of classes.
     rm -f "$runtime"/lib/server/*.jsa "$runtime/lib/classlist"
     # Only compilers on another JDK read it.
     rm -f "$runtime/lib/jrt-fs.jar"
@@ -60,6 +60,7 @@ java_arguments() {
 -XX:MaxTenuringThreshold=1
 -XX:FreqInlineSize=150
 -XX:InlineSmallCode=1000
+-XX:TrimNativeHeapInterval=15000
 -XX:+ExitOnOutOfMemoryError
 # There is no tool in the image that would read them, and a slow disk under /tmp would stop the JVM.
 -XX:-UsePerfData
@@ -67,6 +68,10 @@ java_arguments() {
 -Dorg.xerial.snappy.lib.path=/app/native
 --enable-native-access=ALL-UNNAMED
 --sun-misc-unsafe-memory-access=allow
+# The AOT cache. The JVM ignores it if it is missing or does not fit. With -XX:AOTCache, a user's -Xshare would end the JVM.
+-XX:SharedArchiveFile=/app/zabra.aot
+-Xlog:aot*=off
+-Xlog:cds*=off
 -cp
 /app/lib/*
 ARGS
@@ -89,4 +94,22 @@ command_arguments() {
 /app/lib/*
 zabra.cli.Main
 ARGS
+}
+
+# aot_layer DIRECTORY: trains the image's own runtime and jars, and puts the cache into the directory.
+aot_layer() {
+    local home=$work/training cache
+    mkdir -p "$home/bin" "$1/app/lib"
+    cp bin/zabra "$home/bin/"
+    cp -r "$others/app/lib" "$others/app/native" "$home/"
+    cp "$app"/app/lib/*.jar "$home/lib/"
+    # The name of the cache depends on the times of the jars, and a layer has none.
+    touch --date=@0 "$home"/lib/*.jar
+    # A cache for a heap of more than 32 GB would not fit a smaller one.
+    env -i PATH="$PATH" TMPDIR="$work" ZABRA_JAVA_HOME="$java/jre" ZK_SERVER_HEAP=512 "$home/bin/zabra" aot >"$work/aot.log" 2>&1 ||
+        die "the training for the AOT cache failed:" "$(tail -5 "$work/aot.log")" "--no-aot builds an image without it."
+    cache=$(cd "$home/lib" && echo zabra-*.aot)
+    mv "$home/lib/$cache" "$1/app/lib/"
+    ln -s "lib/$cache" "$1/app/zabra.aot"
+    readable "$1"
 }
