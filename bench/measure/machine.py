@@ -1,9 +1,11 @@
 """What the machine is, and what its processes have used so far."""
 
+import contextlib
 import os
 import platform
 import re
 import resource
+import shutil
 import statistics
 import subprocess
 import sys
@@ -114,12 +116,36 @@ def live_heap(java, pid):
     return int(re.search(r"^Total\s+\d+\s+(\d+)", out, re.M).group(1))
 
 
+def fetch(name, java):
+    """The directory with the jars that bench/NAME.xml lists."""
+    pom, jars = BENCH / f"{name}.xml", BENCH / "target" / name
+    done = jars / "fetched"
+    if not done.exists() or done.stat().st_mtime < pom.stat().st_mtime:
+        shutil.rmtree(jars, ignore_errors=True)
+        command = [shutil.which("mvn") or HOME / "mvnw", "-q", "-B", "-f", pom, "dependency:copy-dependencies"]
+        subprocess.run(command, check=True, env=dict(os.environ, JAVA_HOME=str(java)), stdout=sys.stderr)
+        done.touch()
+    return jars
+
+
+@contextlib.contextmanager
+def aot_cache():
+    """Packages and images have this cache. One that the checkout had before stays."""
+    lib = HOME / "zabra-cli" / "target" / "dist" / "lib"
+    built = max(jar.stat().st_mtime for jar in lib.glob("*.jar"))
+    if any(cache.stat().st_mtime > built for cache in lib.glob("zabra-*.aot")):
+        yield
+        return
+    subprocess.run([HOME / "bin" / "zabra", "aot"], check=True, stdout=sys.stderr)
+    try:
+        yield
+    finally:
+        for cache in lib.glob("zabra-*.aot"):
+            cache.unlink()
+
+
 def prepare(java):
-    env = dict(os.environ, JAVA_HOME=str(java))
-    if not (BENCH / "target" / "reference").is_dir():
-        mvn = HOME / "mvnw" if (HOME / "mvnw").exists() else "mvn"
-        fetch = [mvn, "-q", "-B", "-f", BENCH / "reference.xml", "dependency:copy-dependencies"]
-        subprocess.run(fetch, check=True, env=env, stdout=sys.stderr)
+    fetch("reference", java)
     subprocess.run([HOME / "bin" / "zabra", "version"], check=True, stdout=sys.stderr)
     # Thousands of connections need as many file handles, here and in the servers.
     hard = resource.getrlimit(resource.RLIMIT_NOFILE)[1]

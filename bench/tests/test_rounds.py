@@ -10,7 +10,7 @@ from unittest import mock
 
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
 
-from measure import rows, sheet  # noqa: E402
+from measure import page, rows, sheet  # noqa: E402
 from measure.remaining import Remaining  # noqa: E402
 from measure.rows import rates, snapshots, tls, tree  # noqa: E402
 
@@ -45,14 +45,11 @@ class Rounds(unittest.TestCase):
         self.assertEqual(2, self.call(3))
         self.assertEqual([1, 2, 3], self.values())
 
-    def test_each_row_names_its_setup(self):
-        self.call(1)
-        self.call(2, key="W5 getData", commit="def5678", machine="4 cores")
-        last_run = {"java": "25", "heap": 1, "ensembleHeap": 1, "fsyncMicros": 1, "command": ""}
-        self.call(3, key="W6", **last_run)
-        table = sheet.markdown(json.loads(self.store.read_text())).splitlines()
-        self.assertEqual(["1", "2", "1"], [r.split()[-2] for r in table if r.startswith("| W")])
-        self.assertIn("| 2 | 4 cores | def5678 | 2026-01-01 |", table)
+    def test_a_table_never_mixes_commits_or_machines(self):
+        for changed in ({"commit": "def5678"}, {"machine": "4 cores"}):
+            self.call(1)
+            self.call(2, key="W5 getData", **changed)
+            self.assertEqual(["W5 getData"], list(json.loads(self.store.read_text())["lines"]))
 
     def test_another_commit_begins_anew(self):
         self.call(1, 2)
@@ -76,7 +73,7 @@ class Rounds(unittest.TestCase):
 
     def test_a_row_that_was_announced_and_not_measured_keeps_what_it_had(self):
         self.call(1)
-        other = sheet.Sheet(FACTS | {"commit": "def5678"}, store=self.store)
+        other = sheet.Sheet(FACTS, store=self.store)
         other.begin("W1")
         other.line("W1 setData", "a title", "op/s", "more")
         other.save()
@@ -96,7 +93,7 @@ class Rounds(unittest.TestCase):
             s.line("W13 small", "a title", "ms", "less")
             s.add("W13 small", "zabra", 70)
             s.add("W13 small", "zabra", 80)
-        self.assertEqual("2 rounds", sheet.rounds_text(s.lines))
+        self.assertEqual(2, page.rounds(s.lines["W13 small"]))
 
     def test_groups_that_share_a_row_count_their_rounds_for_themselves(self):
         s = sheet.Sheet(FACTS, store=None)
@@ -154,8 +151,10 @@ class Sharing(unittest.TestCase):
     def test_by_tls_each_kind_reads_writes_and_has_a_crowd_after_a_rehearsal(self):
         crowds = []
 
-        def crowd(server, occasion, *arguments):
+        def crowd(server, occasion, *arguments, **cues):
             crowds.append((server.name, occasion))
+            for action in cues.values():
+                action()
             return {"connectMillis": 1}
 
         with mock.patch.object(tls, "crowd", crowd):
@@ -171,7 +170,7 @@ def measured(group, wanted):
 
     class Started:
         def __init__(self, name):
-            self.name, self.pids = name, []
+            self.name, self.pids, self.pid = name, [], "self"
 
         def __enter__(self):
             return self

@@ -3,9 +3,9 @@
 from dataclasses import dataclass
 from typing import Any, Callable
 
-from . import crowds, failover, rates, snapshots, start, tls, tree
+from . import applications, crowds, failover, linearizable, rates, snapshots, start, tls, tree
 
-ALL = [f"W{i}" for i in range(1, 16)]
+ALL = [f"W{i}" for i in range(1, 19)]
 
 
 @dataclass(frozen=True)
@@ -38,6 +38,9 @@ GROUPS = (
     Group(("W8",), crowds.storm, 60),
     Group(("W9",), crowds.ephemerals, 60),
     Group(("W15",), tls.tls, 90),
+    Group(("W16",), applications.applications, 150),
+    Group(("W17",), linearizable.reads, 60),
+    Group(("W18",), linearizable.beside_etcd, 40),
     Group(("W14",), start.start, 100),
     Group(("W12",), snapshots.snapshots, 100),
     Group(("W13",), failover.failover, 30),

@@ -9,9 +9,9 @@ LIMIT = (*KINDS, "limit")
 
 
 def watches(b):
-    b.sheet.line("W7 fanout", "9,000 watch one znode: last event after", "ms", "less", ratio=10)
-    b.sheet.line("W7 mass", "1,000 sessions × 1,000 watches: last event after", "ms", "less", ratio=10)
-    b.sheet.line("W7 heap", "the same: live heap of a watch", "B", "less", most=16)
+    b.sheet.line("W7 fanout", "9,000 watch one znode: last event after", "ms", "less")
+    b.sheet.line("W7 mass", "1,000 sessions × 1,000 watches: last event after", "ms", "less")
+    b.sheet.line("W7 heap", "the same: live heap of a watch", "B", "less")
     for name in b.kinds(*LIMIT):
         with b.lab.start(name) as server:
             found, void = b.measure(lambda: crowd(server, "fanout", "--sessions", 9000))
@@ -43,9 +43,9 @@ def record(b, key, name, found, field, void):
 
 
 def storm(b):
-    b.sheet.line("W8 connect", "9,000 connect at once: until the last is there", "ms", "less", ratio=5)
-    b.sheet.line("W8 back", "all cut off at once: until the last is back", "ms", "less", ratio=5)
-    b.sheet.line("W8 expired", "sessions lost by that", "", "less", most=0)
+    b.sheet.line("W8 connect", "9,000 connect at once: until the last is there", "ms", "less")
+    b.sheet.line("W8 back", "all cut off at once: until the last is back", "ms", "less")
+    b.sheet.line("W8 expired", "sessions lost by that", "", "less")
     # Whoever takes longer than that patience for a step has no number in this round: with its short
     # backlog, ZooKeeper as it comes may need minutes.
     patience = ["--session-timeout", 40, "--patience", 40]
@@ -61,11 +61,11 @@ def storm(b):
 
 
 def ephemerals(b):
-    announce(b, "W9 churn", "create and delete of ephemerals, 64×16, 100 B", ratio=8)
+    announce(b, "W9 churn", "create and delete of ephemerals, 64×16, 100 B")
     b.sheet.line(
         "W9 expiry", "1,000 sessions with 10 ephemerals each expire: until all are gone", "ms", "less"
     )
-    b.sheet.line("W9 others", "meanwhile p99 of others' writes : that before", "×", "less", most=2)
+    b.sheet.line("W9 others", "meanwhile p99 of others' writes : that before", "×", "less")
     for name in b.kinds(*KINDS):
         with b.lab.start(name) as server:
             rate(b, server, "W9 churn", "ephemeral", Warmth(b.options).shape(64, 16, 100))

@@ -9,13 +9,16 @@ HEAP = 3072
 
 def announce_large(b):
     title = f"leader killed, {b.options.tree:,} znodes: no write acknowledged for"
-    b.sheet.line("W13 large", title, "ms", "less", most=100)
+    b.sheet.line("W13 large", title, "ms", "less")
+
+
+def announce_small(b):
+    b.sheet.line("W13 small", "leader killed, small tree: no write acknowledged for", "ms", "less")
 
 
 def failover(b):
     """The small tree; the large one is that of W10."""
-    b.sheet.line("W13 small", "leader killed, small tree: no write acknowledged for", "ms", "less", most=100)
-    announce_large(b)
+    announce_small(b)
     for name in b.kinds("zabra", "reference"):
         with b.lab.start_three(name) as ensemble:
             for left in reversed(range(STRIKES)):

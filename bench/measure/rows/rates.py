@@ -36,8 +36,8 @@ def rate(b, server, key, workload, arguments):
     b.sheet.add(key + " p99", server.name, run["latencyMicros"]["p99"], void)
 
 
-def announce(b, key, title, **goal):
-    b.sheet.line(key, title, "op/s", "more", **goal)
+def announce(b, key, title):
+    b.sheet.line(key, title, "op/s", "more")
     b.sheet.line(key + " CPU", title + ": server CPU", "µs/op", "less")
     b.sheet.line(key + " p99", title + ": p99", "µs", "less")
 
@@ -45,9 +45,8 @@ def announce(b, key, title, **goal):
 def writes(b):
     """W1, and of W3 what one server does: between the two, because create leaves a large tree."""
     if "W1" in b.wanted:
-        goal = {"ratio": 10, "limit": 0.5}
-        announce(b, "W1 setData", "setData 64×16, 100 B", **goal)
-        announce(b, "W1 create", "create 64×16, 100 B", **goal)
+        announce(b, "W1 setData", "setData 64×16, 100 B")
+        announce(b, "W1 create", "create 64×16, 100 B")
     if "W3" in b.wanted:
         announce_waiting(b)
     for name in b.kinds(*ALONE):
@@ -67,9 +66,8 @@ def writes(b):
 
 
 def announce_waiting(b):
-    goal = {"limit_most": 1.3}
-    b.sheet.line("W3 alone", "one write at a time, one server: p50", "µs", "less", **goal)
-    b.sheet.line("W3 three", "one write at a time, three servers: p50", "µs", "less", **goal)
+    b.sheet.line("W3 alone", "one write at a time, one server: p50", "µs", "less")
+    b.sheet.line("W3 three", "one write at a time, three servers: p50", "µs", "less")
 
 
 def p50(b, server, workload, warmth):
@@ -81,13 +79,12 @@ def p50(b, server, workload, warmth):
 def reads(b):
     """W5 and W6: nothing of what they create stays."""
     if "W5" in b.wanted:
-        goal = {"ratio": 10, "limit": 0.5}
-        announce(b, "W5 getData 100", "getData 64×16, 100 B", **goal)
-        announce(b, "W5 getData 1K", "getData 64×16, 1 KB", **goal)
-        announce(b, "W5 exists", "exists 64×16", **goal)
-        announce(b, "W5 getChildren", "getChildren of 1,000, 64×16", **goal)
+        announce(b, "W5 getData 100", "getData 64×16, 100 B")
+        announce(b, "W5 getData 1K", "getData 64×16, 1 KB")
+        announce(b, "W5 exists", "exists 64×16")
+        announce(b, "W5 getChildren", "getChildren of 1,000, 64×16")
     if "W6" in b.wanted:
-        announce(b, "W6", "getData, 16 connections, one outstanding each", limit=0.7)
+        announce(b, "W6", "getData, 16 connections, one outstanding each")
     for name in b.kinds(*ALONE):
         warmth = Warmth(b.options)
         with b.lab.start(name) as server:
@@ -113,24 +110,28 @@ def larger_reads(b, server, warmth):
 SHARES = (0, 50, 70, 90, 100)
 
 
-def warm(b, ensemble):
-    """Three compilers share the cores, so that they need longer than one."""
-    arguments = ["--connections", 64, "--outstanding", 16, "--size", 100, "--reads", 50]
-    bench(ensemble, "mix", *arguments, "--warmup", 4 * b.options.warmup, "--duration", 1)
+def warm(b, ensemble, reads=50):
+    """Three compilers share the cores, so they need longer than one. The second run has new sessions."""
+    for size, times in ((1000, 4), (100, 3)):
+        arguments = ["--connections", 64, "--outstanding", 16, "--size", size, "--reads", reads]
+        bench(ensemble, "mix", *arguments, "--warmup", times * b.options.warmup, "--duration", 0.5)
+
+
+def announce_three(b):
+    announce(b, "W2 setData 100", "three servers: setData 64×16, 100 B")
+    announce(b, "W2 create", "three servers: create 16×64, 100 B")
+    announce(b, "W2 setData 1K", "three servers: setData 99×10, 1 KB")
 
 
 def three_servers(b):
     """W2, W4 and W3's three servers; create is last, because it leaves a large tree."""
-    if "W2" in b.wanted:
-        announce(b, "W2 setData 100", "three servers: setData 64×16, 100 B", ratio=8)
-        announce(b, "W2 create", "three servers: create 16×64, 100 B", ratio=8)
-        announce(b, "W2 setData 1K", "three servers: setData 99×10, 1 KB", ratio=8)
+    announce_three(b)
     if "W3" in b.wanted:
         announce_waiting(b)
     if "W4" in b.wanted:
         for share in SHARES:
             title = f"three servers: 250×100, 1 KB, {share} % reads"
-            announce(b, f"W4 {share}", title, ratio=7)
+            announce(b, f"W4 {share}", title)
     for name in b.kinds(*THREE):
         with b.lab.start_three(name) as ensemble:
             warm(b, ensemble)

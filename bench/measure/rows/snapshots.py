@@ -28,7 +28,7 @@ STEADY = 1.15
 def snapshots(b):
     b.sheet.line("W12 plain", "half load without snapshots: p99.9", "µs", "less")
     b.sheet.line("W12 with", "half load with snapshots: p99.9", "µs", "less")
-    b.sheet.line("W12", "the second : the first", "×", "less", most=1.3)
+    b.sheet.line("W12", "the second : the first", "×", "less")
     for name in b.kinds("zabra", "reference"):
         with start(b, name, 1_000_000_000) as plain:
             half = closed_loop(plain) / 2

@@ -1,13 +1,10 @@
 """W14: how soon an empty server answers, and what it takes when nobody asks it anything."""
 
-import contextlib
 import shutil
-import subprocess
-import sys
 import time
 
-from ..generator import crowd, environment, first_reply
-from ..machine import HOME, process_seconds, resident_bytes
+from ..generator import crowd, first_reply
+from ..machine import process_seconds, resident_bytes
 
 SESSIONS = 10_000
 
@@ -16,39 +13,45 @@ SETTLE_SECONDS = 27
 IDLE_SECONDS = 27
 
 
+# A server frees what only its start needed.
+START_SECONDS = 20
+
+# With this flag the launcher does not use the AOT cache.
+NO_CACHE = ["-Xshare:auto"]
+
+
 def start(b):
-    title = "from exec to the first reply, empty (Zabra after `bin/zabra aot`)"
-    b.sheet.line("W14 first", title, "s", "less", most=0.5)
-    b.sheet.line("W14 resident", "resident, started and idle", "MB", "less", most=100)
-    b.sheet.line("W14 cpu", f"CPU with {SESSIONS:,} idle sessions", "% of a core", "less", most=0.5)
+    for key, how in (("W14", ""), ("W14 plain", ", without the AOT cache")):
+        b.sheet.line(f"{key} first", f"from exec to the first reply, empty{how}", "s", "less")
+        b.sheet.line(f"{key} resident", f"resident, started and idle{how}", "MB", "less")
+    b.sheet.line("W14 cpu", f"CPU with {SESSIONS:,} idle sessions", "% of a core", "less")
     b.sheet.line("W14 session", "resident, per idle session", "KB", "less")
-    with aot_cache(b):
-        for name in b.kinds("zabra", "reference"):
-            server = b.lab.make(name)
-            try:
-                seconds, void = b.measure(lambda: first_reply_again(server))
-                b.sheet.add("W14 first", name, seconds, void)
-                time.sleep(3)
-                b.sheet.add("W14 resident", name, resident_bytes(server.pid) / 1e6, None)
-            finally:
-                server.stop()
-                shutil.rmtree(server.directory, ignore_errors=True)
+    runs = [(name, ["W14"], []) for name in b.kinds("zabra")]
+    runs += [(name, ["W14 plain"], NO_CACHE) for name in b.kinds("zabra")]
+    runs += [(name, ["W14", "W14 plain"], []) for name in b.kinds("reference")]
+    empty(b, [(b.lab.make(name, jvm=flags), keys) for name, keys, flags in runs])
     for name in b.kinds("zabra", "reference", "limit"):
         with b.lab.start(name) as server:
             idle(b, server)
 
 
-@contextlib.contextmanager
-def aot_cache(b):
-    """What `zabra aot` makes is there; not for other rows, whose first minute it would change."""
-    if b.kinds("zabra"):
-        teach = [HOME / "bin" / "zabra", "aot"]
-        subprocess.run(teach, check=True, env=environment(), stdout=sys.stderr)
+def empty(b, runs):
+    """Starts the servers one after the other, and lets them all rest together."""
     try:
-        yield
+        for server, keys in runs:
+            seconds, void = b.measure(lambda: first_reply_again(server))
+            for key in keys:
+                b.sheet.add(f"{key} first", server.name, seconds, void)
+            time.sleep(1)
+        time.sleep(START_SECONDS)
+        for server, keys in runs:
+            for key in keys:
+                b.sheet.add(f"{key} resident", server.name, resident_bytes(server.pid) / 1e6)
     finally:
-        for cache in HOME.glob("zabra-cli/target/dist/lib/zabra-*.aot"):
-            cache.unlink()
+        for server, _ in runs:
+            if server.process:
+                server.stop()
+            shutil.rmtree(server.directory, ignore_errors=True)
 
 
 def first_reply_again(server):

@@ -33,12 +33,12 @@ def tree(b):
 
 def announce(b):
     if "W10" in b.wanted:
-        b.sheet.line("W10 heap", title(b, "live heap of a znode"), "B", "less", most=180)
-        b.sheet.line("W10 resident", title(b, "resident memory of a znode"), "B", "less", most=220)
-        b.sheet.line("W10 pause", title(b, "longest pause of the JVM, loading"), "ms", "less", most=10)
+        b.sheet.line("W10 heap", title(b, "live heap of a znode"), "B", "less")
+        b.sheet.line("W10 resident", title(b, "resident memory of a znode"), "B", "less")
+        b.sheet.line("W10 pause", title(b, "longest pause of the JVM, loading"), "ms", "less")
     if "W11" in b.wanted:
         again = "restart with that tree after kill -9, to the first reply"
-        b.sheet.line("W11", again, "s", "less", ratio=15)
+        b.sheet.line("W11", again, "s", "less")
     if "W13" in b.wanted:
         announce_large(b)
 
@@ -49,9 +49,9 @@ def title(b, what):
 
 def large(b):
     what = f"{b.options.large:,} znodes of 8 B, {b.options.large // 10:,} below one parent: "
-    b.sheet.line("W10 large heap", what + "live heap of a znode", "B", "less", most=180)
-    b.sheet.line("W10 large resident", what + "resident memory of a znode", "B", "less", most=220)
-    b.sheet.line("W10 large pause", what + "longest pause of the JVM", "ms", "less", most=10)
+    b.sheet.line("W10 large heap", what + "live heap of a znode", "B", "less")
+    b.sheet.line("W10 large resident", what + "resident memory of a znode", "B", "less")
+    b.sheet.line("W10 large pause", what + "longest pause of the JVM", "ms", "less")
     with b.lab.start("zabra", heap=8192, jvm=["-Xlog:safepoint:file=pauses.log"]) as server:
         arguments = [*SHAPE, "--connections", 10, "--outstanding", 100, "--size", 8]
         arguments = arguments[4:]

@@ -1,0 +1,179 @@
+"""Turns the measured values into the tables and the chart of docs/benchmarks.md."""
+
+import html
+import math
+import statistics
+from pathlib import Path
+from typing import Any, TypedDict
+
+DOCS = Path(__file__).resolve().parent.parent.parent / "docs"
+REFERENCES = ("reference", "reference tuned")
+
+HEADLINES = {
+    "W2 setData 100": "Writes of 100 bytes, three servers",
+    "W2 setData 1K": "Writes of 1 KB, three servers",
+    "W1 setData": "Writes of 100 bytes, one server",
+    "W5 getData 100": "Reads of 100 bytes, one server",
+    "W3 three": "One write at a time, three servers",
+    "W16 locks": "Curator hands a lock over",
+    "W16 cache": "CuratorCache loads 100,000 znodes",
+    "W16 topic": "Kafka creates 5,000 partitions",
+    "W15 connect CPU": "Server CPU for a new TLS session",
+    "W11": "Restart with two million znodes",
+    "W10 resident": "Memory for each znode",
+    "W14 resident": "Memory of an idle server",
+}
+
+
+class Value(TypedDict):
+    """`void` says why it does not count."""
+
+    value: float
+    void: str | None
+    round: int
+
+
+class Line(TypedDict):
+    """`better` is "more" or "less". The values are by the kind of server."""
+
+    title: str
+    unit: str
+    better: str
+    values: dict[str, list[Value]]
+
+
+def number(value: float) -> str:
+    if abs(value) >= 100:
+        return f"{value:,.0f}"
+    return f"{value:.3g}"
+
+
+def counted(values: list[Value]) -> list[float]:
+    """Those that are not void, or all if there are no others."""
+    return [v["value"] for v in values if not v["void"]] or [v["value"] for v in values]
+
+
+def median(line: Line, server: str) -> float | None:
+    values = line["values"].get(server)
+    return statistics.median(counted(values)) if values else None
+
+
+def cell(line: Line, server: str) -> str:
+    middle = median(line, server)
+    if middle is None:
+        return "–"
+    values = counted(line["values"][server])
+    spread = f" ±{(max(values) - min(values)) / 2 / middle:.0%}" if middle and len(values) > 1 else ""
+    return number(middle) + spread + (" (disturbed)" if all(v["void"] for v in line["values"][server]) else "")
+
+
+def ratio(line: Line, server: str) -> float | None:
+    """How many times better Zabra is than that server."""
+    ours, theirs = median(line, "zabra"), median(line, server)
+    if not ours or not theirs:
+        return None
+    return ours / theirs if line["better"] == "more" else theirs / ours
+
+
+def better_reference(line: Line) -> str:
+    return min(REFERENCES, key=lambda server: ratio(line, server) or math.inf)
+
+
+def factor(line: Line) -> str:
+    times = ratio(line, better_reference(line))
+    return "–" if times is None else f"{times:.2f}" if times < 2 else f"{times:.1f}"
+
+
+def share_of_limit(line: Line) -> str:
+    share = ratio(line, "limit")
+    return "–" if share is None else f"{share:.0%}"
+
+
+def table(titles: list[str], text_columns: int, rows: list[list[str]]) -> str:
+    rule = ["---"] * text_columns + ["---:"] * (len(titles) - text_columns)
+    return "\n".join("| " + " | ".join(row) + " |" for row in [titles, rule, *rows])
+
+
+def headline_lines(lines: dict[str, Line]) -> list[tuple[str, Line]]:
+    return [(title, lines[key]) for key, title in HEADLINES.items() if key in lines]
+
+
+def headlines(lines: dict[str, Line], facts: dict[str, Any]) -> str:
+    rows = [
+        [title, line["unit"], cell(line, "zabra"), cell(line, better_reference(line)), factor(line)]
+        for title, line in headline_lines(lines)
+    ]
+    return (
+        table(["", "unit", "Zabra", "ZooKeeper", "factor"], 2, rows)
+        + f"\n\n{facts['date']}, commit {facts['commit']}, JDK {facts['java']}, {facts['machine']}."
+        + f" An fdatasync of 4 KiB takes {facts['fsyncMicros']:.0f} µs."
+    )
+
+
+def beside_etcd(lines: dict[str, Line], facts: dict[str, Any]) -> str:
+    rows = [
+        [line["title"], line["unit"], cell(line, "zabra"), cell(line, better_reference(line)), cell(line, "etcd")]
+        for key, line in lines.items()
+        if "etcd" in line["values"] and not key.endswith(" p99")
+    ]
+    return table(["", "unit", "Zabra", "ZooKeeper", f"etcd {facts['etcd']}"], 2, rows)
+
+
+def rounds(line: Line) -> int:
+    return len({value["round"] for value in line["values"].get("zabra", [])})
+
+
+def results(lines: dict[str, Line]) -> str:
+    rows = [
+        [key.split()[0], line["title"], line["unit"]]
+        + [cell(line, server) for server in ("zabra", *REFERENCES)]
+        + [factor(line), share_of_limit(line), str(rounds(line))]
+        for key, line in lines.items()
+    ]
+    titles = ["", "workload", "unit", "Zabra", "ZooKeeper", "ZooKeeper, tuned", "factor", "of the limit", "rounds"]
+    return table(titles, 3, rows)
+
+
+def chart(lines: dict[str, Line]) -> str:
+    """The factors of the headlines, as bars that begin at 1 on a logarithmic axis."""
+    bars = [(title, line) for title, line in headline_lines(lines) if ratio(line, better_reference(line))]
+    height = 76 + 26 * len(bars)
+
+    def x(times: float) -> float:
+        return 340 + 80 * math.log2(times)
+
+    parts = [
+        f'<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 800 {height}" font-family="sans-serif" font-size="14">',
+        f'<rect width="800" height="{height}" fill="white"/>',
+        '<text x="16" y="26" font-size="16" font-weight="bold">How many times better than ZooKeeper 3.10</text>',
+    ]
+    for times in (1, 2, 5, 10, 20):
+        colour = "#444" if times == 1 else "#ddd"
+        parts.append(f'<path d="M{x(times):.0f} 42V{height - 30}" stroke="{colour}"/>')
+        parts.append(f'<text x="{x(times):.0f}" y="{height - 12}" text-anchor="middle" fill="#555">{times}×</text>')
+    for place, (title, line) in enumerate(bars):
+        left, right = sorted((x(1), x(ratio(line, better_reference(line)) or 1)))
+        y, colour = 48 + 26 * place, "#c4620a" if left < x(1) else "#1f6fb5"
+        parts.append(f'<text x="16" y="{y + 14}">{html.escape(title)}</text>')
+        parts.append(f'<rect x="{left:.0f}" y="{y}" width="{right - left:.0f}" height="18" fill="{colour}"/>')
+        parts.append(f'<text x="{right + 6:.0f}" y="{y + 14}">{factor(line)}×</text>')
+    return "\n".join([*parts, "</svg>", ""])
+
+
+def in_order(lines: dict[str, Line]) -> dict[str, Line]:
+    return dict(sorted(lines.items(), key=lambda item: int(item[0].split()[0][1:])))
+
+
+def replace_section(name: str, script: str, text: str) -> None:
+    page = DOCS / "benchmarks.md"
+    begin, end = f"<!-- {name}: written by {script} -->", f"<!-- end of {name} -->"
+    before, rest = page.read_text().split(begin, 1)
+    page.write_text(f"{before}{begin}\n\n{text}\n\n{end}{rest.split(end, 1)[1]}")
+
+
+def write(lines: dict[str, Line], facts: dict[str, Any]) -> None:
+    lines = in_order(lines)
+    replace_section("headlines", "bench/compare", headlines(lines, facts))
+    replace_section("etcd", "bench/compare", beside_etcd(lines, facts))
+    replace_section("results", "bench/compare", results(lines))
+    (DOCS / "benchmarks.svg").write_text(chart(lines))

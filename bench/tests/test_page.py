@@ -1,0 +1,47 @@
+"""The factors, the share of the limit and the chart."""
+
+import sys
+import unittest
+from pathlib import Path
+from xml.etree import ElementTree
+
+sys.path.insert(0, str(Path(__file__).resolve().parent.parent))
+
+from measure import page
+
+
+def line(better: str, values: dict[str, float]) -> page.Line:
+    return {
+        "title": "a title",
+        "unit": "ms",
+        "better": better,
+        "values": {server: [{"value": value, "void": None, "round": 1}] for server, value in values.items()},
+    }
+
+
+class Page(unittest.TestCase):
+    def test_the_factor_is_against_the_better_zookeeper(self) -> None:
+        values = {"zabra": 12.0, "reference": 2, "reference tuned": 3}
+        self.assertEqual("4.0", page.factor(line("more", values)))
+        self.assertEqual("0.17", page.factor(line("less", values)))
+        self.assertEqual("–", page.factor(line("more", {"zabra": 1})))
+
+    def test_the_share_of_the_limit_is_below_all_of_it_in_both_directions(self) -> None:
+        self.assertEqual("25%", page.share_of_limit(line("more", {"zabra": 1, "limit": 4})))
+        self.assertEqual("25%", page.share_of_limit(line("less", {"zabra": 4, "limit": 1})))
+
+    def test_a_disturbed_value_counts_only_without_another(self) -> None:
+        row = line("more", {"zabra": 1})
+        row["values"]["zabra"][0]["void"] = "busy"
+        self.assertEqual("1 (disturbed)", page.cell(row, "zabra"))
+        row["values"]["zabra"].append({"value": 5, "void": None, "round": 2})
+        self.assertEqual("5", page.cell(row, "zabra"))
+
+    def test_the_bar_of_a_worse_row_points_left(self) -> None:
+        lines = {
+            "W11": line("less", {"zabra": 1, "reference": 2}),
+            "W14 resident": line("less", {"zabra": 2, "reference": 1}),
+        }
+        _, better, worse = ElementTree.fromstring(page.chart(lines)).findall("{*}rect")
+        self.assertEqual(better.attrib["width"], worse.attrib["width"])
+        self.assertEqual(int(better.attrib["x"]), int(worse.attrib["x"]) + int(worse.attrib["width"]))
