@@ -94,6 +94,9 @@ public final class ConfigReader {
         List<RawSetting> unknown = file == null ? List.of() : ZooCfg.take(file, settings, families);
         List<String> variables = fromEnvironment(settings, families);
         fromCommandLine(overrides, settings, families);
+        if (settings.has(EnsembleKeys.DYNAMIC_FILE)) {
+            families.dropMembersFromProperties();
+        }
         for (RawSetting given : unknown) {
             reportUnknown(given.name(), unknown(given), given.hint(), settings);
         }

@@ -73,6 +73,19 @@ final class IndexedKeys {
         }
     }
 
+    /**
+     * ZooKeeper ignores members in system properties. The first release applied them, but not
+     * beside a dynamic file.
+     */
+    void dropMembersFromProperties() {
+        for (RawSetting line : membership()) {
+            if (line.origin().startsWith("-D")) {
+                membership.remove(line.name());
+                settings.warn(line.origin() + " has no effect, because dynamicConfigFile is set");
+            }
+        }
+    }
+
     private static String file(RawSetting given) {
         return given.origin().replaceFirst(":\\d+$", "");
     }

@@ -268,6 +268,17 @@ class EnsembleAssemblyTest {
     }
 
     @Test
+    void aServerInASystemPropertyHasNoEffectBesideADynamicFile() {
+        Path file = write("zoo.cfg.dynamic", String.join("\n", THREE));
+        ReadConfig reading =
+                reading("1", List.of(), "dynamicConfigFile=" + file)
+                        .property("zookeeper.server.9", "i:1:2");
+        assertThat(ensemble(reading).membership().members()).hasSize(4);
+        assertThat(reading.warnings())
+                .contains("-Dzookeeper.server.9 has no effect, because dynamicConfigFile is set");
+    }
+
+    @Test
     void serversAreInOneFileOnlyAndNothingElseIsWithThem() {
         Path file = write("dynamic", "server.1=a:1:2;1\nversion=0\nfoo=1\n");
         assertThat(reading("1", List.of("server.2=b:1:2"), "dynamicConfigFile=" + file).problems())
