@@ -23,7 +23,8 @@ final class Retention {
                     all.subList(i + 1, all.size()).stream()
                             .anyMatch(next ->
                                     next.name().compareTo(Series.nameOf(server, cutoff)) < 0
-                                            && next.isWhole());
+                                            && next.isWhole()
+                                            && next.lastZxid() >= old.lastZxid());
             // Higher zxids may be the only copy of data that the ensemble has lost.
             if (!old.equals(current)
                     && replacedLongAgo
