@@ -61,6 +61,10 @@ def kafka(java: Path, ensemble: Ensemble) -> tuple[float, float]:
             f"broker.id=1\nlisteners=PLAINTEXT://{address}\n"
             f"log.dirs={directory}/logs\nzookeeper.connect={ensemble.address}\n"
         )
+        # By default the command gives up after 30 s.
+        tool = Path(directory) / "tool.properties"
+        tool.write_text(f"request.timeout.ms={TIMEOUT_SECONDS}000\ndefault.api.timeout.ms={TIMEOUT_SECONDS}000\n")
+        create += ["--command-config", str(tool)]
         with subprocess.Popen([*run, "kafka.Kafka", str(config)], stderr=subprocess.DEVNULL) as broker:
             try:
                 first = [*create, "--topic", "first", "--partitions", "500"]
