@@ -32,4 +32,12 @@ public interface Consensus {
      * @param token passed back; tokens are answered in the order of the calls
      */
     void barrier(long token);
+
+    /**
+     * The same for a sync that a learner has forwarded. The proof only has to be newer than the
+     * sync's arrival at that learner.
+     */
+    default void barrier(long token, long learnerSid) {
+        barrier(token);
+    }
 }

@@ -2,6 +2,7 @@ package zabra.consensus.zab;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import zabra.consensus.quorum.Roster;
 import zabra.protocol.Zxid;
 import zabra.protocol.quorum.QuorumMessage;
@@ -330,6 +331,28 @@ final class Broadcast {
         }
         barriers.add(token, roundBatch == member.pace().batch() ? round : round + 1, proposed);
         reachBarriers();
+    }
+
+    /**
+     * A follower forwards a sync only while it follows this server, so the sync proves as much as
+     * its answer to a ping. If the two are a quorum, no ping is needed.
+     */
+    void barrier(long token, long learnerSid) {
+        if (isQuorumWith(learnerSid)) {
+            barriers.addConfirmed(token, proposed);
+            reachBarriers();
+        } else {
+            barrier(token);
+        }
+    }
+
+    private boolean isQuorumWith(long learnerSid) {
+        for (LearnerState learner : learners) {
+            if (learner.sid() == learnerSid && learner.isVoter()) {
+                return roster.quorums().containsQuorum(Set.of(member.options().sid(), learnerSid));
+            }
+        }
+        return false;
     }
 
     private void reachBarriers() {

@@ -323,6 +323,11 @@ final class Leading implements Phase {
         broadcast.barrier(token);
     }
 
+    void barrier(long token, long learnerSid) {
+        checkPrimary();
+        broadcast.barrier(token, learnerSid);
+    }
+
     private void checkPrimary() {
         if (!isPrimary()) {
             throw new IllegalStateException("not primary: " + stage);

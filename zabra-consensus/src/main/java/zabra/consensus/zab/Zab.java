@@ -242,6 +242,11 @@ public final class Zab implements Consensus {
         primary().barrier(token);
     }
 
+    @Override
+    public void barrier(long token, long learnerSid) {
+        primary().barrier(token, learnerSid);
+    }
+
     private Leading primary() {
         if (roles.phase() instanceof Leading leading) {
             return leading;

@@ -44,6 +44,49 @@ final class BarriersTest {
     }
 
     @Test
+    void aForwardedSyncNeedsNoPingIfFollowerAndLeaderAreAQuorum() {
+        leader.pass(1);
+        leader.asked();
+        leader.zab.barrier(1, 1);
+        assertThat(leader.asked()).containsExactly("reached 1");
+    }
+
+    @Test
+    void aForwardedSyncWaitsForEarlierProposals() {
+        leader.pass(1);
+        propose();
+        leader.asked();
+        leader.zab.barrier(1, 1);
+        leader.zab.durable(z(2, 1));
+        assertThat(leader.asked()).isEmpty();
+        first.says(new Ack(z(2, 1)));
+        assertThat(leader.asked()).endsWith("deliver 0x200000001", "reached 1");
+    }
+
+    @Test
+    void aForwardedSyncDoesNotConfirmTheBarriersBeforeIt() {
+        leader.pass(1);
+        leader.zab.barrier(1);
+        leader.pass(1);
+        leader.zab.barrier(2);
+        leader.asked();
+        leader.zab.barrier(3, 1);
+        assertThat(leader.asked()).isEmpty();
+        first.says(new PingReply(z(2, 0), List.of()));
+        assertThat(leader.asked()).containsExactly("reached 1", "link1 PING 0x200000000");
+        first.says(new PingReply(z(2, 0), List.of()));
+        assertThat(leader.asked()).containsExactly("reached 2", "reached 3");
+    }
+
+    @Test
+    void aSyncOfAServerThatDoesNotFollowNeedsAPing() {
+        leader.pass(1);
+        leader.asked();
+        leader.zab.barrier(1, 2);
+        assertThat(leader.asked()).containsExactly("link1 PING 0x200000000");
+    }
+
+    @Test
     void barriersOfOneBatchShareAPing() {
         leader.pass(1);
         propose();

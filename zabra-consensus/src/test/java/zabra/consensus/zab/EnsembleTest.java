@@ -388,6 +388,32 @@ final class EnsembleTest {
     }
 
     @Test
+    void aSyncOfOneFollowerOfFiveNeedsAPing() {
+        Ensemble ensemble = new Ensemble(5, 0);
+        for (int sid = 1; sid <= 5; sid++) {
+            ensemble.start(sid, 0, 0);
+        }
+        ensemble.run(10 * Ensemble.TICK);
+        assertThat(ensemble.serving()).contains(1L);
+        assertSyncNeedsAPing(ensemble, 1);
+    }
+
+    @Test
+    void aSyncOfAnObserverNeedsAPing() {
+        Ensemble ensemble = three(1);
+        assertThat(ensemble.serving()).contains(4L);
+        assertSyncNeedsAPing(ensemble, 4);
+    }
+
+    private static void assertSyncNeedsAPing(Ensemble ensemble, long learner) {
+        Ensemble.Server leader = ensemble.leader();
+        leader.zab.barrier(1, learner);
+        assertThat(leader.reached).isEmpty();
+        ensemble.settle();
+        assertThat(leader.reached).containsExactly(1L);
+    }
+
+    @Test
     void aBarrierNeedsAQuorumAndWhatWasProposed() {
         Ensemble ensemble = three(0);
         Ensemble.Server leader = ensemble.leader();

@@ -25,16 +25,17 @@ final class PendingSyncs {
      * @param proposed the last transaction that is proposed now
      */
     void add(ClientRequest sync, long proposed, Consensus consensus) {
-        ask(new Waiting.Client(sync, proposed), consensus);
+        consensus.barrier(add(new Waiting.Client(sync, proposed)));
     }
 
-    void add(Link learner, Consensus consensus) {
-        ask(new Waiting.Learner(learner), consensus);
+    void add(Link learner, long sid, Consensus consensus) {
+        consensus.barrier(add(new Waiting.Learner(learner)), sid);
     }
 
-    private void ask(Waiting who, Consensus consensus) {
+    /** Returns the token. */
+    private long add(Waiting who) {
         waiting.add(who);
-        consensus.barrier(reached + waiting.size());
+        return reached + waiting.size();
     }
 
     void reached(long token) {

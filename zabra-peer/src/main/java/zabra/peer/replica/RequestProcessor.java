@@ -426,13 +426,9 @@ final class RequestProcessor {
      *
      * @param keeper whether it may have ClickHouse Keeper's writes
      */
-    void forwarded(
-            PeerLink learner,
-            SessionReporter owner,
-            QuorumMessage.Request request,
-            boolean keeper) {
+    void forwarded(PeerLink learner, long sid, QuorumMessage.Request request, boolean keeper) {
         if (!mustWait()) {
-            process(learner, owner, request, keeper);
+            process(learner, sid, request, keeper);
             return;
         }
         long cost =
@@ -442,7 +438,7 @@ final class RequestProcessor {
                                 ? 0
                                 : HeapBytes.ofIdentities(request.authInfo()));
         if (cost <= MemoryLimits.SMALL_BYTES || !waiting.isFull()) {
-            waiting.add(learner, cost, () -> process(learner, owner, request, keeper));
+            waiting.add(learner, cost, () -> process(learner, sid, request, keeper));
             return;
         }
         long sessionId = request.sessionId();
@@ -453,7 +449,7 @@ final class RequestProcessor {
             QuorumMessage.Request bare =
                     new QuorumMessage.Request(sessionId, xid, op, NO_BODY, List.of());
             waiting.add(
-                    learner, ClientRequest.cost(0, 0), () -> process(learner, owner, bare, false));
+                    learner, ClientRequest.cost(0, 0), () -> process(learner, sid, bare, false));
         } else {
             events.limitReached(Limit.FORWARDED, learner.remoteAddress());
             waiting.add(
@@ -467,16 +463,16 @@ final class RequestProcessor {
         waiting.removeAll(learner);
     }
 
-    private void process(
-            Link learner, SessionReporter owner, QuorumMessage.Request request, boolean keeper) {
+    private void process(Link learner, long sid, QuorumMessage.Request request, boolean keeper) {
         OpCode op = OpCode.of(request.opCode());
         if (!isPrimary()) {
             return;
         }
         if (op == OpCode.SYNC) {
-            barriers.add(learner, consensus);
+            barriers.add(learner, sid, consensus);
             return;
         }
+        SessionReporter owner = sessions.learner(sid);
         if (op == OpCode.CREATE_SESSION) {
             sessions.openedElsewhere(request, owner);
         }

@@ -467,11 +467,7 @@ public final class ZabAdapter implements EnsembleEffects, LeaderLink {
         switch (message) {
             case QuorumMessage.Request request -> {
                 ((PeerLink) link).stats().countRequest();
-                requests.forwarded(
-                        (PeerLink) link,
-                        sessions.learner(from),
-                        request,
-                        keeper.isSharedWith(from));
+                requests.forwarded((PeerLink) link, from, request, keeper.isSharedWith(from));
             }
             case QuorumMessage.Revalidate ask -> {
                 replica.stats().revalidated();
