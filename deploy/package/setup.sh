@@ -57,7 +57,7 @@ forget_training() { rm -f /usr/lib/zabra/lib/zabra-*.aot; }
 train() {
     forget_training
     [ -z "${ZABRA_NO_AOT:-}" ] || return 0
-    echo "zabra: making the AOT cache, which takes about half a minute. ZABRA_NO_AOT=1 skips this"
+    echo "zabra: making the AOT cache, which takes about 20 seconds. ZABRA_NO_AOT=1 skips this"
     # A cache for a heap of more than 32 GB would not fit a smaller one.
     said=$(cd / && env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin ZK_SERVER_HEAP=512 nice timeout 300 /usr/lib/zabra/bin/zabra aot 2>&1) || {
         echo "zabra: there is no AOT cache, so the server starts slower. Run \"zabra aot\" to try again:"

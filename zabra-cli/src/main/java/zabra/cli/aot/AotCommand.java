@@ -13,13 +13,13 @@ import zabra.tools.aot.AotCache;
 @Command(
         name = "aot",
         description = {
-            "Makes servers on this machine start faster, and serve more in their first seconds.",
+            "Makes servers on this machine start faster.",
             "",
-            "Runs servers under load for half a minute, with a temporary data directory, and writes"
-                + " a JVM AOT cache of about 45 MB beside the jars. `zabra server` and `zabra dev`"
-                + " use it from then on. Run this command again after each installation of Zabra or"
-                + " of a JDK: the JVM ignores a cache that does not match. It also ignores the"
-                + " cache with heaps of more than 32 GB, ZGC, agents, or JMX over a port."
+            "Runs servers for about 20 seconds, with a temporary data directory, and writes a JVM"
+                + " AOT cache of about 40 MB beside the jars. `zabra server` and `zabra dev` use it"
+                + " from then on. Run this command again after each installation of Zabra or of a"
+                + " JDK: the JVM ignores a cache that does not match. It also ignores the cache"
+                + " with heaps of more than 32 GB, ZGC, agents, or JMX over a port."
         },
         mixinStandardHelpOptions = true,
         exitCodeListHeading = "%nExit codes:%n",

@@ -17,28 +17,19 @@ import zabra.tools.dev.EnsembleLayout;
 import zabra.tools.dev.FreePorts;
 import zabra.tools.dev.ServerFiles;
 
-/**
- * Builds the JVM's AOT cache by running servers under load. The cache holds the loaded classes, and
- * the profiles that let the optimizing compiler start at once.
- */
+/** Builds the JVM's AOT cache from the classes that servers load under all kinds of request. */
 public final class AotCache {
     private static final int ROUNDS = 3;
     private static final String CACHE = "zabra.aot";
 
-    /**
-     * Classes and the profiles of their methods. No machine code: JDK 25 would run it also on a
-     * processor that lacks instructions which this one has, where a virtual machine moves or a
-     * directory is copied, and crash (JDK-8388703).
-     *
-     * <p>Profiles have a price in JDK 25: while the second compiler is busy, methods stay in the
-     * slower code of the first one for longer (JDK-8386852). Where three servers and their clients
-     * share two cores, that is seen from the tenth to the twentieth second of load.
-     */
+    /** Only classes: no profiles and no machine code. Decision 0034 has the reasons. */
     private static final List<String> TRAINING =
             List.of(
                     "-XX:AOTCacheOutput=" + CACHE,
                     "-XX:+IgnoreUnrecognizedVMOptions",
                     "-XX:+UnlockDiagnosticVMOptions",
+                    "-XX:-AOTRecordTraining",
+                    "-XX:-AOTReplayTraining",
                     "-XX:-AOTAdapterCaching",
                     "-XX:-AOTStubCaching");
 
@@ -61,7 +52,7 @@ public final class AotCache {
         Path directory = Files.createTempDirectory("zabra-aot-");
         Runtime.getRuntime().addShutdownHook(new Thread(() -> cleanUp(directory), "shutdown"));
         try {
-            out.println("Training: running servers under load for half a minute");
+            out.println("Training: running temporary servers for about 20 seconds");
             Path cache = train(launcher, directory);
             Gain gain = compare(launcher, directory);
             install(cache, target);

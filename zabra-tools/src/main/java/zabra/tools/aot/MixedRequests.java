@@ -16,24 +16,16 @@ import zabra.protocol.Acl;
 final class MixedRequests {
     private static final String PARENT = "/training";
 
-    private static final int ROUNDS_IN_FLIGHT = 50;
-
     private MixedRequests() {}
 
-    /** Sends requests for {@code nanos} nanoseconds. */
-    static void ask(InetSocketAddress server, long nanos) throws InterruptedException {
+    static void ask(InetSocketAddress server) throws InterruptedException {
         try (ZabraClient client = ZabraClient.to(ConnectString.of(server)).connect()) {
             client.create(PARENT, new byte[0]).await();
-            long end = System.nanoTime() + nanos;
-            for (int i = 0; System.nanoTime() < end; i++) {
-                List<Reply<?>> replies = new ArrayList<>();
-                for (int k = 0; k < ROUNDS_IN_FLIGHT; k++) {
-                    round(client, PARENT + "/" + i + "-" + k, replies);
-                }
-                for (CompletableFuture<?> reply : replies) {
-                    // Refused requests are part of it.
-                    reply.handle((_, _) -> null).join();
-                }
+            List<Reply<?>> replies = new ArrayList<>();
+            round(client, PARENT + "/child", replies);
+            for (CompletableFuture<?> reply : replies) {
+                // Refused requests are part of it.
+                reply.handle((_, _) -> null).join();
             }
             for (String left : client.children(PARENT).await().names()) {
                 client.delete(PARENT + "/" + left, ZabraClient.ANY_VERSION).await();

@@ -17,15 +17,11 @@ import zabra.client.FourLetterWord;
 import zabra.network.http.HttpAnswer;
 import zabra.network.http.HttpClient;
 
-/**
- * The requests of the training run. Each kind is sent often enough for the optimizing compiler to
- * see it. The JVM drops branches that the training never takes, and compiles their methods again
- * when a client takes them.
- */
+/** The requests of the training run. They make the servers load their classes. */
 final class TrainingLoad {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
-    private static final Duration EACH = Duration.ofMillis(500);
-    private static final Duration HISTORY = Duration.ofSeconds(2);
+    private static final Duration EACH = Duration.ofMillis(100);
+    private static final Duration HISTORY = Duration.ofMillis(500);
 
     private static final List<Workload> LOADS =
             List.of(
@@ -59,7 +55,7 @@ final class TrainingLoad {
             load(servers, load, EACH, false);
         }
         for (InetSocketAddress server : servers) {
-            MixedRequests.ask(server, EACH.toNanos());
+            MixedRequests.ask(server);
         }
     }
 
