@@ -41,6 +41,8 @@ sort_jars() {
     mkdir -p "$2/lib" "$2/native" "$3/lib"
     for jar in "$1"/*.jar; do
         name=${jar##*/}
+        # BoringSSL would take the lean image over its limit of size.
+        [[ -n $drop_in || $name != netty-tcnative-* ]] || continue
         case $name in
             zabra-*) cp "$jar" "$3/lib/" ;;
             *-"$netty".jar) native META-INF/native "$2" ;;

@@ -25,10 +25,13 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.ClientInfo;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 import zabra.interop.server.Authority;
 import zabra.interop.server.Await;
 import zabra.interop.server.FourLetterWord;
@@ -42,18 +45,24 @@ import zabra.interop.wire.Request;
 import zabra.protocol.OpCode;
 
 /** Clients that come by TLS, to one server. */
+@ParameterizedClass
+@ValueSource(strings = {"JDK", "OPENSSL"})
 final class SecureClientTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final int CROWD = Integer.getInteger("interop.crowd", 200);
 
-    @TempDir static Path directory;
+    @TempDir static Path root;
 
+    @Parameter String provider;
+
+    private static Path directory;
     private static Authority authority;
     private static ServerProcess server;
     private static int securePort;
 
-    @BeforeAll
-    static void start() throws Exception {
+    @BeforeParameterizedClassInvocation
+    static void start(String provider) throws Exception {
+        directory = Files.createDirectory(root.resolve(provider));
         authority = new Authority(directory, "authority");
         Path keys = authority.write("server.pem", authority.issue("CN=first", 30));
         securePort = OwnPorts.next();
@@ -67,6 +76,8 @@ final class SecureClientTest {
                                 .with(
                                         "serverCnxnFactory",
                                         "org.apache.zookeeper.server.NettyServerCnxnFactory")
+                                .with("ssl.sslProvider", provider)
+                                .withProperty("interop.child.log", "INFO")
                                 .with("client.certReload", "true")
                                 .with("ssl.keyStore.location", keys.toString())
                                 .with("ssl.trustStore.location", authority.trustStore().toString())
@@ -75,13 +86,18 @@ final class SecureClientTest {
                                 .withFlags("-XX:+UseSerialGC"));
     }
 
-    @AfterAll
+    @AfterParameterizedClassInvocation
     static void stop() {
         server.close();
     }
 
     private static ZooKeeper open(int port, String subject) throws Exception {
         return ConnectedClient.open("localhost:" + port, authority.client(subject));
+    }
+
+    @Test
+    void usesTheChosenProvider() {
+        assertThat(server.log().contains("Using BoringSSL")).isEqualTo(provider.equals("OPENSSL"));
     }
 
     @Test

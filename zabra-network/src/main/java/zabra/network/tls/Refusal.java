@@ -8,6 +8,7 @@ import java.security.cert.CertificateNotYetValidException;
 import java.security.cert.X509Certificate;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import javax.security.auth.x500.X500Principal;
 import zabra.network.tls.PeerTrust.RefusedCertificateException;
@@ -84,9 +85,9 @@ record Refusal(Kind kind, String text) {
         return Optional.of(ofMessage(message, message.toLowerCase(Locale.ROOT), caller));
     }
 
-    /** The JDK has no types for these. */
+    /** Neither the JDK nor BoringSSL has types for these. */
     private static Refusal ofMessage(String message, String lower, Caller caller) {
-        if (lower.contains("empty client certificate chain")) {
+        if (has(lower, "empty client certificate chain", "peer_did_not_return_a_certificate")) {
             return new Refusal(
                     Kind.NO_CERTIFICATE,
                     "it sent no certificate; give the "
@@ -95,7 +96,7 @@ record Refusal(Kind kind, String text) {
                             + " store"
                             + caller.withoutCertificate());
         }
-        if (lower.contains("protocol version") || lower.contains("client requested protocol")) {
+        if (has(lower, "protocol version", "client requested protocol", "unsupported_protocol")) {
             return new Refusal(
                     Kind.OLD_PROTOCOL,
                     "it supports no TLS version that this server allows; update the "
@@ -104,14 +105,14 @@ record Refusal(Kind kind, String text) {
                             + message
                             + ")");
         }
-        if (lower.contains("no cipher suites in common")) {
+        if (has(lower, "no cipher suites in common", "no_shared_cipher")) {
             return new Refusal(
                     Kind.NO_COMMON_CIPHERS,
                     "it supports no cipher suite that this server allows; update the "
                             + caller
                             + ", or check ciphersuites and the type of the server's key");
         }
-        if ((lower.contains("received fatal alert") || lower.contains("alert received"))) {
+        if (has(lower, "received fatal alert", "alert received", "_alert_")) {
             return new Refusal(
                     Kind.DOES_NOT_TRUST_US,
                     "it ended the handshake: "
@@ -122,6 +123,10 @@ record Refusal(Kind kind, String text) {
                             + " connects to");
         }
         return new Refusal(Kind.OTHER, "TLS failed: " + message);
+    }
+
+    private static boolean has(String message, String... phrases) {
+        return Stream.of(phrases).anyMatch(message::contains);
     }
 
     private static Refusal ofCertificate(RefusedCertificateException refused, Caller caller) {

@@ -22,6 +22,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import javax.net.ssl.CertPathTrustManagerParameters;
 import javax.net.ssl.KeyManager;
@@ -47,7 +48,7 @@ public final class TlsContext {
      * So long who was let in comes back without showing its certificate again: one that is
      * withdrawn, or no longer believed, is good for no longer than that.
      */
-    private static final int RESUMPTION_SECONDS = 600;
+    static final int RESUMPTION_SECONDS = 600;
 
     private static final char[] NO_PASSWORD = {};
 
@@ -56,20 +57,43 @@ public final class TlsContext {
     private final Direction incoming;
     private final Direction outgoing;
 
+    /** Empty if the JDK serves incoming connections. */
+    private final Optional<BoringSsl> boringSsl;
+
     /** The keys and the trust for incoming or for outgoing connections. */
     private record Direction(
-            SSLContext context, PeerTrust trust, List<X509Certificate> certificates) {
+            SSLContext context,
+            KeyStore keys,
+            PeerTrust trust,
+            List<X509Certificate> certificates) {
         X509Certificate[] chain() {
             return certificates.toArray(X509Certificate[]::new);
         }
     }
 
-    private TlsContext(TlsOptions options, Direction incoming, Direction outgoing)
+    private TlsContext(
+            TlsOptions options, Direction incoming, Direction outgoing, LongSupplier nanos)
             throws TlsException {
         this.options = options;
         this.cipherSuites = cipherSuites(options, incoming.context);
         this.incoming = incoming;
         this.outgoing = outgoing;
+        this.boringSsl =
+                options.provider() == TlsOptions.Provider.OPENSSL
+                        ? boringSsl(options, incoming, nanos)
+                        : Optional.empty();
+    }
+
+    private static Optional<BoringSsl> boringSsl(
+            TlsOptions options, Direction incoming, LongSupplier nanos) {
+        try {
+            return Optional.of(BoringSsl.of(options, incoming.keys, incoming.trust, nanos));
+        } catch (BoringSsl.UnusableException e) {
+            LOG.warn(
+                    "ssl.sslProvider: using the TLS of the JDK instead of BoringSSL, because {}",
+                    e.getMessage());
+            return Optional.empty();
+        }
     }
 
     /**
@@ -82,10 +106,15 @@ public final class TlsContext {
     }
 
     static TlsContext of(TlsOptions options, TlsFiles files) throws TlsException {
+        return of(options, files, System::nanoTime);
+    }
+
+    static TlsContext of(TlsOptions options, TlsFiles files, LongSupplier nanos)
+            throws TlsException {
         Direction incoming = direction(options, files.incoming());
         boolean same = files.outgoing().isSameAs(files.incoming());
         return new TlsContext(
-                options, incoming, same ? incoming : direction(options, files.outgoing()));
+                options, incoming, same ? incoming : direction(options, files.outgoing()), nanos);
     }
 
     private static Direction direction(TlsOptions options, TlsFiles.Stores files)
@@ -94,11 +123,11 @@ public final class TlsContext {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
             PeerTrust trust = new PeerTrust(trust(options, files), options.names());
-            context.init(
-                    keyManagers(keys, files.keys().password()), new TrustManager[] {trust}, null);
+            KeyStore unlocked = forHandshakes(keys, files.keys().password());
+            context.init(keyManagers(unlocked), new TrustManager[] {trust}, null);
             context.getServerSessionContext().setSessionTimeout(RESUMPTION_SECONDS);
             context.getClientSessionContext().setSessionTimeout(RESUMPTION_SECONDS);
-            return new Direction(context, trust, certificates(keys));
+            return new Direction(context, unlocked, trust, certificates(keys));
         } catch (GeneralSecurityException e) {
             throw new TlsException(options.keys() + ": TLS cannot be set up with it: " + e, e);
         }
@@ -123,10 +152,9 @@ public final class TlsContext {
         }
     }
 
-    private static KeyManager[] keyManagers(KeyStore keys, char[] password)
-            throws GeneralSecurityException {
+    private static KeyManager[] keyManagers(KeyStore keys) throws GeneralSecurityException {
         KeyManagerFactory factory = KeyManagerFactory.getInstance("PKIX");
-        factory.init(forHandshakes(keys, password), NO_PASSWORD);
+        factory.init(keys, NO_PASSWORD);
         return factory.getKeyManagers();
     }
 
@@ -248,6 +276,11 @@ public final class TlsContext {
         return this;
     }
 
+    /** Whether BoringSSL serves incoming connections. */
+    public boolean usesBoringSsl() {
+        return boringSsl.isPresent();
+    }
+
     /** Keys and authorities alone, for a client that decides the rest. */
     public SSLContext context() {
         return outgoing.context;
@@ -304,7 +337,7 @@ public final class TlsContext {
      * together.
      */
     public void tryHandshake() throws TlsException {
-        SSLEngine server = serverEngine("localhost", 0);
+        SSLEngine server = jdkServerEngine("localhost", 0);
         int size = server.getSession().getPacketBufferSize();
         ByteBuffer hello = ByteBuffer.allocate(size);
         try {
@@ -356,6 +389,12 @@ public final class TlsContext {
      * @param address of who connects, without its port
      */
     SSLEngine serverEngine(String address, int port) {
+        return boringSsl.isPresent()
+                ? boringSsl.get().serverEngine(address, port)
+                : jdkServerEngine(address, port);
+    }
+
+    private SSLEngine jdkServerEngine(String address, int port) {
         SSLEngine engine = incoming.context.createSSLEngine(address, port);
         engine.setUseClientMode(false);
         SSLParameters parameters = parameters(engine.getSSLParameters());

@@ -16,6 +16,7 @@ import java.util.Optional;
  * @param revocation how it is found out that a shown certificate was withdrawn
  * @param clientKeys replaces {@code keys} for outgoing connections
  * @param serverTrusted replaces {@code trusted} for incoming connections
+ * @param provider the preferred implementation for incoming connections
  */
 public record TlsOptions(
         StoreOptions keys,
@@ -26,7 +27,8 @@ public record TlsOptions(
         NameRules names,
         Revocation revocation,
         Optional<StoreOptions> clientKeys,
-        Optional<StoreOptions> serverTrusted) {
+        Optional<StoreOptions> serverTrusted,
+        Provider provider) {
 
     public TlsOptions {
         protocols = List.copyOf(protocols);
@@ -52,6 +54,51 @@ public record TlsOptions(
                 revocation,
                 Optional.empty(),
                 Optional.empty());
+    }
+
+    /** With the JDK's TLS. */
+    public TlsOptions(
+            StoreOptions keys,
+            Optional<StoreOptions> trusted,
+            List<String> protocols,
+            List<String> cipherSuites,
+            ClientAuth clientAuth,
+            NameRules names,
+            Revocation revocation,
+            Optional<StoreOptions> clientKeys,
+            Optional<StoreOptions> serverTrusted) {
+        this(
+                keys,
+                trusted,
+                protocols,
+                cipherSuites,
+                clientAuth,
+                names,
+                revocation,
+                clientKeys,
+                serverTrusted,
+                Provider.JDK);
+    }
+
+    public TlsOptions withProvider(Provider other) {
+        return new TlsOptions(
+                keys,
+                trusted,
+                protocols,
+                cipherSuites,
+                clientAuth,
+                names,
+                revocation,
+                clientKeys,
+                serverTrusted,
+                other);
+    }
+
+    /** The implementation of TLS, by ZooKeeper's names. */
+    public enum Provider {
+        JDK,
+        /** BoringSSL. If it cannot serve the port, the JDK does, and the log says why. */
+        OPENSSL
     }
 
     /** Where it is looked up whether a certificate was withdrawn. */

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.pkitesting.X509Bundle;
 import java.io.OutputStream;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
@@ -147,9 +146,9 @@ class TlsContextTest {
                 TlsContext.read(TestStores.mutual(keys, authority, NameRules.UNCHECKED));
         SSLEngine first = context.serverEngine("127.0.0.1", 2);
         SSLEngine second = context.serverEngine("127.0.0.1", 3);
-        connect(context.clientEngine("localhost", 1), first);
+        Engines.connect(context.clientEngine("localhost", 1), first);
         second.setEnableSessionCreation(false);
-        connect(context.clientEngine("localhost", 1), second);
+        Engines.connect(context.clientEngine("localhost", 1), second);
         assertThat(second.getSession().getPeerPrincipal().getName()).isEqualTo("CN=server");
     }
 
@@ -176,23 +175,7 @@ class TlsContextTest {
     /** Connects a context to itself, and returns whom the accepting side sees. */
     private static String callerOf(TlsContext context) throws SSLException {
         SSLEngine server = context.serverEngine("127.0.0.1", 2);
-        connect(context.clientEngine("localhost", 1), server);
+        Engines.connect(context.clientEngine("localhost", 1), server);
         return server.getSession().getPeerPrincipal().getName();
-    }
-
-    private static void connect(SSLEngine client, SSLEngine server) throws SSLException {
-        for (int round = 0; round < 10; round++) {
-            send(client, server);
-            send(server, client);
-        }
-    }
-
-    private static void send(SSLEngine from, SSLEngine to) throws SSLException {
-        ByteBuffer wire = ByteBuffer.allocate(1 << 16);
-        from.wrap(ByteBuffer.allocate(0), wire);
-        to.unwrap(wire.flip(), ByteBuffer.allocate(1 << 16));
-        for (Runnable task = to.getDelegatedTask(); task != null; task = to.getDelegatedTask()) {
-            task.run();
-        }
     }
 }

@@ -77,7 +77,6 @@ final class IgnoredKeys {
         add(
                 "the audit log goes to SLF4J",
                 "audit.impl.class=org.apache.zookeeper.audit.slf4jauditlogger");
-        add("Zabra always uses the TLS of the JDK", "ssl.sslProvider=jdk");
         add(
                 "renewed certificates are always loaded",
                 "client.certReload=true sslQuorumReloadCertFiles=true");

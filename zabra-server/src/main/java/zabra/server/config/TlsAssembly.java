@@ -3,6 +3,7 @@ package zabra.server.config;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
@@ -122,9 +123,21 @@ final class TlsAssembly {
         TlsKeySet keys = TlsKeys.OF_CLIENTS;
         boolean names = settings.get(keys.names) && settings.get(keys.callerNames);
         return options(
-                keys,
-                asking,
-                new NameRules(names, settings.get(keys.reverseLookup), List.of(), false));
+                        keys,
+                        asking,
+                        new NameRules(names, settings.get(keys.reverseLookup), List.of(), false))
+                .map(options -> options.withProvider(provider()));
+    }
+
+    private TlsOptions.Provider provider() {
+        return switch (settings.get(TlsKeys.PROVIDER).toUpperCase(Locale.ROOT)) {
+            case "OPENSSL", "OPENSSL_REFCNT" -> TlsOptions.Provider.OPENSSL;
+            case "JDK" -> TlsOptions.Provider.JDK;
+            default -> {
+                settings.warn(settings.say(TlsKeys.PROVIDER, "expected JDK or OPENSSL; using JDK"));
+                yield TlsOptions.Provider.JDK;
+            }
+        };
     }
 
     private PortMode pages() {

@@ -45,6 +45,10 @@ final class TlsKeys {
     static final Applied<String> SCHEME =
             key(Names.prefixed("ssl.authProvider"), Values.text(), X509);
 
+    /** Any text, because releases have ignored the key. */
+    static final Applied<String> PROVIDER =
+            key(Names.prefixed("ssl.sslProvider"), Values.text(), "JDK");
+
     static final Applied<String> SUPER_USER =
             key(Names.prefixed("X509AuthenticationProvider.superUser"), Values.text(), "");
 

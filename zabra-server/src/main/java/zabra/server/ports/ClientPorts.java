@@ -47,6 +47,9 @@ public final class ClientPorts {
                 serving
                         ? "Serving clients on port {}{}"
                         : "Listening for clients on port {}{}, waiting for a quorum";
+        if (tls.clients().filter(own -> certificates.of(own).get().usesBoringSsl()).isPresent()) {
+            LOG.info("Using BoringSSL for clients");
+        }
         if (plain.isListening()) {
             PortMode mode = tls.clientPort();
             if (mode.takesTls()) {

@@ -55,6 +55,22 @@ final class TlsAssemblyTest {
     }
 
     @Test
+    void onlyTheClientPortsUseTheChosenProvider() throws Exception {
+        ServerConfig config = member(with(THREE_LINES, "ssl.sslProvider=openssl"));
+        assertThat(config.tls().clients().orElseThrow().provider())
+                .isEqualTo(TlsOptions.Provider.OPENSSL);
+        assertThat(config.tls().readers().orElseThrow().provider())
+                .isEqualTo(TlsOptions.Provider.JDK);
+    }
+
+    @Test
+    void anUnknownProviderDoesNotPreventTheStart() throws Exception {
+        ServerConfig config = member(with(THREE_LINES, "ssl.sslProvider=other"));
+        assertThat(config.tls().clients().orElseThrow().provider())
+                .isEqualTo(TlsOptions.Provider.JDK);
+    }
+
+    @Test
     void threeLinesLockEveryPort() throws Exception {
         ServerConfig config = member(THREE_LINES);
         assertThat(config.tls().clientPort()).isEqualTo(PortMode.TLS);
