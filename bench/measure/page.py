@@ -19,7 +19,8 @@ HEADLINES = {
     "W16 cache": "CuratorCache loads 100,000 znodes",
     "W16 topic": "Kafka creates 5,000 partitions",
     "W15 connect CPU": "Server CPU for a new TLS session",
-    "W11": "Restart with two million znodes",
+    "W11": "Restart after loading two million znodes",
+    "W11 again": "Restart from a snapshot of them",
     "W10 resident": "Memory for each znode",
     "W14 resident": "Memory of an idle server",
 }

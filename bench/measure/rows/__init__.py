@@ -37,7 +37,7 @@ GROUPS = (
     Group(("W7",), crowds.watches, 50),
     Group(("W8",), crowds.storm, 60),
     Group(("W9",), crowds.ephemerals, 60),
-    Group(("W15",), tls.tls, 90),
+    Group(("W15",), tls.tls, 240),
     Group(("W16",), applications.applications, 150),
     Group(("W17",), linearizable.reads, 60),
     Group(("W18",), linearizable.beside_etcd, 40),

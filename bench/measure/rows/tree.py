@@ -5,12 +5,16 @@ servers of W13 on a copy each.
 """
 
 import re
+import time
 
 from ..generator import bench, first_reply
 from ..machine import live_heap, resident_at_rest, say
 from .failover import announce_large, failover_large
 
 SHAPE = ["--connections", 64, "--outstanding", 16, "--warmup", 0, "--duration", 900, "--keep"]
+
+# Both kinds of server write a snapshot after a start that has read a long log.
+SNAPSHOT_SECONDS = 12
 
 
 def tree(b):
@@ -23,7 +27,9 @@ def tree(b):
             load(b, server, "W10", arguments, b.options.tree)
             server.kill()
             if "W11" in b.wanted:
-                restart(b, server)
+                restart(b, server, "W11")
+                time.sleep(SNAPSHOT_SECONDS)
+                restart(b, server, "W11 again")
                 server.kill()
             if "W13" in b.wanted:
                 failover_large(b, name, server.directory / "data")
@@ -39,6 +45,7 @@ def announce(b):
     if "W11" in b.wanted:
         again = "restart with that tree after kill -9, to the first reply"
         b.sheet.line("W11", again, "s", "less")
+        b.sheet.line("W11 again", "the same again, from a current snapshot", "s", "less")
     if "W13" in b.wanted:
         announce_large(b)
 
@@ -81,11 +88,11 @@ def pauses(server):
     return [int(ns) / 1e6 for ns in re.findall(r"Total: +(\d+) ns", path.read_text())]
 
 
-def restart(b, server):
+def restart(b, server, key):
     def work():
         if server.pids:
             server.kill()
         return first_reply(server, 600)
 
     seconds, void = b.measure(work)
-    b.sheet.add("W11", server.name, seconds, void)
+    b.sheet.add(key, server.name, seconds, void)
