@@ -136,6 +136,7 @@ final class ZnodePacking {
     }
 
     /** Fills all of {@code into} but the path; its data is a slice of {@code packed}. */
+    @SuppressWarnings("ReferenceEquality") // Storing a reference costs more than comparing it.
     static void unpack(byte[] packed, int begin, ZnodeRecord into) {
         int flags = packed[begin];
         // The data offset is the place of reading, until that is where the data begins.
@@ -156,7 +157,9 @@ final class ZnodePacking {
         }
         into.aclKey = (flags & OPEN_ACL) != 0 ? AclTable.OPEN_KEY : varint(packed, into);
         int dataLength = (int) varint(packed, into);
-        into.dataBytes = packed;
+        if (into.dataBytes != packed) {
+            into.dataBytes = packed;
+        }
         into.dataLength = (packed[begin + 1] & NULL_DATA) != 0 ? -1 : dataLength;
     }
 

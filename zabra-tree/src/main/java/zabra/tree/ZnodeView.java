@@ -24,12 +24,16 @@ public final class ZnodeView {
     private List<Acl> acl;
     private TreeOptions options;
 
+    @SuppressWarnings("ReferenceEquality") // Storing a reference costs more than comparing it.
     void show(Znodes newZnodes, int ref, AclTable acls, TreeOptions newOptions) {
-        znodes = newZnodes;
         node = ref;
-        znodes.unpack(ref, record);
-        acl = acls.list(record.aclKey);
-        options = newOptions;
+        newZnodes.unpack(ref, record);
+        List<Acl> newAcl = acls.list(record.aclKey);
+        if (znodes != newZnodes || acl != newAcl) {
+            znodes = newZnodes;
+            acl = newAcl;
+            options = newOptions;
+        }
     }
 
     /** The children of the znode from the first on; null where it has none. */

@@ -50,9 +50,12 @@ public final class JuteReader {
      *
      * @throws IndexOutOfBoundsException where they are not all inside the array
      */
+    @SuppressWarnings("ReferenceEquality") // Storing a reference costs more than comparing it.
     public JuteReader wrap(byte[] bytes, int offset, int length) {
         Objects.checkFromIndexSize(offset, length, bytes.length);
-        this.bytes = bytes;
+        if (this.bytes != bytes) {
+            this.bytes = bytes;
+        }
         this.position = offset;
         this.limit = offset + length;
         return this;

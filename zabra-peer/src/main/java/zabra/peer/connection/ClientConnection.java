@@ -742,7 +742,9 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
                 output.add(rest);
                 markDirty();
             }
-            countDelivered(kind, length, rest, latencyMillis);
+            if (kind != OutputBatch.Kind.REPLY) {
+                countOther(kind, length + Backlog.length(rest), rest, latencyMillis);
+            }
             switch (kind) {
                 case REPLY, EVENT -> {}
                 case OPENED -> {
@@ -761,12 +763,16 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
         }
     }
 
-    private void countDelivered(
-            OutputBatch.Kind kind, int length, List<Backlog.Entry> rest, int latencyMillis) {
-        long bytes = length;
-        for (int i = 0; i < rest.size(); i++) {
-            bytes += rest.get(i).length();
+    @Override
+    public void countReply(int bytes, int latencyMillis) {
+        if (state != State.CLOSED && bytes > 0) {
+            lane.stats.countSent(bytes);
+            stats.onSent(context.replica.lastZxid(), latencyMillis, lane.nowMillis());
         }
+    }
+
+    private void countOther(
+            OutputBatch.Kind kind, long bytes, List<Backlog.Entry> rest, int latencyMillis) {
         int frames = bytes > 0 ? 1 : 0;
         if (kind == OutputBatch.Kind.EVENT) {
             frames = ((EventBlock.Selection) rest.getFirst()).events();
@@ -774,8 +780,7 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
             admission.accountEvents((int) bytes);
         }
         for (int i = 0; i < frames; i++) {
-            lane.stats.countSent(kind == OutputBatch.Kind.REPLY ? (int) bytes : -1);
-            stats.onSent(context.replica.lastZxid(), latencyMillis, lane.nowMillis());
+            countSent(latencyMillis);
         }
     }
 }

@@ -100,6 +100,9 @@ final class ReadRounds implements ClientHandle.Connection {
     }
 
     @Override
+    public void countReply(int bytes, int latencyMillis) {}
+
+    @Override
     public void deliver(
             OutputBatch.Kind kind,
             byte[] bytes,

@@ -22,6 +22,9 @@ public final class ClientHandle implements Watcher {
         /** The replica has finished one request. */
         void completed(int requestBytes);
 
+        /** Counts one reply. {@link #deliver} brings its bytes, perhaps with those of the next. */
+        void countReply(int bytes, int latencyMillis);
+
         /** Sends output of the replica: the bytes, and then {@code rest}. */
         void deliver(
                 OutputBatch.Kind kind,
@@ -80,7 +83,10 @@ public final class ClientHandle implements Watcher {
 
     /** The lane has answered or passed on a request. */
     public void setUsed() {
-        used = true;
+        // The lane and the replica share this object. A write would take it from the other core.
+        if (!used) {
+            used = true;
+        }
     }
 
     /** Chooses Keeper's form of multiRead, if this is the first request. */
@@ -151,7 +157,9 @@ public final class ClientHandle implements Watcher {
 
     /** Whether the last write of its session came through another connection. */
     public void setUsedElsewhere(boolean used) {
-        usedElsewhere = used;
+        if (usedElsewhere != used) {
+            usedElsewhere = used;
+        }
     }
 
     /**

@@ -135,22 +135,36 @@ public final class OutputBatch {
         return count == 0;
     }
 
-    /** Passes each section to its connection, in order. Lane thread. */
+    /**
+     * Passes the sections to their connections, in order. Consecutive replies to one connection go
+     * as one piece. Lane thread.
+     */
     void deliver() {
-        int start = 0;
+        int unsent = 0;
         for (int i = 0; i < count; i++) {
-            int end = ends[i];
+            ClientHandle.Connection connection = targets[i].connection;
             if (requestBytes[i] >= 0) {
-                targets[i].connection.completed(requestBytes[i]);
+                connection.completed(requestBytes[i]);
             }
             List<Backlog.Entry> rest =
                     rests.isEmpty() || rests.getFirst().section() != i
                             ? List.of()
                             : rests.removeFirst().entries();
-            targets[i].connection.deliver(
-                    kinds[i], frames.array(), start, end - start, latencies[i], rest);
-            start = end;
+            if (kinds[i] == Kind.REPLY) {
+                int inline = ends[i] - (i == 0 ? 0 : ends[i - 1]);
+                connection.countReply(inline + (int) Backlog.length(rest), latencies[i]);
+                if (rest.isEmpty() && isReplyTo(targets[i], i + 1)) {
+                    continue;
+                }
+            }
+            connection.deliver(
+                    kinds[i], frames.array(), unsent, ends[i] - unsent, latencies[i], rest);
+            unsent = ends[i];
         }
+    }
+
+    private boolean isReplyTo(ClientHandle target, int section) {
+        return section < count && kinds[section] == Kind.REPLY && targets[section].equals(target);
     }
 
     /** Empties the batch. Returns false if it is too large to be reused. */

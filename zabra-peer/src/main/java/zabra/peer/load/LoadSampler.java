@@ -50,7 +50,7 @@ public final class LoadSampler {
                 request.parts() == 0
                         ? ""
                         : request.path(random.nextInt(request.parts()), Accounting.TEXT_MAX);
-        add(new Sample(nowMillis, client, request.op(), path, request.requests(), bytes, 1));
+        add(Sample.of(nowMillis, client, request.op(), path, request.requests(), bytes));
     }
 
     private void add(Sample chosen) {
@@ -68,7 +68,7 @@ public final class LoadSampler {
     }
 
     public void addEvents(long nowMillis, ClientInfo client, int bytes) {
-        add(new Sample(nowMillis, client, OpCode.NOTIFICATION, "", 0, bytes, 1));
+        add(Sample.of(nowMillis, client, OpCode.NOTIFICATION, "", 0, bytes));
     }
 
     /** A fixed distance would miss requests that clients repeat in a pattern. */

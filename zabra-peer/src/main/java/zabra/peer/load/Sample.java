@@ -10,6 +10,7 @@ import zabra.protocol.OpCode;
  * @param path empty if it has none
  * @param requests more than 1 for a multi, 0 for events
  * @param bytes of the request and its reply
+ * @param heapBytes as if it shared nothing
  */
 public record Sample(
         long millis,
@@ -18,8 +19,16 @@ public record Sample(
         String path,
         int requests,
         int bytes,
-        double weight) {
+        double weight,
+        int heapBytes) {
     private static final int OBJECT_BYTES = 104;
+
+    /** One that stands only for itself. */
+    static Sample of(
+            long millis, ClientInfo client, OpCode op, String path, int requests, int bytes) {
+        long heapBytes = OBJECT_BYTES + HeapBytes.of(path) + client.heapBytes();
+        return new Sample(millis, client, op, path, requests, bytes, 1, (int) heapBytes);
+    }
 
     /**
      * The chance of being sampled is proportional to this, so that large requests are not missed.
@@ -34,11 +43,6 @@ public record Sample(
     }
 
     Sample times(double factor) {
-        return new Sample(millis, client, op, path, requests, bytes, weight * factor);
-    }
-
-    /** As if it shared nothing. */
-    long heapBytes() {
-        return OBJECT_BYTES + HeapBytes.of(path) + client.heapBytes();
+        return new Sample(millis, client, op, path, requests, bytes, weight * factor, heapBytes);
     }
 }

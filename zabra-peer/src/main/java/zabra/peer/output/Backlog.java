@@ -49,6 +49,15 @@ public final class Backlog {
         return length - offset;
     }
 
+    /** The bytes that these entries will write. */
+    public static long length(List<Entry> entries) {
+        long bytes = 0;
+        for (int i = 0; i < entries.size(); i++) {
+            bytes += entries.get(i).length();
+        }
+        return bytes;
+    }
+
     /** The heap that this connection keeps in use by its events. */
     public long eventBytes() {
         return eventBytes;

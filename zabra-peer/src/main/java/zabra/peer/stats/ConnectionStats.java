@@ -40,7 +40,10 @@ public final class ConnectionStats {
     }
 
     public void onRequest(OpCode op, int xid) {
-        lastOperation = op;
+        // Storing a reference costs more than comparing it.
+        if (lastOperation != op) {
+            lastOperation = op;
+        }
         if (xid > 0) {
             lastCxid = xid;
         }

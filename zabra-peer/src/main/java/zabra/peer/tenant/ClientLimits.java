@@ -166,7 +166,10 @@ public final class ClientLimits {
 
     /** The replica has finished the oldest request. */
     public void completed() {
-        releasePending(++completed);
+        // Requests are only numbered from the first pending one on.
+        if (pending != null) {
+            releasePending(++completed);
+        }
     }
 
     private void releasePending(long lastRequest) {
