@@ -13,14 +13,15 @@ def tls(b):
     announce(b, "W15 getData", "by TLS: getData 64×16, 100 B")
     announce(b, "W15 setData", "by TLS: setData 64×16, 100 B")
     announce_sessions(b, "W15", "by TLS")
-    announce_sessions(b, "W15 native", "by TLS with `ssl.sslProvider=OPENSSL`")
+    announce_sessions(b, "W15 native", "by TLS with BoringSSL")
     for name in b.kinds(*KINDS):
         with b.lab.start(name, tls=True) as server:
             warmth = Warmth(b.options)
             rate(b, server, "W15 getData", "read", warmth.shape(64, 16, 100))
             rate(b, server, "W15 setData", "write", warmth.shape(64, 16, 100))
             sessions(b, server, "W15")
-        with b.lab.start(name, tls=True, extra=["ssl.sslProvider=OPENSSL"]) as server:
+        boring_ssl = "tls.boringSsl=true" if name == "zabra" else "ssl.sslProvider=OPENSSL"
+        with b.lab.start(name, tls=True, extra=[boring_ssl]) as server:
             bench(server, "mix", "--connections", 64, "--warmup", b.options.warmup, "--duration", 0.5)
             sessions(b, server, "W15 native")
 

@@ -46,14 +46,14 @@ import zabra.protocol.OpCode;
 
 /** Clients that come by TLS, to one server. */
 @ParameterizedClass
-@ValueSource(strings = {"JDK", "OPENSSL"})
+@ValueSource(booleans = {false, true})
 final class SecureClientTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final int CROWD = Integer.getInteger("interop.crowd", 200);
 
     @TempDir static Path root;
 
-    @Parameter String provider;
+    @Parameter boolean boringSsl;
 
     private static Path directory;
     private static Authority authority;
@@ -61,8 +61,8 @@ final class SecureClientTest {
     private static int securePort;
 
     @BeforeParameterizedClassInvocation
-    static void start(String provider) throws Exception {
-        directory = Files.createDirectory(root.resolve(provider));
+    static void start(boolean boringSsl) throws Exception {
+        directory = Files.createDirectory(root.resolve("boring-ssl-" + boringSsl));
         authority = new Authority(directory, "authority");
         Path keys = authority.write("server.pem", authority.issue("CN=first", 30));
         securePort = OwnPorts.next();
@@ -76,7 +76,7 @@ final class SecureClientTest {
                                 .with(
                                         "serverCnxnFactory",
                                         "org.apache.zookeeper.server.NettyServerCnxnFactory")
-                                .with("ssl.sslProvider", provider)
+                                .with("tls.boringSsl", Boolean.toString(boringSsl))
                                 .withProperty("interop.child.log", "INFO")
                                 .with("client.certReload", "true")
                                 .with("ssl.keyStore.location", keys.toString())
@@ -97,7 +97,7 @@ final class SecureClientTest {
 
     @Test
     void usesTheChosenProvider() {
-        assertThat(server.log().contains("Using BoringSSL")).isEqualTo(provider.equals("OPENSSL"));
+        assertThat(server.log().contains("Using BoringSSL")).isEqualTo(boringSsl);
     }
 
     @Test

@@ -116,7 +116,7 @@ record Refusal(Kind kind, String text) {
             return new Refusal(
                     Kind.DOES_NOT_TRUST_US,
                     "it ended the handshake: "
-                            + message.substring(message.lastIndexOf(' ') + 1)
+                            + lower.replaceFirst(".*( |_alert_)", "")
                             + "; check that its trust store has the authority of this server's"
                             + " certificate, and that the certificate has the name that the "
                             + caller

@@ -79,7 +79,7 @@ public final class TlsContext {
         this.incoming = incoming;
         this.outgoing = outgoing;
         this.boringSsl =
-                options.provider() == TlsOptions.Provider.OPENSSL
+                options.provider() == TlsOptions.Provider.BORING_SSL
                         ? boringSsl(options, incoming, nanos)
                         : Optional.empty();
     }
@@ -90,7 +90,7 @@ public final class TlsContext {
             return Optional.of(BoringSsl.of(options, incoming.keys, incoming.trust, nanos));
         } catch (BoringSsl.UnusableException e) {
             LOG.warn(
-                    "ssl.sslProvider: using the TLS of the JDK instead of BoringSSL, because {}",
+                    "tls.boringSsl: using the TLS of the JDK instead of BoringSSL, because {}",
                     e.getMessage());
             return Optional.empty();
         }

@@ -94,11 +94,11 @@ public record TlsOptions(
                 other);
     }
 
-    /** The implementation of TLS, by ZooKeeper's names. */
+    /** The implementation of TLS. */
     public enum Provider {
         JDK,
-        /** BoringSSL. If it cannot serve the port, the JDK does, and the log says why. */
-        OPENSSL
+        /** If it cannot serve the port, the JDK does, and the log says why. */
+        BORING_SSL
     }
 
     /** Where it is looked up whether a certificate was withdrawn. */

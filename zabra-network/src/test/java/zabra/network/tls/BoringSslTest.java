@@ -57,7 +57,7 @@ final class BoringSslTest {
                                 mutual.clientAuth(),
                                 mutual.names(),
                                 mutual.revocation())
-                        .withProvider(TlsOptions.Provider.OPENSSL);
+                        .withProvider(TlsOptions.Provider.BORING_SSL);
         return TlsContext.of(options, TlsFiles.read(options), () -> nanos);
     }
 
@@ -123,6 +123,15 @@ final class BoringSslTest {
         TlsContext client = context("TLSv1.2", "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256");
         assertThat(refusal(context("TLSv1.2"), client.clientEngine("localhost", 1)))
                 .isEqualTo(Refusal.Kind.NO_COMMON_CIPHERS);
+    }
+
+    @Test
+    void theLogNamesTheAlertOfAClient() {
+        SSLException alert =
+                new SSLException(
+                        "error:10000418:SSL routines:OPENSSL_internal:TLSV1_ALERT_UNKNOWN_CA");
+        assertThat(Refusal.of(alert, Caller.CLIENT).orElseThrow().text())
+                .startsWith("it ended the handshake: unknown_ca; check");
     }
 
     @Test

@@ -3,7 +3,6 @@ package zabra.server.config;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
@@ -130,14 +129,9 @@ final class TlsAssembly {
     }
 
     private TlsOptions.Provider provider() {
-        return switch (settings.get(TlsKeys.PROVIDER).toUpperCase(Locale.ROOT)) {
-            case "OPENSSL", "OPENSSL_REFCNT" -> TlsOptions.Provider.OPENSSL;
-            case "JDK" -> TlsOptions.Provider.JDK;
-            default -> {
-                settings.warn(settings.say(TlsKeys.PROVIDER, "expected JDK or OPENSSL; using JDK"));
-                yield TlsOptions.Provider.JDK;
-            }
-        };
+        return settings.get(TlsKeys.BORING_SSL)
+                ? TlsOptions.Provider.BORING_SSL
+                : TlsOptions.Provider.JDK;
     }
 
     private PortMode pages() {

@@ -45,9 +45,11 @@ final class TlsKeys {
     static final Applied<String> SCHEME =
             key(Names.prefixed("ssl.authProvider"), Values.text(), X509);
 
-    /** Any text, because releases have ignored the key. */
-    static final Applied<String> PROVIDER =
-            key(Names.prefixed("ssl.sslProvider"), Values.text(), "JDK");
+    /**
+     * Not ZooKeeper's ssl.sslProvider: with that, releases accept clients that BoringSSL refuses.
+     */
+    static final Applied<Boolean> BORING_SSL =
+            key(Names.plain("tls.boringSsl"), Values.trueOrFalse(), false);
 
     static final Applied<String> SUPER_USER =
             key(Names.prefixed("X509AuthenticationProvider.superUser"), Values.text(), "");

@@ -36,6 +36,21 @@ final class OwnKeysTest {
     }
 
     @Test
+    void linearizableReadsTakePathsButNoWildcards() {
+        assertThat(
+                        reading("read.linearizable=/locks,/app")
+                                .config()
+                                .requests()
+                                .extensions()
+                                .linearizablePaths())
+                .containsExactly("/locks", "/app");
+        assertThat(reading("read.linearizable=/locks/*").problems())
+                .singleElement()
+                .asString()
+                .contains("without wildcards");
+    }
+
+    @Test
     void theHealthPortIsSet() {
         assertThat(reading("health.port=8081", "health.address=10.0.0.1").config().http().health())
                 .isEqualTo(new HttpPortOptions(8081, "10.0.0.1"));

@@ -56,16 +56,16 @@ final class TlsAssemblyTest {
 
     @Test
     void onlyTheClientPortsUseTheChosenProvider() throws Exception {
-        ServerConfig config = member(with(THREE_LINES, "ssl.sslProvider=openssl"));
+        ServerConfig config = member(with(THREE_LINES, "tls.boringSsl=true"));
         assertThat(config.tls().clients().orElseThrow().provider())
-                .isEqualTo(TlsOptions.Provider.OPENSSL);
+                .isEqualTo(TlsOptions.Provider.BORING_SSL);
         assertThat(config.tls().readers().orElseThrow().provider())
                 .isEqualTo(TlsOptions.Provider.JDK);
     }
 
     @Test
-    void anUnknownProviderDoesNotPreventTheStart() throws Exception {
-        ServerConfig config = member(with(THREE_LINES, "ssl.sslProvider=other"));
+    void zooKeepersKeyKeepsTheJdk() throws Exception {
+        ServerConfig config = member(with(THREE_LINES, "ssl.sslProvider=OPENSSL"));
         assertThat(config.tls().clients().orElseThrow().provider())
                 .isEqualTo(TlsOptions.Provider.JDK);
     }
