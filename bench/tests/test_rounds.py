@@ -157,11 +157,12 @@ class Sharing(unittest.TestCase):
                 action()
             return {"connectMillis": 1}
 
-        with mock.patch.object(tls, "crowd", crowd):
+        with mock.patch.object(tls, "crowd", crowd), mock.patch.object(tls, "bench"):
             sequences = measured(tls.tls, {"W15"})
         for name in rates.THREE:
             self.assertEqual(["read", "write"], sequences[name], name)
-            self.assertEqual(2, crowds.count((name, "storm")), name)
+            # With the JDK and with BoringSSL.
+            self.assertEqual(4, crowds.count((name, "storm")), name)
 
 
 def measured(group, wanted):
