@@ -136,13 +136,15 @@ final class Learners {
 
     /**
      * Whether this server and its serving followers would be a quorum of that membership. A server
-     * that is an observer at present does not count, even if it still follows: after a crash it
-     * would come back as an observer, and the new membership would never have a quorum.
+     * that is an observer at present does not count, even if it still follows or leads: after a
+     * crash it would come back as an observer, and the new membership would never have a quorum.
      */
     private boolean canDecide(Membership next) {
         Membership now = roster.current();
         Set<Long> sids = new TreeSet<>();
-        sids.add(member.options().sid());
+        if (!roster.observes()) {
+            sids.add(member.options().sid());
+        }
         for (LearnerState learner : byLink.values()) {
             if (learner.stage() != LearnerState.Stage.SERVING) {
                 continue;

@@ -250,6 +250,21 @@ final class MembershipChangeTest {
         assertThat(four.leader().memberships.current().voters()).doesNotContain(other).hasSize(3);
     }
 
+    /** After a crash it would be an observer, and the others would wait for its vote for ever. */
+    @Test
+    void aLeaderThatBecameAnObserverDoesNotCountForTheNextChange() throws Exception {
+        startThree();
+        Server leader = ensemble.leader();
+        String other = leader.sid == 1 ? "2" : "1";
+        leader.holdsDisk = true;
+        leader.change("server." + leader.sid + "=" + Ensemble.member(leader.sid, "observer"), null);
+        ensemble.settle();
+        assertThat(leader.zab.memberships().current().voters()).doesNotContain(leader.sid);
+        assertThatThrownBy(() -> leader.change(server(leader.sid), other))
+                .isInstanceOf(MembershipRefusedException.class)
+                .hasMessageContaining("too few of its voters");
+    }
+
     /** Somebody connects to the leader's quorum port, and has not said who it is yet. */
     private static Link connectSilently(Server leader) {
         Link link =
