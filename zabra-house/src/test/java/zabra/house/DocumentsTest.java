@@ -76,19 +76,20 @@ final class DocumentsTest {
 
     @Test
     void everyNamedTestExists() throws IOException {
-        Map<String, Path> tests = new TreeMap<>();
+        // Classes in different modules can have the same name.
+        Map<String, String> tests = new TreeMap<>();
         for (Path source : repository.files("Test.java")) {
-            tests.put(source.getFileName().toString().replace(".java", ""), source);
+            String name = source.getFileName().toString().replace(".java", "");
+            tests.merge(name, Files.readString(source), String::concat);
         }
         List<String> missing = new ArrayList<>();
         for (Path document : repository.files(".md")) {
             Matcher named = TEST.matcher(Files.readString(document));
             while (named.find()) {
-                Path source = tests.get(named.group(1));
+                String source = tests.get(named.group(1));
                 String method = named.group(2);
                 if (source == null
-                        || (method != null
-                                && !Files.readString(source).contains("void " + method + "("))) {
+                        || (method != null && !source.contains("void " + method + "("))) {
                     missing.add(repository.name(document) + ": " + named.group());
                 }
             }
