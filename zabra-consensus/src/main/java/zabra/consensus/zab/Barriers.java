@@ -21,7 +21,7 @@ final class Barriers {
         waiting.add(new Barrier(token, round, zxid));
     }
 
-    /** Adds one that has its proof already. It still waits for the barriers before it. */
+    /** Adds a barrier that needs no ping. It still waits for the barriers before it. */
     void addConfirmed(long token, long zxid) {
         add(token, newestRound(), zxid);
     }

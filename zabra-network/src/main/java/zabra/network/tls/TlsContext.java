@@ -45,8 +45,8 @@ public final class TlsContext {
     private static final Logger LOG = LoggerFactory.getLogger(TlsContext.class);
 
     /**
-     * So long who was let in comes back without showing its certificate again: one that is
-     * withdrawn, or no longer believed, is good for no longer than that.
+     * A client can resume its TLS session for this long, without showing its certificate again. So
+     * a revoked certificate works for this long at most.
      */
     static final int RESUMPTION_SECONDS = 600;
 

@@ -166,7 +166,7 @@ public final class ClientLimits {
 
     /** The replica has finished the oldest request. */
     public void completed() {
-        // Requests are only numbered from the first pending one on.
+        // Most clients never have pending ephemerals, and need no count.
         if (pending != null) {
             releasePending(++completed);
         }
