@@ -9,9 +9,13 @@ import org.junit.jupiter.api.Test;
 import zabra.peer.exchange.ReplicaMessage;
 import zabra.peer.replica.Replica;
 import zabra.peer.replica.ReplicaHost;
+import zabra.protocol.ErrorCode;
+import zabra.protocol.OpCode;
 
 /** Who does the work of a replica whose thread sleeps. */
 class ReplicaHelpTest {
+    private static final int EPHEMERAL = 1;
+
     private final PeerHarness harness = new PeerHarness();
     private final Replica replica = harness.peer.replica();
     private final List<Integer> done = new ArrayList<>();
@@ -70,6 +74,64 @@ class ReplicaHelpTest {
         enqueue(100);
         assertThat(done).isEmpty();
         assertThat(host.wakeUps).isEqualTo(1);
+    }
+
+    @Test
+    void aSmallWriteNeedsNoReplicaThread() {
+        PeerHarness.Client client = harness.connect();
+        sleep();
+        host.wakeUps = 0;
+        client.create(1, "/a", "small");
+        replica.durable(harness.journal.last());
+        assertThat(harness.peer.tree().lastZxid()).isEqualTo(harness.journal.last());
+        assertThat(host.wakeUps).isZero();
+    }
+
+    @Test
+    void aLargeWriteIsLeftToTheReplicaThreadAndKeepsItsPlace() {
+        PeerHarness.Client client = harness.connect();
+        long before = harness.journal.last();
+        sleep();
+        host.wakeUps = 0;
+        client.create(1, "/a", "x".repeat(20_000));
+        client.setData(2, "/a", "small");
+        assertThat(harness.journal.last()).isEqualTo(before);
+        assertThat(host.wakeUps).isPositive();
+
+        workAndSleep();
+        replica.durable(before + 2);
+        assertThat(harness.peer.tree().lastZxid()).isEqualTo(before);
+        assertThat(host.wakeUps).isOne();
+
+        workAndSleep();
+        assertThat(client.errors()).containsExactly(ErrorCode.OK, ErrorCode.OK);
+    }
+
+    @Test
+    void aSessionWithManyEphemeralsIsClosedByTheReplicaThread() {
+        PeerHarness.Client client = harness.connect();
+        for (int xid = 1; xid <= 301; xid++) {
+            client.request(xid, OpCode.CREATE, PeerHarness.createBody("/" + xid, "", EPHEMERAL));
+        }
+        harness.pass(0);
+        long before = harness.journal.last();
+        sleep();
+        client.request(302, OpCode.CLOSE_SESSION, _ -> {});
+        assertThat(harness.journal.last()).isEqualTo(before);
+
+        workAndSleep();
+        replica.durable(harness.journal.last());
+        assertThat(harness.peer.tree().ephemeralCount()).isEqualTo(301);
+
+        workAndSleep();
+        assertThat(harness.peer.tree().ephemeralCount()).isZero();
+    }
+
+    private void workAndSleep() {
+        assertThat(replica.awake()).isTrue();
+        harness.run();
+        sleep();
+        host.wakeUps = 0;
     }
 
     @Test

@@ -106,6 +106,26 @@ final class FailoverScenariosTest {
     }
 
     @Test
+    void keepsALeaderThatIsBusyWithALongRequest() {
+        leader.occupyReplica(3_000L * ScriptedEnsemble.FAILOVER_MILLIS);
+        ensemble.run(6 * ScriptedEnsemble.FAILOVER_MILLIS);
+        assertThat(epochOfNextWrite()).isEqualTo(epoch);
+
+        // The timeout has grown.
+        leader.occupyReplica(6_000L * ScriptedEnsemble.FAILOVER_MILLIS);
+        ensemble.run(9 * ScriptedEnsemble.FAILOVER_MILLIS);
+        assertThat(epochOfNextWrite()).isEqualTo(epoch);
+    }
+
+    @Test
+    void replacesALeaderWhoseReplicaHangs() {
+        leader.occupyReplica(FOR_EVER_MICROS);
+        Operation write = client.set("/a");
+        ensemble.run(5 * ScriptedEnsemble.FAILOVER_MILLIS);
+        assertThat(write.isOk()).isTrue();
+    }
+
+    @Test
     void oneBadLinkCausesNoElection() {
         ensemble.cut(leader, second);
         ensemble.run(40_000);

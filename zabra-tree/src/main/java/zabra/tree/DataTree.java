@@ -356,6 +356,11 @@ public final class DataTree {
         return state.owners.ephemeralCount();
     }
 
+    /** The number of ephemerals of one session. */
+    public int ephemeralCount(long sessionId) {
+        return state.owners.ephemeralCount(sessionId);
+    }
+
     /** Path bytes and data bytes of all znodes; the root's path counts 1. */
     public long dataSize() {
         return state.store.dataSize();

@@ -81,6 +81,10 @@ final class OwnerIndex {
         return ephemeralCount;
     }
 
+    int ephemeralCount(long session) {
+        return ephemerals.getOrDefault(session, Set.of()).size();
+    }
+
     List<String> ephemerals(long session) {
         Set<String> paths = ephemerals.get(session);
         return paths == null ? List.of() : sorted(paths);

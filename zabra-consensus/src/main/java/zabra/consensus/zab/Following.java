@@ -121,6 +121,10 @@ final class Following implements Phase {
         if (!from.equals(link)) {
             return;
         }
+        if (message instanceof Heartbeats announced && watch.isRepeated(announced)) {
+            watch.busy();
+            return;
+        }
         hearing.heard();
         watch.heard();
         try {

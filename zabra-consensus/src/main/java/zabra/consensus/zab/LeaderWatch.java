@@ -16,7 +16,7 @@ import zabra.protocol.quorum.QuorumMessage.Lease;
  * So one bad link causes no election.
  */
 final class LeaderWatch {
-    /** A leader that sends, but does not hear a quorum, gets this many timeouts. */
+    /** A leader that is busy, or sends but does not hear a quorum, gets this many timeouts. */
     private static final int UNCONFIRMED_TIMEOUTS = 4;
 
     /** What another voter has said counts for this many heartbeats. */
@@ -40,6 +40,7 @@ final class LeaderWatch {
     // In running time, so that this server's own pauses do not count.
     private final long startedAt;
     private long heardAt;
+    private long busyAt;
     private long confirmedAt;
 
     LeaderWatch(PhaseContext member, long leader, long epoch) {
@@ -57,6 +58,7 @@ final class LeaderWatch {
     void configure(Heartbeats announced) {
         expectsLeases = announced != null;
         heardAt = pace.running();
+        busyAt = heardAt;
         confirmed();
         failover.setInterval(expectsLeases ? announced.intervalMillis() : 0);
     }
@@ -68,6 +70,16 @@ final class LeaderWatch {
         if (failover.isOn() && silence > failover.intervalMillis()) {
             failover.silenceEnded(silence);
         }
+    }
+
+    /** Whether this only repeats what the leader has announced. Then the leader is busy. */
+    boolean isRepeated(Heartbeats announced) {
+        return failover.isOn() && announced.intervalMillis() == failover.intervalMillis();
+    }
+
+    /** The leader is alive, but its replica sends nothing. It may also hang. */
+    void busy() {
+        busyAt = pace.running();
     }
 
     /** The leader has shown that it hears a quorum. */
@@ -145,8 +157,9 @@ final class LeaderWatch {
 
     private long suspectedAt() {
         long timeout = failover.timeoutMillis();
+        long aliveAt = Math.max(heardAt, busyAt);
         return pace.whenRunning(
-                Math.min(heardAt + timeout, confirmedAt + UNCONFIRMED_TIMEOUTS * timeout));
+                Math.min(aliveAt + timeout, confirmedAt + UNCONFIRMED_TIMEOUTS * timeout));
     }
 
     /**

@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import zabra.protocol.MarshallingException;
 import zabra.protocol.quorum.QuorumDecoder;
 import zabra.protocol.quorum.QuorumMessage;
+import zabra.protocol.quorum.QuorumMessage.Heartbeats;
 import zabra.protocol.quorum.QuorumMessage.Snap;
 import zabra.tree.DataTree;
 
@@ -30,6 +31,7 @@ final class LinkConnection implements Receiver, SyncThreads.StateReceiver {
     private final boolean dialed;
     private final QueuedLink end;
     private final LinkOutput output;
+    private final HeartbeatRepeater heartbeats;
     private final QuorumDecoder decoder;
     private List<QuorumMessage> messages = new ArrayList<>();
 
@@ -75,6 +77,7 @@ final class LinkConnection implements Receiver, SyncThreads.StateReceiver {
                         port.options(),
                         end.stats(),
                         this::reportProgress);
+        this.heartbeats = new HeartbeatRepeater(port.loop(), this::repeat);
         this.decoder = new QuorumDecoder(port.options().messageBytesMax());
         this.progressAt = port.loop().nanos();
     }
@@ -103,8 +106,19 @@ final class LinkConnection implements Receiver, SyncThreads.StateReceiver {
     // ---- out
 
     /** Writes what the replica has queued in a turn. */
-    void write(List<Outgoing> encoded) {
-        if (!output.add(encoded)) {
+    void write(List<Object> queued, LinkEncoder encoder) {
+        heartbeats.sent(queued);
+        send(queued, encoder);
+    }
+
+    private void repeat(Heartbeats announced) {
+        LinkEncoder encoder = port.connections().encoder();
+        send(List.of(announced), encoder);
+        encoder.release();
+    }
+
+    private void send(List<Object> items, LinkEncoder encoder) {
+        if (wire.isOpen() && !output.add(encoder.encode(items))) {
             port.log()
                     .warn(
                             "Closing the "
@@ -287,6 +301,7 @@ final class LinkConnection implements Receiver, SyncThreads.StateReceiver {
     @Override
     public void closed() {
         deliver();
+        heartbeats.stop();
         output.release();
         if (state != null) {
             state.end();

@@ -106,6 +106,10 @@ public final class ServerConnections implements EnsemblePort {
         return membership.get();
     }
 
+    LinkEncoder encoder() {
+        return encoder;
+    }
+
     EnsembleInbox inbox() {
         return inbox;
     }
@@ -194,7 +198,7 @@ public final class ServerConnections implements EnsemblePort {
         for (int i = 0; i < all.size(); i++) {
             LinkConnection link = all.get(i).link();
             if (!queued.get(i).isEmpty() && link.wire().isOpen()) {
-                link.write(encoder.encode(queued.get(i)));
+                link.write(queued.get(i), encoder);
             }
         }
         encoder.release();

@@ -69,6 +69,7 @@ final class Applier {
     private final Clock clock;
     private final ReplicaStats stats;
     private final ReplicaMemory memory;
+    private final LongWork longWork;
     private final Account replyBytes;
     private final Auditor audit;
     private final SlowRequests slow;
@@ -96,7 +97,8 @@ final class Applier {
             Preparer preparer,
             Sessions sessions,
             ReplicaStats stats,
-            ReplicaMemory memory) {
+            ReplicaMemory memory,
+            LongWork longWork) {
         this.tree = shared.tree();
         this.treeLock = shared.treeLock();
         this.watches = shared.watches();
@@ -108,6 +110,7 @@ final class Applier {
         this.stats = stats;
         this.scratch = new ReadBuffers(null, stats.namespaceReads(), shared.pieces());
         this.memory = memory;
+        this.longWork = longWork;
         this.replyBytes = memory.budget().of(MemoryKind.REPLIES);
         this.audit = new Auditor(events.auditTrail());
         this.slow = new SlowRequests(shared.accounting().slow());
@@ -257,10 +260,9 @@ final class Applier {
      * Applies and answers everything that is due.
      *
      * @param now the monotonic clock, read once per turn
-     * @param mayWait whether to stop while memory is short
+     * @param mayWait whether to stop while memory is short, and before {@link LongWork}
      */
     void run(long now, boolean mayWait) {
-
         boolean progress = true;
         while (progress && isSomethingDue() && (!mayWait || memory.mayApply())) {
             progress = false;
@@ -269,7 +271,7 @@ final class Applier {
             wallMillis = clock.wallMillis();
             long stamp = treeLock.writeLock();
             try {
-                for (int i = 0; i < APPLY_BATCH_MAX && step(); i++) {
+                for (int i = 0; i < APPLY_BATCH_MAX && step(mayWait); i++) {
                     progress = true;
                     if (batchFull || memory.isStale()) {
                         break;
@@ -300,14 +302,20 @@ final class Applier {
         return next != null && next.zxid() <= deliverable;
     }
 
-    private boolean step() {
+    /** Whether a helping thread has left a committed transaction to the replica thread. */
+    boolean hasDeferred() {
+        Proposal next = logged.peekFirst();
+        return next != null && next.zxid() <= deliverable && longWork.defers(next);
+    }
+
+    private boolean step(boolean mayWait) {
         ClientRequest head = pending.peekFirst();
         if (head != null && head.isReady(tree.lastZxid())) {
             answerInOrder(pending.pollFirst());
             return true;
         }
         Proposal next = logged.peekFirst();
-        if (next == null || next.zxid() > deliverable) {
+        if (next == null || next.zxid() > deliverable || (mayWait && longWork.defers(next))) {
             return false;
         }
         LoggedTxn txn = next.decoded();

@@ -73,6 +73,7 @@ public final class Replica implements ReplicaInbox {
     private final ReplicaStats stats;
     private final RequestProcessor requests;
     private final ReplicaMemory memory;
+    private final LongWork longWork;
     private final Accounting accounting;
 
     /** Null for a single server. */
@@ -135,7 +136,8 @@ public final class Replica implements ReplicaInbox {
         memory =
                 new ReplicaMemory(
                         shared, preparer, sessions, ports, alone ? null : ensemble.port());
-        applier = new Applier(shared, ports, preparer, sessions, stats, memory);
+        longWork = new LongWork(tree);
+        applier = new Applier(shared, ports, preparer, sessions, stats, memory, longWork);
         ReplicaParts parts =
                 new ReplicaParts(
                         tree,
@@ -145,6 +147,7 @@ public final class Replica implements ReplicaInbox {
                         applier,
                         barriers,
                         memory,
+                        longWork,
                         stats,
                         shared.lease(),
                         shared.extensions());
@@ -211,9 +214,11 @@ public final class Replica implements ReplicaInbox {
         if (turn.take()) {
             try {
                 boolean more = true;
+                longWork.setHelping(true);
                 for (int i = 0; more && i < HELP_TURNS; i++) {
                     more = work();
                 }
+                longWork.setHelping(false);
                 host.helped();
                 boolean sooner = clock.monotonicMillis() + untilNextMillis() < sleepsUntilMillis;
                 turn.end();
@@ -355,7 +360,9 @@ public final class Replica implements ReplicaInbox {
             member.time(nowMillis);
         }
         memory.measure(nowMillis);
-        requests.processWaiting(INBOX_BATCH_MAX);
+        if (!longWork.isHelping()) {
+            requests.processWaiting(INBOX_BATCH_MAX);
+        }
         int taken = 0;
         ReplicaMessage message;
         while (taken < INBOX_BATCH_MAX && (message = inbox.poll()) != null) {
@@ -390,7 +397,7 @@ public final class Replica implements ReplicaInbox {
             member.readOn();
         }
         boolean output = applier.postOutput();
-        return taken > 0 || output || requests.canContinue();
+        return taken > 0 || output || requests.canContinue() || applier.hasDeferred();
     }
 
     /** Applies and answers everything that is due. */

@@ -16,6 +16,7 @@ record ReplicaParts(
         Applier applier,
         PendingSyncs barriers,
         ReplicaMemory memory,
+        LongWork longWork,
         ReplicaStats stats,
         ClientLease lease,
         Extensions extensions) {}

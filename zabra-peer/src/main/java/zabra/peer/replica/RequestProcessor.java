@@ -59,6 +59,7 @@ final class RequestProcessor {
     private final ReplicaOptions options;
     private final ReplicaStats stats;
     private final ReplicaMemory memory;
+    private final LongWork longWork;
     private final PeerEvents events;
 
     private final WaitingRequests waiting;
@@ -106,7 +107,7 @@ final class RequestProcessor {
         this.options = options;
         this.stats = parts.stats();
         this.memory = parts.memory();
-
+        this.longWork = parts.longWork();
         this.events = parts.ports().events();
         this.waiting = new WaitingRequests(memory.budget().of(MemoryKind.FORWARDED));
         this.mode = uplink == null ? ServingMode.PRIMARY : ServingMode.IDLE;
@@ -221,7 +222,7 @@ final class RequestProcessor {
         }
     }
 
-    // ---- waiting for memory
+    // ---- waiting for memory, or for the replica thread
 
     private boolean isBlocked() {
         return isPrimary() && !memory.mayPropose();
@@ -229,6 +230,10 @@ final class RequestProcessor {
 
     private boolean mustWait() {
         return !waiting.isEmpty() || isBlocked();
+    }
+
+    private boolean mustWait(OpCode op, long sessionId, int bodyBytes, boolean keeper) {
+        return mustWait() || (longWork.defers(op, sessionId, bodyBytes, keeper) && isPrimary());
     }
 
     private void inOrder(Runnable process) {
@@ -254,7 +259,8 @@ final class RequestProcessor {
     // ---- clients
 
     void request(ClientRequest request) {
-        if (mustWait()) {
+        if (mustWait(
+                request.op(), request.sessionId(), request.bodyLength(), request.isKeeperWrite())) {
             waiting.add(() -> process(request));
         } else {
             process(request);
@@ -427,7 +433,11 @@ final class RequestProcessor {
      * @param keeper whether it may have ClickHouse Keeper's writes
      */
     void forwarded(PeerLink learner, long sid, QuorumMessage.Request request, boolean keeper) {
-        if (!mustWait()) {
+        if (!mustWait(
+                OpCode.of(request.opCode()),
+                request.sessionId(),
+                request.body().length(),
+                keeper)) {
             process(learner, sid, request, keeper);
             return;
         }
@@ -516,7 +526,11 @@ final class RequestProcessor {
     // ---- the server's own
 
     void closeSession(long sessionId) {
-        inOrder(() -> proposeOwn(sessionId, OpCode.CLOSE_SESSION, NO_BODY));
+        if (mustWait(OpCode.CLOSE_SESSION, sessionId, 0, false)) {
+            waiting.add(() -> proposeOwn(sessionId, OpCode.CLOSE_SESSION, NO_BODY));
+        } else {
+            proposeOwn(sessionId, OpCode.CLOSE_SESSION, NO_BODY);
+        }
     }
 
     void deleteContainer(String path) {

@@ -244,7 +244,8 @@ public sealed interface QuorumMessage {
     // Only from a leader to a learner that has offered heartbeats in its LearnerInfo.
 
     /**
-     * Switches the fast failover on or off. The first one comes before {@link UpToDate}.
+     * Switches the fast failover on or off. The first one comes before {@link UpToDate}. A leader
+     * repeats the last one while it is too busy to send pings.
      *
      * @param intervalMillis between the leader's pings; 0 while some learner does not support it
      */

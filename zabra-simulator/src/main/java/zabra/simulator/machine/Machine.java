@@ -303,6 +303,12 @@ public final class Machine {
         }
     }
 
+    /** The replica does nothing for so long, but the other threads of the server run. */
+    public void occupyReplica(long micros) {
+        trace.line(life.name(), "has a busy replica for " + micros + " µs");
+        server.occupyReplica(micros);
+    }
+
     /** Syncs take long for a while. */
     public void slowDisk(long micros) {
         slowUntilMicros = time.nowMicros() + micros;

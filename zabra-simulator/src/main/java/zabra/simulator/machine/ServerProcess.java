@@ -92,6 +92,7 @@ final class ServerProcess {
     private long shown = -1;
     private long durable;
     private boolean turnDue;
+    private long busyUntilMicros;
     private boolean laneDue;
     private long timerMicros = Long.MAX_VALUE;
 
@@ -425,7 +426,20 @@ final class ServerProcess {
         }
     }
 
+    /** The replica does nothing for so long, as if one request took that time. */
+    void occupyReplica(long micros) {
+        busyUntilMicros = time.nowMicros() + micros;
+    }
+
+    private boolean isBusy() {
+        return time.nowMicros() < busyUntilMicros;
+    }
+
     private void turn() {
+        if (isBusy()) {
+            life.after(busyUntilMicros - time.nowMicros(), this::turn);
+            return;
+        }
         turnDue = false;
         Replica replica = peer.replica();
         replica.awake();
@@ -448,7 +462,7 @@ final class ServerProcess {
 
         @Override
         public boolean mayHelp() {
-            return dice.oneIn(2);
+            return !isBusy() && dice.oneIn(2);
         }
 
         @Override

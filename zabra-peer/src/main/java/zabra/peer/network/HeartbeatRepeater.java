@@ -1,0 +1,68 @@
+package zabra.peer.network;
+
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import zabra.protocol.quorum.QuorumMessage.Heartbeats;
+
+/**
+ * Tells a learner that its leader is alive while the replica is too busy to send pings. It repeats
+ * the last {@link Heartbeats} of a link on which nothing else is sent. Loop only.
+ */
+final class HeartbeatRepeater {
+    /** The replica is busy if it has sent nothing for this many intervals between pings. */
+    private static final int QUIET_INTERVALS = 2;
+
+    private final Loop loop;
+    private final Consumer<Heartbeats> send;
+
+    /** Null while the fast failover is off, and on a learner's side of the link. */
+    private Heartbeats announced;
+
+    private Loop.Timer timer;
+    private long sentNanos;
+
+    HeartbeatRepeater(Loop loop, Consumer<Heartbeats> send) {
+        this.loop = loop;
+        this.send = send;
+    }
+
+    /** The replica sends these messages and transfers. */
+    void sent(List<Object> queued) {
+        for (int i = 0; i < queued.size(); i++) {
+            if (queued.get(i) instanceof Heartbeats heartbeats) {
+                announce(heartbeats);
+            }
+        }
+        if (announced != null) {
+            sentNanos = loop.nanos();
+        }
+    }
+
+    private void announce(Heartbeats heartbeats) {
+        stop();
+        if (heartbeats.intervalMillis() > 0) {
+            announced = heartbeats;
+            timer = loop.after(quietMillisMax(), this::check);
+        }
+    }
+
+    private void check() {
+        long left = quietMillisMax() - TimeUnit.NANOSECONDS.toMillis(loop.nanos() - sentNanos);
+        timer = loop.after(left > 0 ? left : quietMillisMax(), this::check);
+        if (left <= 0) {
+            send.accept(announced);
+        }
+    }
+
+    private long quietMillisMax() {
+        return (long) QUIET_INTERVALS * announced.intervalMillis();
+    }
+
+    void stop() {
+        if (announced != null) {
+            announced = null;
+            timer.cancel();
+        }
+    }
+}
