@@ -7,6 +7,8 @@ from pathlib import Path
 from typing import Any, TypedDict
 
 DOCS = Path(__file__).resolve().parent.parent.parent / "docs"
+COMPARISON = DOCS / "benchmarks.md"
+FEATURES = DOCS / "feature-benchmarks.md"
 REFERENCES = ("reference", "reference tuned")
 
 HEADLINES = {
@@ -165,8 +167,7 @@ def in_order(lines: dict[str, Line]) -> dict[str, Line]:
     return dict(sorted(lines.items(), key=lambda item: int(item[0].split()[0][1:])))
 
 
-def replace_section(name: str, script: str, text: str) -> None:
-    page = DOCS / "benchmarks.md"
+def replace_section(page: Path, name: str, script: str, text: str) -> None:
     begin, end = f"<!-- {name}: written by {script} -->", f"<!-- end of {name} -->"
     before, rest = page.read_text().split(begin, 1)
     page.write_text(f"{before}{begin}\n\n{text}\n\n{end}{rest.split(end, 1)[1]}")
@@ -174,7 +175,7 @@ def replace_section(name: str, script: str, text: str) -> None:
 
 def write(lines: dict[str, Line], facts: dict[str, Any]) -> None:
     lines = in_order(lines)
-    replace_section("headlines", "bench/compare", headlines(lines, facts))
-    replace_section("etcd", "bench/compare", beside_etcd(lines, facts))
-    replace_section("results", "bench/compare", results(lines))
+    replace_section(COMPARISON, "headlines", "bench/compare", headlines(lines, facts))
+    replace_section(COMPARISON, "etcd", "bench/compare", beside_etcd(lines, facts))
+    replace_section(COMPARISON, "results", "bench/compare", results(lines))
     (DOCS / "benchmarks.svg").write_text(chart(lines))
