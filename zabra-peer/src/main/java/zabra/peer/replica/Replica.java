@@ -147,13 +147,12 @@ public final class Replica implements ReplicaInbox {
                         applier,
                         barriers,
                         memory,
-                        longWork,
                         stats,
                         shared.lease(),
                         shared.extensions());
         member = alone ? null : new ZabAdapter(this, parts, ensemble);
         consensus = alone ? new Alone(tree.lastZxid(), new Execution()) : member.zab();
-        requests = new RequestProcessor(parts, options, consensus, member, clients);
+        requests = new RequestProcessor(parts, options, consensus, member, clients, longWork);
         requests.setAwaitsCopy(!alone && ensemble.state().lastLogged() < 0);
         restoration = alone ? new SnapshotRestore(this, (Alone) consensus, requests, parts) : null;
         if (!alone) {

@@ -16,7 +16,6 @@ record ReplicaParts(
         Applier applier,
         PendingSyncs barriers,
         ReplicaMemory memory,
-        LongWork longWork,
         ReplicaStats stats,
         ClientLease lease,
         Extensions extensions) {}

@@ -94,7 +94,8 @@ final class RequestProcessor {
             ReplicaOptions options,
             Consensus consensus,
             LeaderLink uplink,
-            MemberOptions clients) {
+            MemberOptions clients,
+            LongWork longWork) {
         this.tree = parts.tree();
         this.preparer = parts.preparer();
         this.consensus = consensus;
@@ -107,7 +108,7 @@ final class RequestProcessor {
         this.options = options;
         this.stats = parts.stats();
         this.memory = parts.memory();
-        this.longWork = parts.longWork();
+        this.longWork = longWork;
         this.events = parts.ports().events();
         this.waiting = new WaitingRequests(memory.budget().of(MemoryKind.FORWARDED));
         this.mode = uplink == null ? ServingMode.PRIMARY : ServingMode.IDLE;
