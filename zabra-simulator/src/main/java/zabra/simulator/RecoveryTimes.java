@@ -52,9 +52,10 @@ final class RecoveryTimes {
 
     /** All machines have just been started. They all run again when this returns. */
     void check() {
+        // If the first election is split, its winner waits for a tick before it votes again.
         await(
                 "every server serves soon after a start",
-                START_MILLIS + JOIN_MILLIS,
+                START_MILLIS + options.tickMillis() + JOIN_MILLIS,
                 () -> serveTogether(machines));
         Machine leader = machines.stream().filter(Machine::isLeading).findFirst().orElseThrow();
         Quorums quorums = leader.member().zab().memberships().quorums();

@@ -506,9 +506,10 @@ final class ServerProcess {
         } else if (serving && !serves) {
             machine.trace("serves no more");
         }
+        // Clients also get answers between two leaders, and in the turn in which a role ends.
+        boolean answers = serves || serving || peer.isHolding();
         serving = serves;
-        // Between two leaders, too, clients are answered what is history.
-        if ((serves || peer.isHolding()) && tree.lastZxid() != shown) {
+        if (answers && tree.lastZxid() != shown) {
             shown = tree.lastZxid();
             tampering.applied(tree);
             checks.shows(name, shown, tree);
