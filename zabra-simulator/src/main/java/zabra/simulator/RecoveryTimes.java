@@ -25,6 +25,9 @@ final class RecoveryTimes {
     /** For an election and a synchronization. */
     private static final long JOIN_MILLIS = 1_000;
 
+    /** While a change of members is half done, voters try a new round every three seconds. */
+    private static final long OPEN_CHANGE_MILLIS = 12_000;
+
     /** A server that some voters cannot reach may be elected a few times before it withdraws. */
     private static final int PARTITION_TICKS = 60;
 
@@ -53,9 +56,17 @@ final class RecoveryTimes {
     /** All machines have just been started. They all run again when this returns. */
     void check() {
         // If the first election is split, its winner waits for a tick before it votes again.
+        long soon = START_MILLIS + options.tickMillis() + JOIN_MILLIS;
+        long soonEnd = world.time().nowMillis() + soon;
         await(
                 "every server serves soon after a start",
-                START_MILLIS + options.tickMillis() + JOIN_MILLIS,
+                soon,
+                () ->
+                        serveTogether(machines)
+                                || (world.time().nowMillis() > soonEnd && isChangeOfMembersOpen()));
+        await(
+                "every server serves after a start during a change of members",
+                OPEN_CHANGE_MILLIS,
                 () -> serveTogether(machines));
         Machine leader = machines.stream().filter(Machine::isLeading).findFirst().orElseThrow();
         Quorums quorums = leader.member().zab().memberships().quorums();
@@ -64,6 +75,12 @@ final class RecoveryTimes {
         } else {
             silence(leader, quorums);
         }
+    }
+
+    private boolean isChangeOfMembersOpen() {
+        return machines.stream()
+                .anyMatch(each ->
+                        each.isUp() && each.member().zab().memberships().proposed().isPresent());
     }
 
     private void silence(Machine leader, Quorums quorums) {
