@@ -126,6 +126,18 @@ final class FailoverScenariosTest {
     }
 
     @Test
+    void appliesWritesOnceAndInOrderIfABusyLeaderContinuesAfterItsReplacement() {
+        leader.occupyReplica(6_000L * ScriptedEnsemble.FAILOVER_MILLIS);
+        Operation earlier = client.set("/a");
+        Operation later = client.set("/a");
+        ensemble.run(10 * ScriptedEnsemble.FAILOVER_MILLIS);
+
+        assertThat(Zxid.epoch(earlier.zxid())).isGreaterThan(epoch);
+        assertThat(later.zxid()).isGreaterThan(earlier.zxid());
+        assertThat(ensemble.complete(client.set("/a")).stat().version()).isEqualTo(3);
+    }
+
+    @Test
     void oneBadLinkCausesNoElection() {
         ensemble.cut(leader, second);
         ensemble.run(40_000);
