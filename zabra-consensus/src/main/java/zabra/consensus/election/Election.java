@@ -230,7 +230,10 @@ public final class Election {
         }
         if (looks && ballot.vote().round() < vote.round()) {
             settled.remove(from);
-            tell(from);
+            // A voter answers a non-voter without taking its round. The two would never stop.
+            if (isCandidate(sid)) {
+                tell(from);
+            }
         } else if (isCandidate(ballot.vote().leader())) {
             switch (ballot.state()) {
                 case LOOKING -> onLooking(from, ballot, nowMillis);

@@ -290,6 +290,24 @@ class ElectionTest {
     }
 
     @Test
+    void anObserverInALaterRoundAndAVoterStopAnsweringEachOther() {
+        Server voter = Server.looking(1, 5, 1);
+        Server observer = new Server(4, THREE);
+        observer.election.look(5, 1, observer.now);
+        observer.hear(2, looking(2, 7, 9, 1));
+        voter.hear(4, observer.takeSent().getLast().notification());
+        List<Sent> answers = voter.takeSent();
+        assertThat(answers).containsExactly(new Sent(4, looking(1, 5, 1, 1)));
+
+        observer.hear(1, answers.getFirst().notification());
+        assertThat(observer.takeSent()).isEmpty();
+
+        // It still asks again, and so learns the result.
+        observer.pass(1000);
+        assertThat(observer.takeSent()).extracting(Sent::to).contains(1L);
+    }
+
+    @Test
     void anEmptyServerHearsNoVotesAndIsNotHeard() {
         Server empty = Server.looking(3, -1, 0);
         empty.hear(1, looking(1, 4, 1, 0));
