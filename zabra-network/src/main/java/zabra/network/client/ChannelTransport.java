@@ -6,6 +6,9 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.channel.unix.Socket;
+import io.netty.channel.unix.UnixChannel;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,6 +25,10 @@ final class ChannelTransport implements Transport {
     private static final int LINGER_SECONDS = 10;
 
     private final Channel channel;
+
+    /** Null with TLS, or without epoll. */
+    private final Socket plainSocket;
+
     private final Runnable written;
     private final ConnectionLimits.Place place;
     private final String host;
@@ -46,6 +53,10 @@ final class ChannelTransport implements Transport {
             List<Id> proved,
             SaslServers saslServers) {
         this.channel = channel;
+        this.plainSocket =
+                !secure && channel instanceof UnixChannel unix && unix.fd() instanceof Socket socket
+                        ? socket
+                        : null;
         this.written = written;
         this.place = ConnectionLimits.Place.of(channel);
         InetSocketAddress remote = (InetSocketAddress) channel.remoteAddress();
@@ -77,6 +88,11 @@ final class ChannelTransport implements Transport {
         if (out != null) {
             ByteBuf rest = out;
             out = null;
+            sendDirectly(rest);
+            if (!rest.isReadable() && untakenBytes() == 0) {
+                rest.release();
+                return;
+            }
             channel.writeAndFlush(rest, channel.voidPromise());
         } else {
             channel.flush();
@@ -88,6 +104,26 @@ final class ChannelTransport implements Transport {
                         awaitsSocket = false;
                         written.run();
                     });
+        }
+    }
+
+    /**
+     * Gives the socket as much as it accepts, unless the bytes must be encrypted or follow others.
+     * That saves the way through Netty's pipeline and queue.
+     */
+    private void sendDirectly(ByteBuf bytes) {
+        if (plainSocket == null
+                || !bytes.hasMemoryAddress()
+                || untakenBytes() > 0
+                || !channel.isActive()) {
+            return;
+        }
+        try {
+            bytes.skipBytes(
+                    plainSocket.sendAddress(
+                            bytes.memoryAddress(), bytes.readerIndex(), bytes.writerIndex()));
+        } catch (IOException e) {
+            // The pipeline tries again, reports the error and closes the channel.
         }
     }
 

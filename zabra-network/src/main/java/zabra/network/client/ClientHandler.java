@@ -59,10 +59,12 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
                         proved,
                         listener.sasl());
         connection = new ClientConnection(loop.lane(), transport);
-        ctx.channel()
-                .config()
-                .<LimitedReads>getRecvByteBufAllocator()
-                .limitTo(connection::readBytesMax);
+        LimitedReads reads = ctx.channel().config().getRecvByteBufAllocator();
+        reads.limitTo(connection::readBytesMax);
+        if (!secure) {
+            // TLS keeps the buffer of an incomplete record.
+            reads.readInto(loop.input());
+        }
         listener.opened(connection, ctx.executor());
         int timeout = listener.limits().sessionlessTimeoutMillis();
         if (timeout > 0) {

@@ -1,5 +1,7 @@
 package zabra.network.client;
 
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.EventLoop;
 import io.netty.channel.IoHandlerFactory;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -40,6 +42,7 @@ public final class EventLoops {
         private final EventLoop loop;
         private final Lane lane;
         private final byte[] scratch = new byte[64 << 10];
+        private final ByteBuf input = Unpooled.directBuffer(scratch.length, scratch.length);
         private final Runnable flushing = this::flush;
         private boolean flushIsDue;
 
@@ -54,6 +57,11 @@ public final class EventLoops {
 
         byte[] scratch() {
             return scratch;
+        }
+
+        /** See {@link LimitedReads#readInto}. */
+        ByteBuf input() {
+            return input;
         }
 
         /**
@@ -162,5 +170,6 @@ public final class EventLoops {
         Future<?> accepting = acceptor.shutdownGracefully(0, 2, TimeUnit.SECONDS);
         group.shutdownGracefully(0, 2, TimeUnit.SECONDS).syncUninterruptibly();
         accepting.syncUninterruptibly();
+        contexts.values().forEach(context -> context.input.release());
     }
 }

@@ -14,9 +14,20 @@ import java.util.function.IntSupplier;
 final class LimitedReads extends AdaptiveRecvByteBufAllocator {
     private IntSupplier bytesMax = () -> Integer.MAX_VALUE;
 
+    /** Null if each read needs its own buffer. */
+    private ByteBuf shared;
+
     /** The channel's event loop. */
     void limitTo(IntSupplier bytes) {
         bytesMax = bytes;
+    }
+
+    /**
+     * Reads into a buffer that all channels of the event loop share. The channel's handler must
+     * release it before the loop reads again.
+     */
+    void readInto(ByteBuf buffer) {
+        shared = buffer;
     }
 
     @Override
@@ -34,7 +45,13 @@ final class LimitedReads extends AdaptiveRecvByteBufAllocator {
 
         @Override
         public ByteBuf allocate(ByteBufAllocator allocator) {
-            return allocator.ioBuffer(Math.min(guess(), bytesMax.getAsInt()));
+            int size = Math.min(guess(), bytesMax.getAsInt());
+            if (shared == null || size > shared.capacity()) {
+                return allocator.ioBuffer(size);
+            }
+            // Netty fills a buffer up to its end.
+            int start = shared.capacity() - size;
+            return shared.setIndex(start, start).retain();
         }
 
         @Override
