@@ -456,6 +456,11 @@ public final class DataTree {
         return unloaded;
     }
 
+    /** The seed for a {@link NameHash}. Clients do not know it. */
+    public long hashSeed() {
+        return hashSeed;
+    }
+
     private void checkLoaded() {
         if (unloaded) {
             throw new IllegalStateException("the tree is unloaded");

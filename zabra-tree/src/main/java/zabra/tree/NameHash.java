@@ -9,7 +9,7 @@ import java.nio.ByteOrder;
  * counters at the end of a name reach the high bits (which choose a segment) as well as the low
  * ones (which choose a slot).
  */
-final class NameHash {
+public final class NameHash {
     private static final VarHandle LONG =
             MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final long K0 = 0xa0761d6478bd642fL;
@@ -17,7 +17,7 @@ final class NameHash {
 
     private NameHash() {}
 
-    static int of(long seed, byte[] bytes, int from, int to) {
+    public static int of(long seed, byte[] bytes, int from, int to) {
         int length = to - from;
         long hash = seed ^ K0;
         int at = from;

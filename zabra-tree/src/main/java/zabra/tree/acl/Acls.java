@@ -73,8 +73,9 @@ public final class Acls {
      * Whether one of {@code identities} has one of the {@code perms} bits. An empty list gives
      * everything to everybody; so does {@code super} to who has it.
      */
+    @SuppressWarnings("ReferenceEquality") // Most znodes share this one list.
     public boolean allows(List<Acl> acl, int perms, List<Id> identities) {
-        if (skip || acl == null || acl.isEmpty()) {
+        if (skip || acl == null || acl == Acl.OPEN || acl.isEmpty()) {
             return true;
         }
         return isGranted(

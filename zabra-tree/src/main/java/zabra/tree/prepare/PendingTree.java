@@ -14,6 +14,7 @@ import zabra.protocol.EphemeralOwner;
 import zabra.protocol.Slice;
 import zabra.protocol.snapshot.ZnodeRecord;
 import zabra.tree.DataTree;
+import zabra.tree.NameHash;
 import zabra.tree.ZnodeDigest;
 import zabra.tree.ZnodeView;
 
@@ -38,13 +39,15 @@ final class PendingTree {
     private final ZnodeDigest znodeDigest = new ZnodeDigest();
     private final ZnodeView view = new ZnodeView();
 
-    /** The path that was encoded last, and its UTF-8 bytes. */
-    private String encoded = "";
+    /** The path that was encoded last, with its UTF-8 bytes and their hash. */
+    private String encoded;
 
     private byte[] utf8 = new byte[256];
     private int utf8Length;
+    private int hash;
+    private final long hashSeed;
 
-    private final Map<String, PendingZnode> pending = new HashMap<>();
+    private final PendingTable pending = new PendingTable();
 
     /** Of the pending znodes, the ephemerals that exist, by session. */
     private final Map<Long, Set<String>> ephemerals = new HashMap<>();
@@ -70,6 +73,7 @@ final class PendingTree {
 
     PendingTree(DataTree tree, boolean extendedTypes, boolean digests) {
         this.tree = tree;
+        this.hashSeed = tree.hashSeed();
         this.extendedTypes = extendedTypes;
         this.digests = digests;
     }
@@ -95,7 +99,7 @@ final class PendingTree {
 
     /** The znode, or null. It may be read until the lookup after the next one, or a change. */
     PendingZnode find(String path) {
-        PendingZnode known = pending.get(path);
+        PendingZnode known = findPending(path);
         if (known != null) {
             return known.exists ? known : null;
         }
@@ -130,14 +134,19 @@ final class PendingTree {
     }
 
     boolean exists(String path) {
-        PendingZnode known = pending.get(path);
+        PendingZnode known = findPending(path);
         return known == null ? isInTree(path) : known.exists;
     }
 
     /** Whether a transaction that is not applied has deleted it. */
     boolean isDeleted(String path) {
-        PendingZnode known = pending.get(path);
+        PendingZnode known = findPending(path);
         return known != null && !known.exists;
+    }
+
+    private PendingZnode findPending(String path) {
+        encode(path);
+        return pending.get(path, hash);
     }
 
     private boolean isInTree(String path) {
@@ -145,12 +154,19 @@ final class PendingTree {
         return tree.find(utf8, 0, utf8Length, view);
     }
 
-    /** Puts the path's UTF-8 bytes into the array that is used again and again. */
+    @SuppressWarnings({
+        "ReferenceEquality",
+        "StringEquality"
+    }) // Comparing costs as much as encoding.
     private void encode(String path) {
-        if (path.equals(encoded)) {
-            return;
+        if (path != encoded) {
+            encoded = path;
+            toUtf8(path);
+            hash = NameHash.of(hashSeed, utf8, 0, utf8Length);
         }
-        encoded = path;
+    }
+
+    private void toUtf8(String path) {
         int length = path.length();
         if (length > utf8.length) {
             utf8 = new byte[Math.max(length, 2 * utf8.length)];
@@ -196,7 +212,7 @@ final class PendingTree {
     List<String> ephemerals(long sessionId) {
         List<String> paths = new ArrayList<>();
         for (String path : tree.ephemerals(sessionId)) {
-            if (!pending.containsKey(path)) {
+            if (findPending(path) == null) {
                 paths.add(path);
             }
         }
@@ -216,7 +232,7 @@ final class PendingTree {
                 counts ? zxid : parent.row.pzxid,
                 1);
 
-        PendingZnode znode = pending.get(path);
+        PendingZnode znode = findPending(path);
         if (znode == null) {
             znode = pooled();
             znode.path = path;
@@ -327,9 +343,11 @@ final class PendingTree {
         }
         encode(znode.path);
         znode.setPath(utf8, utf8Length);
-        heapBytes += heapBytes(znode.path);
+        znode.pathHash = hash;
+        znode.heapBytes = (int) heapBytes(znode.path);
+        heapBytes += znode.heapBytes;
         znode.isPending = true;
-        pending.put(znode.path, znode);
+        pending.add(znode);
     }
 
     private PendingZnode pooled() {
@@ -396,13 +414,13 @@ final class PendingTree {
     }
 
     private void forget(PendingZnode znode) {
-        pending.remove(znode.path);
-        heapBytes -= heapBytes(znode.path);
+        pending.remove(znode);
+        heapBytes -= znode.heapBytes;
         znode.isPending = false;
         znode.lastZxid = 0;
         znode.acl = null;
         znode.data(null);
-        if (pool.size() < POOLED_MAX && znode.path.length() <= POOLED_PATH_MAX) {
+        if (pool.size() < POOLED_MAX && znode.row.pathLength <= POOLED_PATH_MAX) {
             pool.addLast(znode);
         }
     }

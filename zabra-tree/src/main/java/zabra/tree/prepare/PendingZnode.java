@@ -32,6 +32,10 @@ final class PendingZnode {
     /** The last prepared transaction that changed it. */
     long lastZxid;
 
+    // Both are set while it is pending, so that removing it does not read its path.
+    int pathHash;
+    int heapBytes;
+
     /** The length of the data; null counts as 0. */
     int dataLength() {
         return Math.max(0, row.dataLength);
