@@ -110,6 +110,26 @@ public final class JuteWriter {
         return this;
     }
 
+    /**
+     * Appends bytes that the caller must then set with {@link #putInt} and {@link #putLong}. That
+     * checks the room once for a whole record.
+     *
+     * @return their offset in {@link #array}
+     */
+    int reserve(int count) {
+        room(count);
+        position += count;
+        return position - count;
+    }
+
+    static void putInt(byte[] array, int at, int value) {
+        INT.set(array, at, value);
+    }
+
+    static void putLong(byte[] array, int at, long value) {
+        LONG.set(array, at, value);
+    }
+
     /** Raw bytes without a length. */
     public JuteWriter writeBytes(Slice source) {
         return writeBytes(source.array(), source.offset(), source.length());

@@ -50,9 +50,19 @@ public record Stat(
             int dataLength,
             int numChildren,
             long pzxid) {
-        out.writeLong(czxid).writeLong(mzxid).writeLong(ctime).writeLong(mtime);
-        out.writeInt(version).writeInt(cversion).writeInt(aversion);
-        out.writeLong(ephemeralOwner).writeInt(dataLength).writeInt(numChildren).writeLong(pzxid);
+        int at = out.reserve(LENGTH);
+        byte[] bytes = out.array();
+        JuteWriter.putLong(bytes, at, czxid);
+        JuteWriter.putLong(bytes, at + 8, mzxid);
+        JuteWriter.putLong(bytes, at + 16, ctime);
+        JuteWriter.putLong(bytes, at + 24, mtime);
+        JuteWriter.putInt(bytes, at + 32, version);
+        JuteWriter.putInt(bytes, at + 36, cversion);
+        JuteWriter.putInt(bytes, at + 40, aversion);
+        JuteWriter.putLong(bytes, at + 44, ephemeralOwner);
+        JuteWriter.putInt(bytes, at + 52, dataLength);
+        JuteWriter.putInt(bytes, at + 56, numChildren);
+        JuteWriter.putLong(bytes, at + 60, pzxid);
     }
 
     public static Stat read(JuteReader in) {

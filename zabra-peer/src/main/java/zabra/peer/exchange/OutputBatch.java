@@ -121,7 +121,10 @@ public final class OutputBatch {
             latencies = Arrays.copyOf(latencies, size);
         }
         targets[count] = target;
-        kinds[count] = kind;
+        if (kinds[count] != kind) {
+            // Storing a reference costs more than comparing it.
+            kinds[count] = kind;
+        }
         ends[count] = frames.position();
         requestBytes[count] = completedBytes;
         latencies[count] = latencyMillis;

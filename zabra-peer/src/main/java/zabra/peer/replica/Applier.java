@@ -527,7 +527,10 @@ final class Applier {
                 request.bodyLength(),
                 (int) ((nowMicros - request.receivedMicros()) / 1000),
                 scratch.pieces.take());
-        batchFull |= batch.isFull();
+        // The lanes read lastZxid for each reply. A write here would take it from their cores.
+        if (batch.isFull()) {
+            batchFull = true;
+        }
     }
 
     /**

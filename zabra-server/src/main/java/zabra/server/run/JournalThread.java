@@ -203,39 +203,9 @@ public final class JournalThread implements Journal {
     private void run() {
         List<Batch> taken = new ArrayList<>();
         try (log) {
-            while (true) {
-                hurry();
-                Batch next = queue.poll();
-                if (next == null) {
-                    busySince = 0;
-                    next = queue.take();
-                }
-                busySince = System.nanoTime() | 1;
-                taken.add(next);
-                queue.drainTo(taken);
-                boolean stop = false;
-
-                for (Batch batch : taken) {
-                    stop |= batch == STOP;
-                    if (batch.count > 0) {
-                        stats.queued().add((busySince - batch.since) / 1000);
-                    }
-                    append(batch);
-                    if (batch.step != null) {
-                        settle();
-                        performed.accept(batch.step, steps.perform(batch.step));
-                    } else if (batch.task != null) {
-                        settle();
-                        batch.task.run(log);
-                    }
-                }
-                taken.clear();
-                if (settle() && queue.isEmpty()) {
-                    log.zeroAhead();
-                }
-                if (stop) {
-                    return;
-                }
+            boolean running = true;
+            while (running) {
+                running = writeNext(taken);
             }
         } catch (IOException e) {
             fatal.end(
@@ -251,6 +221,42 @@ public final class JournalThread implements Journal {
         }
     }
 
+    /**
+     * Waits for batches, and writes them. Returns false after the last one. This is a method of its
+     * own because the JVM compiles a running loop only after some 60,000 rounds.
+     */
+    private boolean writeNext(List<Batch> taken) throws IOException, InterruptedException {
+        hurry();
+        Batch next = queue.poll();
+        if (next == null) {
+            busySince = 0;
+            next = queue.take();
+        }
+        busySince = System.nanoTime() | 1;
+        taken.add(next);
+        queue.drainTo(taken);
+        boolean stop = false;
+        for (Batch batch : taken) {
+            stop |= batch == STOP;
+            if (batch.count > 0) {
+                stats.queued().add((busySince - batch.since) / 1000);
+            }
+            append(batch);
+            if (batch.step != null) {
+                settle();
+                performed.accept(batch.step, steps.perform(batch.step));
+            } else if (batch.task != null) {
+                settle();
+                batch.task.run(log);
+            }
+        }
+        taken.clear();
+        if (settle() && queue.isEmpty()) {
+            log.zeroAhead();
+        }
+        return !stop;
+    }
+
     /** Asks for short time slices, so that the thread gets a core soon after a sync. */
     private void hurry() {
         if (!prompt && ThreadUrgency.isLinked()) {
@@ -263,18 +269,35 @@ public final class JournalThread implements Journal {
         if (batch.rollFirst) {
             log.roll();
         }
-        for (int i = 0; i < batch.count; i++) {
-            Proposal txn = batch.txns[i];
-            batch.txns[i] = null;
-            log.append(txn.zxid(), txn.txn());
-            lastAppended = txn.zxid();
-            unsyncedBytes += txn.txn().length();
-            unsyncedHeapBytes += txn.heapBytes();
-            unsynced++;
+        for (int from = 0; from < batch.count; ) {
+            from = appendUpToLimit(batch.txns, from, batch.count);
             if (unsyncedBytes >= SYNC_BYTES_MAX) {
                 settle();
             }
         }
+    }
+
+    /** Appends until a sync is due, and returns the index of the next transaction. */
+    private int appendUpToLimit(Proposal[] txns, int from, int count) throws IOException {
+        // The replica reads this object for each transaction. Writing its fields as often would
+        // move it between the cores.
+        long bytes = unsyncedBytes;
+        long heapBytes = unsyncedHeapBytes;
+        int to = from;
+        for (; to < count && bytes < SYNC_BYTES_MAX; to++) {
+            bytes += txns[to].txn().length();
+            heapBytes += txns[to].heapBytes();
+        }
+        lastAppended = txns[to - 1].zxid();
+        TxnLog target = log;
+        for (int i = from; i < to; i++) {
+            target.append(txns[i].zxid(), txns[i].txn());
+            txns[i] = null;
+        }
+        unsynced += to - from;
+        unsyncedBytes = bytes;
+        unsyncedHeapBytes = heapBytes;
+        return to;
     }
 
     /** Syncs what was appended. Returns whether there was anything. */

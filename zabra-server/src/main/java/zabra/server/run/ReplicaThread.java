@@ -39,23 +39,31 @@ public final class ReplicaThread implements ReplicaHost {
     private void run() {
         try {
             while (!stopping) {
-                long millis = replica.work() ? 0 : replica.maySleep();
-                if (millis > 0) {
-                    if (!stopping) {
-                        LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(millis));
-                    }
-                    while (!replica.awake()) {
-                        if (broken) {
-                            return;
-                        }
-                        LockSupport.parkNanos(HELPED_NANOS);
-                    }
+                if (!workOrSleep()) {
+                    return;
                 }
             }
             replica.work();
         } catch (RuntimeException | Error e) {
             failed(e);
         }
+    }
+
+    /** Returns false if a helping thread has failed. */
+    private boolean workOrSleep() {
+        long millis = replica.work() ? 0 : replica.maySleep();
+        if (millis > 0) {
+            if (!stopping) {
+                LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(millis));
+            }
+            while (!replica.awake()) {
+                if (broken) {
+                    return false;
+                }
+                LockSupport.parkNanos(HELPED_NANOS);
+            }
+        }
+        return true;
     }
 
     @Override
