@@ -30,7 +30,9 @@ class PlantedMemberBugsTest {
 
     @Test
     void forgettingTheMembersIsFound() {
-        assertThat(found(forgetting(name -> name.startsWith(FILES)))).contains("history stays");
+        // The old and the new members each elect a leader. The seed decides which rule sees it.
+        assertThat(found(forgetting(name -> name.startsWith(FILES))))
+                .containsAnyOf("history stays", "an epoch has one leader");
     }
 
     @Test
