@@ -30,9 +30,9 @@ class PlantedMemberBugsTest {
 
     @Test
     void forgettingTheMembersIsFound() {
-        // The old and the new members each elect a leader. The seed decides which rule sees it.
+        // The old and the new members each elect a leader.
         assertThat(found(forgetting(name -> name.startsWith(FILES))))
-                .containsAnyOf("history stays", "an epoch has one leader");
+                .contains("an epoch has one leader");
     }
 
     @Test
