@@ -167,13 +167,6 @@ public final class EpochFiles {
 
     private void write(String name, long value) throws IOException {
         byte[] text = Long.toString(value).getBytes(StandardCharsets.US_ASCII);
-        String temporary = name + StorageNames.TMP_SUFFIX;
-        try (DiskFile file = disk.open(temporary)) {
-            file.truncate(0);
-            file.write(0, text, 0, text.length);
-            file.sync();
-        }
-        disk.rename(temporary, name);
-        disk.syncDirectory();
+        DurableFiles.replace(disk, name, text);
     }
 }

@@ -101,13 +101,7 @@ public final class FileSystemDisk implements Disk {
             throw denied(path.toString());
         }
         if (parent != null) {
-            syncDirectory(parent);
-        }
-    }
-
-    private static void syncDirectory(Path path) throws IOException {
-        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
-            channel.force(true);
+            DurableFiles.sync(parent);
         }
     }
 
@@ -178,6 +172,9 @@ public final class FileSystemDisk implements Disk {
 
     @Override
     public void rename(String from, String to) throws IOException {
+        if (exists(to)) {
+            FileAccess.copy(path(to), path(from));
+        }
         Files.move(
                 path(from),
                 path(to),
@@ -192,7 +189,7 @@ public final class FileSystemDisk implements Disk {
 
     @Override
     public void syncDirectory() throws IOException {
-        syncDirectory(directory);
+        DurableFiles.sync(directory);
     }
 
     @Override

@@ -105,14 +105,6 @@ public final class MembershipFiles {
     }
 
     private void write(String name, String text) throws IOException {
-        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        String temporary = name + StorageNames.TMP_SUFFIX;
-        try (DiskFile file = disk.open(temporary)) {
-            file.truncate(0);
-            file.write(0, bytes, 0, bytes.length);
-            file.sync();
-        }
-        disk.rename(temporary, name);
-        disk.syncDirectory();
+        DurableFiles.replace(disk, name, text.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -5,7 +5,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -18,6 +17,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import zabra.peer.port.Clock;
 import zabra.protocol.Id;
+import zabra.storage.DurableFiles;
 
 /**
  * Records the address and the identities of sessions that write, because the transaction log has
@@ -72,7 +72,7 @@ public final class SessionFile implements AutoCloseable {
                 records.stream().map(record -> "\n" + record.json()).collect(Collectors.joining());
         try {
             if (Files.exists(file) && Files.size(file) >= BYTES_MAX) {
-                Files.move(file, directory.resolve(OLD_NAME), StandardCopyOption.REPLACE_EXISTING);
+                DurableFiles.rename(file, directory.resolve(OLD_NAME));
             }
             Files.write(
                     file,

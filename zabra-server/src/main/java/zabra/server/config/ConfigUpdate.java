@@ -4,8 +4,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFileAttributeView;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
@@ -13,6 +11,7 @@ import java.util.Set;
 import zabra.consensus.quorum.InvalidMembershipException;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
+import zabra.storage.DurableFiles;
 
 /**
  * Updates {@code zoo.cfg} when the members of the ensemble change, as ZooKeeper does: the members
@@ -87,13 +86,11 @@ public final class ConfigUpdate {
             return false;
         }
         String after = edit(before, members, advertised ? Set.of() : replacedKeys(self));
+        // zoo.cfg comes last, so that it never names a file that a power cut has taken.
         replace(members, present.lines().strip(), place);
         if (hasMembers(before)) {
-            Files.copy(
-                    place,
-                    Path.of(file.toAbsolutePath() + ".bak"),
-                    StandardCopyOption.REPLACE_EXISTING,
-                    StandardCopyOption.COPY_ATTRIBUTES);
+            DurableFiles.replaceLike(
+                    place, Path.of(file.toAbsolutePath() + ".bak"), out -> Files.copy(place, out));
         }
         replace(place, (read.hasMark() ? TextFile.MARK : "") + after, place);
         return true;
@@ -186,20 +183,9 @@ public final class ConfigUpdate {
         return text.toString();
     }
 
-    /** Replaces a file by a rename, with another file's permissions. */
     private static void replace(Path target, String text, Path like) throws IOException {
-        Path temporary = target.resolveSibling(target.getFileName() + ".tmp");
-        try {
-            Files.writeString(temporary, text, StandardCharsets.ISO_8859_1);
-            PosixFileAttributeView rights =
-                    Files.getFileAttributeView(temporary, PosixFileAttributeView.class);
-            if (rights != null) {
-                rights.setPermissions(Files.getPosixFilePermissions(like));
-            }
-            Files.move(temporary, target, StandardCopyOption.REPLACE_EXISTING);
-        } finally {
-            Files.deleteIfExists(temporary);
-        }
+        DurableFiles.replaceLike(
+                like, target, out -> out.write(text.getBytes(StandardCharsets.ISO_8859_1)));
     }
 
     private static boolean isOfMembership(String key) {

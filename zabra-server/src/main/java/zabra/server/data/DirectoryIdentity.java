@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 import zabra.server.config.DataDirs;
 import zabra.server.config.IdentityConfig;
 import zabra.server.config.TextFile;
-import zabra.storage.DiskFile;
+import zabra.storage.DurableFiles;
 import zabra.storage.FileSystemDisk;
 import zabra.storage.StorageException;
 
@@ -127,14 +127,7 @@ public final class DirectoryIdentity {
     private void write(String name, String line) throws IOException {
         FileSystemDisk disk = new FileSystemDisk(dirs.data(), dirs.autocreate());
         byte[] text = (line + "\n").getBytes(StandardCharsets.US_ASCII);
-        String temporary = name + ".tmp";
-        try (DiskFile file = disk.open(temporary)) {
-            file.truncate(0);
-            file.write(0, text, 0, text.length);
-            file.sync();
-        }
-        disk.rename(temporary, name);
-        disk.syncDirectory();
+        DurableFiles.replace(disk, name, text);
         LOG.info("Wrote {}: {}", dirs.data().resolve(name), line);
     }
 

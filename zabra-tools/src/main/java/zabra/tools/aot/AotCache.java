@@ -8,11 +8,11 @@ import java.net.InetSocketAddress;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import zabra.bench.BenchException;
+import zabra.storage.DurableFiles;
 import zabra.tools.dev.EnsembleLayout;
 import zabra.tools.dev.FreePorts;
 import zabra.tools.dev.ServerFiles;
@@ -140,13 +140,7 @@ public final class AotCache {
 
     /** Replaces the cache atomically, because a server may start meanwhile. */
     private static void install(Path cache, Path target) throws IOException {
-        Path part = target.resolveSibling("zabra-" + ProcessHandle.current().pid() + ".part");
-        try {
-            Files.copy(cache, part, StandardCopyOption.REPLACE_EXISTING);
-            Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
-        } finally {
-            Files.deleteIfExists(part);
-        }
+        DurableFiles.replaceLike(cache, target, out -> Files.copy(cache, out));
         try (DirectoryStream<Path> all =
                 Files.newDirectoryStream(target.getParent(), "zabra-*.aot")) {
             for (Path each : all) {

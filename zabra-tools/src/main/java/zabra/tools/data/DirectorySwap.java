@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import zabra.server.config.DataDirs;
+import zabra.storage.DurableFiles;
 import zabra.storage.FileSystemDisk;
 
 /**
@@ -40,7 +41,7 @@ public final class DirectorySwap {
             delete(incoming(version));
             if (interrupted && Files.exists(old(version))) {
                 delete(version);
-                move(old(version), version);
+                DurableFiles.rename(old(version), version);
             }
             delete(old(version));
         }
@@ -70,12 +71,12 @@ public final class DirectorySwap {
         }
         for (Path version : versions) {
             if (Files.exists(version)) {
-                move(version, old(version));
+                DurableFiles.rename(version, old(version));
             }
         }
         // Move the snapshots last, because no server starts without them.
         for (Path version : versions.reversed()) {
-            move(incoming(version), version);
+            DurableFiles.rename(incoming(version), version);
         }
         for (Path version : versions) {
             delete(old(version));
@@ -97,12 +98,6 @@ public final class DirectorySwap {
 
     private static Path old(Path version) {
         return version.resolveSibling(version.getFileName() + DataDirs.REPLACED);
-    }
-
-    /** Durable when this returns: the steps must not change their order in a crash. */
-    private static void move(Path from, Path to) throws IOException {
-        Files.move(from, to);
-        new FileSystemDisk(to.getParent(), false).syncDirectory();
     }
 
     public static void delete(Path directory) throws IOException {

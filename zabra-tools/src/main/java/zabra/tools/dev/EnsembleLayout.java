@@ -1,6 +1,7 @@
 package zabra.tools.dev;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import zabra.storage.DurableFiles;
 
 /**
  * The directories, ports and configuration files of a local ensemble.
@@ -114,9 +116,13 @@ public record EnsembleLayout(
     public void write() throws IOException {
         for (Server server : servers) {
             Files.createDirectories(server.data());
-            Files.writeString(server.data().resolve("myid"), server.sid() + "\n");
-            Files.writeString(server.config(), config(server));
+            replace(server.data().resolve("myid"), server.sid() + "\n");
+            replace(server.config(), config(server));
         }
+    }
+
+    private static void replace(Path file, String text) throws IOException {
+        DurableFiles.replace(file, out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
     }
 
     private String config(Server server) {

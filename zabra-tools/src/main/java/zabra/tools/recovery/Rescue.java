@@ -5,7 +5,6 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -15,10 +14,10 @@ import zabra.protocol.Zxid;
 import zabra.server.config.ConfigUpdate;
 import zabra.server.config.EnsembleConfig;
 import zabra.server.ensemble.StoredMembership;
+import zabra.storage.DurableFiles;
 import zabra.storage.FileSystemDisk;
 import zabra.storage.MembershipFiles;
 import zabra.tools.data.DataLocation;
-import zabra.tools.data.FileOwner;
 import zabra.tools.data.RestoreTool;
 import zabra.tools.history.Moment;
 import zabra.tools.history.PastTree;
@@ -159,15 +158,14 @@ public final class Rescue {
                     new MembershipFiles(snapshots)
                             .write(alone.version(), alone.lines(), Optional.empty());
                     Path directory = SavedFiles.save(target.location().dirs()).orElseThrow();
-                    Files.copy(
-                            file, directory.resolve("zoo.cfg"), StandardCopyOption.COPY_ATTRIBUTES);
+                    DurableFiles.replaceLike(
+                            file, directory.resolve("zoo.cfg"), out -> Files.copy(file, out));
                     return directory;
                 });
         ConfigUpdate update = new ConfigUpdate(file, ensemble.sid(), ensemble.advertised());
         update.allowSingleVoter();
         update.write(alone);
-        FileOwner.copy(saved.resolve("zoo.cfg"), file.toRealPath());
-        FileOwner.copy(saved.resolve("zoo.cfg"), update.membersFile(alone));
+
         return saved;
     }
 

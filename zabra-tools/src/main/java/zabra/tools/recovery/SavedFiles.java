@@ -1,12 +1,10 @@
 package zabra.tools.recovery;
 
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -14,6 +12,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import zabra.server.config.DataDirs;
 import zabra.storage.DirectoryLock;
+import zabra.storage.DurableFiles;
 import zabra.storage.FileSystemDisk;
 
 /**
@@ -65,9 +64,7 @@ final class SavedFiles {
             Files.createLink(saved, file);
         } catch (FileSystemException | UnsupportedOperationException e) {
             Files.copy(file, saved, StandardCopyOption.COPY_ATTRIBUTES);
-            try (FileChannel channel = FileChannel.open(saved, StandardOpenOption.WRITE)) {
-                channel.force(true);
-            }
+            DurableFiles.sync(saved);
         }
     }
 }

@@ -14,6 +14,7 @@ import java.util.zip.CRC32C;
 import zabra.client.ZabraClient;
 import zabra.json.JsonObject;
 import zabra.json.JsonReader;
+import zabra.storage.DurableFiles;
 import zabra.tools.history.PastTree;
 import zabra.tools.history.SortedTree;
 
@@ -89,9 +90,8 @@ public final class Export {
             throw new IOException(file + " exists already");
         }
         if (!Files.exists(partial)) {
-            // Only its owner can read a temporary file.
-            Files.move(
-                    Files.createTempFile(file.toAbsolutePath().getParent(), "export", ""), partial);
+
+            DurableFiles.replacePrivately(partial, _ -> {});
         } else if (!resume) {
             throw new IOException(partial + " exists. Continue it with --resume, or delete it");
         }
@@ -100,13 +100,16 @@ public final class Export {
             long kept = channel.size() == 0 ? 0 : reread(partial);
             channel.truncate(kept).position(kept);
             summary = write(new BufferedOutputStream(Channels.newOutputStream(channel), 1 << 16));
-            channel.force(true);
+
         } finally {
             if (Files.size(partial) == 0) {
                 Files.delete(partial);
             }
         }
-        Files.move(partial, file);
+        if (Files.exists(file)) {
+            throw new IOException(file + " exists already. The export is in " + partial);
+        }
+        DurableFiles.rename(partial, file);
         return summary;
     }
 

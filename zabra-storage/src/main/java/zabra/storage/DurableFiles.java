@@ -1,0 +1,179 @@
+package zabra.storage;
+
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.regex.Pattern;
+
+/**
+ * Replaces files so that a crash or a power cut leaves the old content or the new one: it writes a
+ * temporary file, syncs it, renames it, and syncs the directory. Thread-safe.
+ */
+public final class DurableFiles {
+    /** Writes the bytes of a file. It must not close the stream. */
+    @FunctionalInterface
+    public interface Content {
+        void writeTo(OutputStream out) throws IOException;
+    }
+
+    private static final int LINKS_MAX = 40;
+
+    private DurableFiles() {}
+
+    /**
+     * Replaces or creates a file. An old file keeps its owner and mode. If the path is a symbolic
+     * link, the link stays and its target is replaced.
+     */
+    public static void replace(Path file, Content content) throws IOException {
+        Path target = followLinks(file);
+        removeLeftovers(target);
+        boolean exists = Files.exists(target);
+        write(target, exists ? target : null, exists, content);
+    }
+
+    /**
+     * Replaces or creates a file that gets the owner and mode of another. It replaces a symbolic
+     * link itself, so that a link cannot send a command of root to some other file.
+     */
+    public static void replaceLike(Path model, Path file, Content content) throws IOException {
+        removeLeftovers(file.toAbsolutePath());
+        write(file.toAbsolutePath(), model, true, content);
+    }
+
+    /**
+     * Replaces or creates a file that only this user can read. It does not list the directory, so
+     * the temporary file of a crash stays: {@code .NAME.DIGITS.tmp}.
+     */
+    public static void replacePrivately(Path file, Content content) throws IOException {
+        write(file.toAbsolutePath(), null, true, content);
+    }
+
+    /** Replaces or creates a small file of a server. */
+    public static void replace(Disk disk, String name, byte[] bytes) throws IOException {
+        String temporary = name + StorageNames.TMP_SUFFIX;
+        try (DiskFile file = disk.open(temporary)) {
+            file.truncate(0);
+            file.write(0, bytes, 0, bytes.length);
+            file.sync();
+        }
+        disk.rename(temporary, name);
+        disk.syncDirectory();
+    }
+
+    /** Syncs a file or a directory, and gives it another name in the same directory. */
+    public static void rename(Path from, Path to) throws IOException {
+        sync(from);
+        Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+        sync(to.toAbsolutePath().getParent());
+    }
+
+    /** Makes the bytes of a file, or the names in a directory, durable. */
+    public static void sync(Path path) throws IOException {
+        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
+            channel.force(true);
+        }
+    }
+
+    /**
+     * @param model whose owner and mode the file gets; null for none
+     * @param secret whether other users must not be able to open the temporary file
+     */
+    private static void write(Path file, Path model, boolean secret, Content content)
+            throws IOException {
+        // Two processes may write the same file, so each has its own temporary one.
+        long number = ThreadLocalRandom.current().nextLong(Long.MAX_VALUE);
+        Path temporary =
+                file.resolveSibling(
+                        "." + file.getFileName() + "." + number + StorageNames.TMP_SUFFIX);
+        try {
+            try (FileChannel channel = create(temporary, secret)) {
+                OutputStream out = new BufferedOutputStream(Channels.newOutputStream(channel));
+                content.writeTo(out);
+                out.flush();
+                if (model != null) {
+                    FileAccess.copy(model, temporary);
+                }
+                channel.force(true);
+            }
+            move(temporary, file);
+        } finally {
+            if (Files.exists(temporary, LinkOption.NOFOLLOW_LINKS)) {
+                Files.delete(temporary);
+            }
+        }
+        sync(file.getParent());
+    }
+
+    private static FileChannel create(Path file, boolean secret) throws IOException {
+        FileAttribute<?>[] mode =
+                secret && FileAccess.hasModes(file)
+                        ? new FileAttribute<?>[] {
+                            PosixFilePermissions.asFileAttribute(
+                                    PosixFilePermissions.fromString("rw-------"))
+                        }
+                        : new FileAttribute<?>[0];
+        try {
+            return FileChannel.open(
+                    file, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), mode);
+        } catch (AccessDeniedException e) {
+            throw new AccessDeniedException(file.getParent().toString());
+        }
+    }
+
+    /** A file that is mounted by itself cannot be replaced. To write into it would not be safe. */
+    private static void move(Path temporary, Path file) throws IOException {
+        try {
+            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+        } catch (FileSystemException e) {
+            if (e.getReason() == null) {
+                throw e;
+            }
+            throw new FileSystemException(
+                    file.toString(),
+                    null,
+                    "cannot be replaced: "
+                            + e.getReason()
+                            + (e.getReason().contains("busy")
+                                    ? ". If the file is mounted, mount its directory instead"
+                                    : ""));
+        }
+    }
+
+    /** The target of a link need not exist. */
+    private static Path followLinks(Path file) throws IOException {
+        Path target = file.toAbsolutePath();
+        for (int links = 0; Files.isSymbolicLink(target); links++) {
+            if (links == LINKS_MAX) {
+                throw new FileSystemException(file.toString(), null, "too many symbolic links");
+            }
+            target = target.resolveSibling(Files.readSymbolicLink(target));
+        }
+        return target;
+    }
+
+    private static void removeLeftovers(Path file) throws IOException {
+        Pattern name = Pattern.compile(Pattern.quote("." + file.getFileName()) + "\\.\\d+\\.tmp");
+        try (DirectoryStream<Path> leftovers =
+                Files.newDirectoryStream(
+                        file.getParent(),
+                        each -> name.matcher(each.getFileName().toString()).matches())) {
+            for (Path leftover : leftovers) {
+                Files.deleteIfExists(leftover);
+            }
+        }
+    }
+}

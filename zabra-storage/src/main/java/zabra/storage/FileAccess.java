@@ -1,0 +1,68 @@
+package zabra.storage;
+
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+
+/** Gives a new file the owner, group and mode of an old one, as far as this user may. */
+public final class FileAccess {
+    private static final String OWNER = "unix:uid";
+    private static final String GROUP = "unix:gid";
+    private static final String MODE = "unix:mode";
+
+    private static final int ALL_BITS = 07777;
+    private static final int READ_AND_WRITE_BITS = 0666;
+    private static final int GROUP_BITS = 0070;
+    private static final int OTHER_BITS = 0007;
+
+    private FileAccess() {}
+
+    /**
+     * Copies owner, group and mode. A file whose model is a directory only gets the bits for
+     * reading and writing. If the group cannot be kept, the new group gets no more than everybody.
+     */
+    public static void copy(Path model, Path file) throws IOException {
+        if (!hasModes(file)) {
+            return;
+        }
+        int mode = (int) Files.getAttribute(model, MODE) & ALL_BITS;
+        if (Files.isDirectory(model) && !Files.isDirectory(file)) {
+            mode &= READ_AND_WRITE_BITS;
+        }
+        if (!copyId(GROUP, model, file)) {
+            mode &= ~GROUP_BITS | (mode & OTHER_BITS) << 3;
+        }
+        if (mode != ((int) Files.getAttribute(file, MODE) & ALL_BITS)) {
+            Files.setAttribute(file, MODE, mode, LinkOption.NOFOLLOW_LINKS);
+        }
+        copyId(OWNER, model, file);
+    }
+
+    /** Copies owner and group, and leaves the mode. */
+    public static void copyOwner(Path model, Path file) throws IOException {
+        if (hasModes(file)) {
+            copyId(GROUP, model, file);
+            copyId(OWNER, model, file);
+        }
+    }
+
+    static boolean hasModes(Path file) {
+        return file.getFileSystem().supportedFileAttributeViews().contains("unix");
+    }
+
+    /** Returns false if this user may not set it. */
+    private static boolean copyId(String attribute, Path model, Path file) throws IOException {
+        Object wanted = Files.getAttribute(model, attribute);
+        if (wanted.equals(Files.getAttribute(file, attribute, LinkOption.NOFOLLOW_LINKS))) {
+            return true;
+        }
+        try {
+            Files.setAttribute(file, attribute, wanted, LinkOption.NOFOLLOW_LINKS);
+            return true;
+        } catch (FileSystemException notPermitted) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,114 @@
+package zabra.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+final class DurableFilesTest {
+    private static final DurableFiles.Content NEW =
+            out -> out.write("new".getBytes(StandardCharsets.UTF_8));
+
+    @TempDir Path directory;
+
+    private Path old(String name, String mode) throws IOException {
+        Path file = Files.writeString(directory.resolve(name), "old");
+        return Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(mode));
+    }
+
+    private static String mode(Path file) throws IOException {
+        return PosixFilePermissions.toString(Files.getPosixFilePermissions(file));
+    }
+
+    private List<Path> files() throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.toList();
+        }
+    }
+
+    @Test
+    void keepsOwnerAndMode() throws IOException {
+        Path file = old("zoo.cfg", "rw-rw----");
+        if (System.getProperty("user.name").equals("root")) {
+            Files.setAttribute(file, "unix:uid", 1234);
+            Files.setAttribute(file, "unix:gid", 5678);
+        }
+        var before = Files.readAttributes(file, "unix:uid,gid,mode");
+
+        DurableFiles.replace(file, NEW);
+        DurableFiles.replaceLike(file, directory.resolve("copy"), NEW);
+        DurableFiles.replace(new FileSystemDisk(directory, false), "copy", new byte[] {'1'});
+
+        assertThat(file).hasContent("new");
+        assertThat(directory.resolve("copy")).hasContent("1");
+        assertThat(files()).hasSize(2);
+        for (Path each : files()) {
+            assertThat(Files.readAttributes(each, "unix:uid,gid,mode")).isEqualTo(before);
+        }
+    }
+
+    @Test
+    void nobodyElseCanOpenTheTemporaryFile() throws IOException {
+        Path file = old("zoo.cfg", "rw-------");
+        DurableFiles.replace(
+                file,
+                _ -> {
+                    assertThat(files()).hasSize(2);
+                    for (Path each : files()) {
+                        assertThat(mode(each)).isEqualTo("rw-------");
+                    }
+                });
+        DurableFiles.replacePrivately(old("open", "rw-r--r--"), NEW);
+        assertThat(mode(directory.resolve("open"))).isEqualTo("rw-------");
+    }
+
+    @Test
+    void aFailureLeavesTheOldFileAndNoOther() throws IOException {
+        Path file = old("zoo.cfg", "rw-r--r--");
+        assertThatThrownBy(() ->
+                        DurableFiles.replace(
+                                file,
+                                out -> {
+                                    out.write(new byte[100_000]);
+                                    throw new IOException("full");
+                                }))
+                .hasMessage("full");
+        assertThat(file).hasContent("old");
+        assertThat(files()).containsExactly(file);
+    }
+
+    @Test
+    void removesWhatACrashLeft() throws IOException {
+        Path file = old("zoo.cfg", "rw-r--r--");
+        old(".zoo.cfg.123.tmp", "rw-------");
+        Path other = old(".zoo.cfg.dynamic.123.tmp", "rw-------");
+        DurableFiles.replace(file, NEW);
+        assertThat(files()).containsExactlyInAnyOrder(file, other);
+    }
+
+    @Test
+    void aLinkStays() throws IOException {
+        Path link = Files.createSymbolicLink(directory.resolve("link"), Path.of("target"));
+        DurableFiles.replace(link, _ -> {});
+        DurableFiles.replace(link, NEW);
+        assertThat(link).isSymbolicLink();
+        assertThat(directory.resolve("target")).hasContent("new");
+    }
+
+    @Test
+    void aCopyDoesNotFollowALink() throws IOException {
+        Path other = old("other", "rw-------");
+        Path link = Files.createSymbolicLink(directory.resolve("zoo.cfg.bak"), other);
+        DurableFiles.replaceLike(old("zoo.cfg", "rw-r-----"), link, NEW);
+        assertThat(other).hasContent("old");
+        assertThat(link).hasContent("new");
+    }
+}
