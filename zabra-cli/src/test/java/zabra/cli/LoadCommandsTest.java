@@ -24,10 +24,10 @@ import zabra.client.WatchMode;
 import zabra.client.ZabraClient;
 import zabra.protocol.Acl;
 import zabra.protocol.ErrorCode;
-import zabra.protocol.Id;
 import zabra.server.ZabraServer;
 import zabra.server.config.ConfigReader;
 import zabra.tools.dev.FreePorts;
+import zabra.tree.acl.DigestAuthProvider;
 
 /** Top, who, session and limit, on three servers. */
 @Tag("slow")
@@ -50,14 +50,6 @@ final class LoadCommandsTest {
         }
         Files.writeString(home.resolve("admin.auth"), "digest:admin:secret\n");
         bob = connect(2);
-        try (ZabraClient admin = connect(1)) {
-            admin.addAuth("digest", "admin:secret".getBytes(StandardCharsets.UTF_8)).await();
-            admin.setAcl(
-                            "/",
-                            List.of(Acl.OPEN.getFirst(), new Acl(Acl.ALL, new Id("auth", ""))),
-                            -1)
-                    .await();
-        }
         bob.addAuth("digest", "bob:secret".getBytes(StandardCharsets.UTF_8)).await();
         bob.create("/batch", new byte[2048]).await();
         bob.create("/batch/lock", null, CreateMode.EPHEMERAL, Acl.OPEN).await();
@@ -77,6 +69,8 @@ final class LoadCommandsTest {
                                 "initLimit=10",
                                 "syncLimit=5",
                                 "preAllocSize=64",
+                                "load.administrators=digest:"
+                                        + DigestAuthProvider.digest("SHA1", "admin:secret"),
                                 "admin.enableServer=false"));
         for (int i = 1; i <= 3; i++) {
             lines.add(

@@ -410,18 +410,52 @@ final class TenantLimitsTest {
         assertThat(errors(other)).containsExactly(OK);
     }
 
-    @Test
-    void theRootsAclMakesNoAdministratorWhenTheyAreConfigured() {
-        ann.request(
+    private static void keepForItself(Client client, String path) {
+        client.request(
                 1,
                 OpCode.SET_ACL,
                 out -> {
                     Acl.writeList(
-                            out.writeString("/"), List.of(new Acl(Acl.ALL, new Id("auth", ""))));
+                            out.writeString(path), List.of(new Acl(Acl.ALL, new Id("auth", ""))));
                     out.writeInt(-1);
                 });
-        assertThat(errors(ann)).containsExactly(OK);
+    }
+
+    @Test
+    void theRootsAclMakesNoAdministrator() {
+        keepForItself(ann, "/");
         read(ann, LimitText.PATH, 1);
-        assertThat(errors(ann)).containsExactly(NOAUTH);
+        assertThat(errors(ann)).containsExactly(OK, NOAUTH);
+
+        server.peer.connections().administer(AdminRequests.NONE, List.of());
+        read(ann, LimitText.PATH, 1);
+        read(ann, AdminRequests.PATH + "/subtrees", 1);
+        assertThat(errors(ann)).containsExactly(NOAUTH, NOAUTH);
+    }
+
+    @Test
+    void noAclKeepsAnAdministratorFromTheLimits() {
+        keepForItself(ann, "/zookeeper");
+        keepForItself(ann, "/a");
+        assertThat(errors(ann)).containsExactly(OK, OK);
+        admin.request(1, OpCode.DELETE, out -> out.writeString(LimitText.PATH).writeInt(-1));
+        admin.request(
+                1,
+                OpCode.CREATE,
+                out -> {
+                    out.writeString(LimitText.PATH).writeString("");
+                    Acl.writeList(out, List.of(new Acl(0, Id.ANYONE)));
+                    out.writeInt(0);
+                });
+        admin.setData(1, LimitText.PATH, "");
+        read(admin, LimitText.PATH, 1);
+        assertThat(errors(admin)).containsExactly(OK, OK, OK, OK);
+
+        read(admin, LimitText.PATH, 1);
+        read(admin, "/a", 1);
+        read(admin, "/zookeeper", 1);
+        multi(admin, LimitText.PATH + "/child", "/a/1");
+        read(admin, LimitText.PATH + "/child", 1);
+        assertThat(errors(admin)).containsExactly(OK, NOAUTH, NOAUTH, OK, NONODE);
     }
 }

@@ -38,6 +38,11 @@ final class AdminGate {
         return request.partsIn(REPORTS) > 0;
     }
 
+    /** Whether all of the request's paths are the znode of the limits, or below it. */
+    static boolean isOnlyForLimits(RequestClass request) {
+        return request.parts() > 0 && request.partsIn(LIMITS) == request.parts();
+    }
+
     /** Everybody may see that limits exist, so that tools can walk the tree. */
     static boolean needsAdministrator(RequestClass request) {
         return switch (request.op()) {
@@ -54,8 +59,7 @@ final class AdminGate {
     }
 
     boolean isAdministrator() {
-        lane.lockForRead();
-        return scheduler.context.isAdministrator(connection.identities(), lane.scratch.view);
+        return scheduler.context.isAdministrator(connection.identities());
     }
 
     /**

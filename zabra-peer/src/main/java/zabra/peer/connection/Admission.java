@@ -2,6 +2,7 @@ package zabra.peer.connection;
 
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import zabra.peer.exchange.ClientHandle;
 import zabra.peer.exchange.Route;
 import zabra.peer.exchange.SharedState;
@@ -20,6 +21,7 @@ import zabra.peer.tenant.TenantLimits;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.Id;
 import zabra.protocol.OpCode;
+import zabra.tree.acl.Acls;
 
 /**
  * Decides when each request of a connection may run, and accounts for it. It applies the limits of
@@ -65,6 +67,9 @@ final class Admission {
     private long silentSinceMillis = Long.MAX_VALUE;
 
     private boolean exempt;
+
+    /** Whether the request that was checked last passes every ACL. */
+    private boolean overridesAcls;
 
     Admission(ClientConnection connection, ClientHandle handle, Lane scheduler, FrameInput input) {
         this.round = scheduler.rounds.new Ticket(connection, input);
@@ -114,6 +119,7 @@ final class Admission {
     Verdict check(int xid, OpCode op, Route route) {
         RequestClass request = lane.request;
         request.read(op);
+        overridesAcls = false;
         refresh();
         int systemParts = AdminGate.systemParts(request);
         Verdict verdict =
@@ -136,6 +142,7 @@ final class Admission {
         boolean administrator = (systemParts > 0 || op == OpCode.PING) && admin.isAdministrator();
         // An administrator must be able to remove any limit.
         exempt = (administrator && systemParts == request.parts()) || op == OpCode.CLOSE_SESSION;
+        overridesAcls = administrator && AdminGate.isOnlyForLimits(request);
         Verdict verdict = exempt ? Verdict.PASS : applyLimits(xid, request);
         if (verdict != Verdict.PASS || systemParts == 0 || !AdminGate.needsAdministrator(request)) {
             return verdict;
@@ -150,6 +157,15 @@ final class Admission {
             return refuse(xid, ErrorCode.BADARGUMENTS);
         }
         return isAlone() && admin.answer(xid, request) ? Verdict.ANSWERED : Verdict.WAIT;
+    }
+
+    /**
+     * The identities with which the request that was checked last runs. For the limits, an
+     * administrator is the super user: any client may have set the ACLs in {@code /zookeeper}.
+     */
+    List<Id> identities() {
+        List<Id> own = connection.identities();
+        return overridesAcls ? Stream.concat(own.stream(), Stream.of(Acls.SUPER)).toList() : own;
     }
 
     private Verdict applyLimits(int xid, RequestClass request) {

@@ -375,7 +375,10 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
             return flow.admitReply(bytes) ? bytes : WAIT;
         }
         lane.lockForRead();
-        long bytes = context.reads.sizes().ofRead(sessionId(), op, in, identities(), lane.scratch);
+        long bytes =
+                context.reads
+                        .sizes()
+                        .ofRead(sessionId(), op, in, admission.identities(), lane.scratch);
         if (state == State.CLOSED || bytes > context.reads.replyBytesMax()) {
             return Math.max(bytes, ReplySizes.TOO_LARGE);
         }
@@ -473,7 +476,13 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
                 replyBytes >= ReplySizes.TOO_LARGE
                         ? context.reads.refuse(handle, xid, op, replyBytes, lane.out)
                         : context.reads.execute(
-                                handle, xid, op, in, identities(), lane.scratch, lane.out);
+                                handle,
+                                xid,
+                                op,
+                                in,
+                                admission.identities(),
+                                lane.scratch,
+                                lane.out);
         if (!answered) {
             closeAfterFlush();
             return;
@@ -509,7 +518,7 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
                         xid,
                         op,
                         body,
-                        identities(),
+                        admission.identities(),
                         lane.nowMicros(),
                         reserved);
         request.setKeeperWrite(

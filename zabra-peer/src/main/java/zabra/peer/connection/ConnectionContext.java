@@ -19,8 +19,6 @@ import zabra.peer.read.ReadExecutor;
 import zabra.protocol.Acl;
 import zabra.protocol.ConnectRequest;
 import zabra.protocol.Id;
-import zabra.protocol.Paths;
-import zabra.tree.ZnodeView;
 import zabra.tree.acl.Acls;
 
 /**
@@ -66,7 +64,7 @@ public final class ConnectionContext {
         this.enforced = shared.acls().enforced();
     }
 
-    /** Sets who answers administrators, and who is one instead of those in the root's ACL. */
+    /** Sets who answers administrators, and who is one besides the super user. */
     public void administer(AdminRequests handler, List<Id> named) {
         admin = handler;
         administrators = named.stream().map(id -> new Acl(Acl.ALL, id)).toList();
@@ -76,12 +74,10 @@ public final class ConnectionContext {
         return admin;
     }
 
-    /** The caller holds the tree lock. */
-    boolean isAdministrator(List<Id> identities, ZnodeView view) {
-        // With skipACL, anybody can change the root's ACL.
-        boolean byRoot = !shared.acls().skipsChecks() && shared.tree().find(Paths.ROOT, view);
+    /** Only the configuration decides, because any client may have written an ACL in the tree. */
+    boolean isAdministrator(List<Id> identities) {
         return administrators.isEmpty()
-                ? enforced.allowsAllByName(byRoot ? view.acl() : List.of(), identities)
+                ? identities.contains(Acls.SUPER)
                 : enforced.allows(administrators, Acl.ADMIN, identities);
     }
 

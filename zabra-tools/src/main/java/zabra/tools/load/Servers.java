@@ -188,8 +188,8 @@ public final class Servers implements AutoCloseable {
         return switch (failure) {
             case ClientException e when e.code() == ErrorCode.NOAUTH ->
                     "only an administrator may do this. Log in with --auth-file, SASL or TLS as the"
-                        + " super user, as an identity in load.administrators, or as one with all"
-                        + " permissions in the ACL of /. See docs/load.md";
+                            + " super user or as an identity in load.administrators. Or give the"
+                            + " server's zoo.cfg, as its user on its machine. See docs/load.md";
             case ClientException e when e.code() == ErrorCode.NONODE ->
                     "the server is ZooKeeper or an older Zabra, which has no load reports and no"
                             + " limits";

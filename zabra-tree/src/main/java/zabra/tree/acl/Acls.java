@@ -60,10 +60,6 @@ public final class Acls {
         return true;
     }
 
-    public boolean skipsChecks() {
-        return skip;
-    }
-
     /** The provider of a scheme, or null. */
     public AuthProvider provider(String scheme) {
         return providers.get(scheme);
