@@ -31,6 +31,7 @@ import zabra.server.config.ConfigReader;
 import zabra.server.config.DataDirException;
 import zabra.server.config.LoadedConfig;
 import zabra.server.config.ServerConfig;
+import zabra.server.load.RootAcl;
 import zabra.server.ports.ServerLogins;
 import zabra.server.run.ServerExit;
 import zabra.storage.StorageException;
@@ -125,6 +126,8 @@ final class ServerCommand implements Callable<Integer> {
         try {
             StartInputs inputs =
                     readInputs(loaded.withFile(), warning -> out.println("warning: " + warning));
+            RootAcl.storedWarning(inputs.config())
+                    .ifPresent(text -> out.println("warning: " + text));
             tellOfCertificates(inputs.config(), out);
             if (!inputs.logins().isVerified()) {
                 return refuse(

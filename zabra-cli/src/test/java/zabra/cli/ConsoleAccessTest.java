@@ -273,6 +273,15 @@ class ConsoleAccessTest {
     }
 
     @Test
+    void theRootsAclMakesNoAdministrator() throws Exception {
+        ConsoleCaller page = start("console.ipIdentity=true");
+        String port = "127.0.0.1:" + server.clientPort();
+        assertThat(Run.of("shell", "-s", port, "setAcl", "/", "ip:127.0.0.0/8:cdrwa").code())
+                .isZero();
+        assertThat(page.call("subtrees", "{'of':''}")).contains("NOT_ADMINISTRATOR");
+    }
+
+    @Test
     void loadAndLimitsAreForAdministrators() throws Exception {
         ConsoleCaller page =
                 start(

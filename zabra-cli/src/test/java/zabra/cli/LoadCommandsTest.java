@@ -68,6 +68,7 @@ final class LoadCommandsTest {
                                 "dataDir=" + data,
                                 "initLimit=10",
                                 "syncLimit=5",
+                                "reconfigEnabled=true",
                                 "preAllocSize=64",
                                 "load.administrators=digest:"
                                         + DigestAuthProvider.digest("SHA1", "admin:secret"),
@@ -177,6 +178,26 @@ final class LoadCommandsTest {
                                 e -> assertThat(e.code()).isEqualTo(ErrorCode.SYSTEMERROR));
             }
         }
+    }
+
+    @Test
+    void theLocalUserExpiresASessionOfAnotherServerAndChangesTheMembers() throws Exception {
+        String members = run(0, "ensemble " + home.resolve("s1/zoo.cfg")).out();
+        int follower = members.matches("(?s).*\n *1 [^\n]*leads.*") ? 3 : 1;
+        String file = " " + home.resolve("s" + follower + "/zoo.cfg");
+        Run top = run(0, "top --json" + file);
+        assertThat(top.out()).contains("\"complete\":false", "\"address\":\"local\"");
+        assertThat(top.err()).contains("server 2 is not included", "on that machine");
+        assertThat(run(0, "top --json --auth-file admin.auth" + file).out())
+                .contains("\"complete\":true");
+
+        assertThat(run(0, "who /batch/lock" + file).out()).contains(session);
+        run(0, "session expire " + session + file);
+        assertThat(run(0, "who /batch/lock" + file).out()).contains("does not exist");
+
+        assertThat(run(1, "ensemble remove 2 -s zk1:2181").err()).contains("You may not");
+        assertThat(run(0, "ensemble remove " + follower + file).err())
+                .contains("does not belong to the ensemble any more");
     }
 
     @Test

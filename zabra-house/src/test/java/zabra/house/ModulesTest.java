@@ -46,6 +46,8 @@ final class ModulesTest {
                                     "com.sun.management",
                                     "zabra.json",
                                     "io.netty",
+                                    "com.sun.security.auth.module",
+                                    "jdk.net",
                                     "javax.crypto",
                                     "javax.naming",
                                     "javax.net.ssl",

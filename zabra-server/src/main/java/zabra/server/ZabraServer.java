@@ -34,10 +34,12 @@ import zabra.server.ensemble.PortRebinder;
 import zabra.server.events.ServerEvents;
 import zabra.server.jmx.ServerBeans;
 import zabra.server.load.AdminZnodes;
+import zabra.server.load.RootAcl;
 import zabra.server.metrics.LiveServerStatus;
 import zabra.server.ports.AuthProviders;
 import zabra.server.ports.ClientPorts;
 import zabra.server.ports.HttpPorts;
+import zabra.server.ports.LocalAccess;
 import zabra.server.run.Fatal;
 import zabra.server.run.HeapMonitor;
 import zabra.server.run.ReplicaThread;
@@ -290,7 +292,9 @@ public final class ZabraServer implements AutoCloseable {
         }
         events.sessionFile().start(config.dirs().snapshotFiles());
         parts.push(events.sessionFile());
-        AdminZnodes.install(peer, environment.clock(), events, config.monitor().administrators());
+        AdminZnodes.install(
+                peer, listener, environment.clock(), events, config.monitor().administrators());
+        RootAcl.warning(config, status.rootAcl()).ifPresent(LOG::warn);
         ServerBeans beans = new ServerBeans(status, config);
         parts.push(beans);
         ReplicaThread replica = new ReplicaThread(peer.replica(), fatal);
@@ -312,6 +316,7 @@ public final class ZabraServer implements AutoCloseable {
         parts.push(replica::stop);
         GracefulStop stop = new GracefulStop(config, fatal);
         parts.push(() -> stop.handOverAndDrain(peer, listener));
+        openLocalAccess();
         ports.open(listener, peer.isServing());
         config.ensemble().ifPresent(ensemble -> followMembers(ensemble, beans));
         heap.start();
@@ -342,6 +347,12 @@ public final class ZabraServer implements AutoCloseable {
         pages.startAdmin(admin);
         parts.push(() -> stop.awaitOtherVoters(scaling, pages));
         parts.push(events.audit()::stopping);
+    }
+
+    private void openLocalAccess() {
+        if (config.monitor().localAccess()) {
+            LocalAccess.open(listener, config.dirs().data(), events.audit()).ifPresent(parts::push);
+        }
     }
 
     private void followMembers(EnsembleConfig ensemble, ServerBeans beans) {

@@ -25,6 +25,8 @@ public final class EnsembleBuilder {
                             Map.entry("forceSync", "no"),
                             Map.entry("preAllocSize", "0"),
                             Map.entry("admin.enableServer", "false"),
+                            // A killed server would leave its socket in /tmp.
+                            Map.entry("local.access", "false"),
                             Map.entry("4lw.commands.whitelist", "*"),
                             Map.entry("extendedTypesEnabled", "true"),
                             Map.entry("electionPortBindRetry", "1"),

@@ -24,9 +24,8 @@ final class ServerOption {
 
     @Mixin private TlsOption tls;
 
-    ZabraClient connect() throws IOException {
-        Duration timeout = Duration.ofMillis(TIMEOUT_MILLIS);
-        return tls.settings(null).connector().client(servers, timeout).connect();
+    ZabraClient connect(LocalOption local) throws IOException, InterruptedException {
+        return local.connect(servers, tls.settings(null), Duration.ofMillis(TIMEOUT_MILLIS));
     }
 
     String word(String word) throws IOException {

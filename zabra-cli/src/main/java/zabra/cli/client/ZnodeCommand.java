@@ -12,6 +12,8 @@ import zabra.client.ZabraClient;
 abstract class ZnodeCommand implements Callable<Integer> {
     @Mixin private ServerOption server;
 
+    @Mixin private LocalOption local;
+
     @Spec private CommandSpec spec;
 
     abstract void run(ZabraClient client) throws InterruptedException;
@@ -22,7 +24,7 @@ abstract class ZnodeCommand implements Callable<Integer> {
 
     @Override
     public final Integer call() throws IOException, InterruptedException {
-        try (ZabraClient client = server.connect()) {
+        try (ZabraClient client = server.connect(local)) {
             run(client);
             return 0;
         } catch (ClientException e) {

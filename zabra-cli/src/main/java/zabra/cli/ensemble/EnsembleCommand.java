@@ -14,13 +14,11 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-import zabra.cli.client.AuthOptions;
-import zabra.cli.client.TlsOption;
+import zabra.cli.client.EnsembleOptions;
+import zabra.cli.client.LocalOption;
 import zabra.cli.terminal.ProgressLine;
 import zabra.cli.terminal.ShutdownHook;
-import zabra.client.ConnectString;
 import zabra.json.JsonObject;
-import zabra.tools.connect.Connector;
 import zabra.tools.ensemble.ChangeRequest;
 import zabra.tools.ensemble.ChangeRunner;
 import zabra.tools.ensemble.EnsembleAdmin;
@@ -55,6 +53,7 @@ import zabra.tools.ensemble.RemoteEnsemble;
             "  zabra ensemble add '4=zk4:2888:3888;2181' --auth-file super.txt",
             "  zabra ensemble replace 2 '5=zk5:2888:3888;2181'",
             "  zabra ensemble remove 4",
+            "  zabra ensemble remove 4 zoo.cfg    as the user of a server on this machine",
             "  zabra ensemble promote 6           an observer becomes a voter",
             "  zabra ensemble demote 6            a voter becomes an observer"
         })
@@ -65,6 +64,7 @@ public final class EnsembleCommand implements Callable<Integer> {
             index = "0",
             arity = "0..1",
             paramLabel = "ACTION",
+            preprocessor = LocalOption.InsteadOfAction.class,
             description = "add, remove, replace, promote or demote. Without it: show the members.")
     private ChangeRequest.Action action;
 
@@ -74,19 +74,10 @@ public final class EnsembleCommand implements Callable<Integer> {
             paramLabel = "SERVER",
             description =
                     "The number of a member, or the line of a new server as zoo.cfg has it, in"
-                            + " quotes.")
+                            + " quotes. A zoo.cfg at the end is the same as --local.")
     private final List<String> words = new ArrayList<>();
 
-    @Option(
-            names = {"-s", "--server"},
-            paramLabel = "HOST:PORT",
-            defaultValue = "localhost:2181",
-            description = "One server of the ensemble, or more with commas (localhost:2181).")
-    private String servers;
-
-    @Mixin private TlsOption tls;
-
-    @Mixin private AuthOptions auth;
+    @Mixin private EnsembleOptions ensemble;
 
     @Option(
             names = "--dry-run",
@@ -114,20 +105,24 @@ public final class EnsembleCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        ConnectString addresses;
+        if (!words.isEmpty()
+                && !words.getLast().matches("\\d+|.*=.*")
+                && LocalOption.isPlace(words.getLast())) {
+            ensemble.takeLocal(words.removeLast());
+        }
         Optional<ChangeRequest> request;
         try {
-            addresses = ConnectString.parse(servers);
             request = Optional.ofNullable(action).map(what -> ChangeRequest.parse(what, words));
         } catch (IllegalArgumentException e) {
             throw new ParameterException(spec.commandLine(), e.getMessage(), e);
         }
+        if (action == null && !words.isEmpty()) {
+            throw new ParameterException(spec.commandLine(), "Give the zoo.cfg last");
+        }
         if (dryRun && request.isEmpty()) {
             throw new ParameterException(spec.commandLine(), "--dry-run needs an action");
         }
-        Connector connector = tls.settings(auth.properties()).connector();
-        try (RemoteEnsemble live =
-                new RemoteEnsemble(addresses.servers(), connector, auth.credentials())) {
+        try (RemoteEnsemble live = new RemoteEnsemble(ensemble.endpoints())) {
             EnsembleStatus status = live.readStatus(request.flatMap(ChangeRequest::newcomer));
             Optional<MembershipChange> change =
                     request.isEmpty()

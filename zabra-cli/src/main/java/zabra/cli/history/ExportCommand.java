@@ -77,6 +77,9 @@ public final class ExportCommand implements Callable<Integer> {
         if (source != null && spec.commandLine().getParseResult().hasMatchedOption("--server")) {
             throw new ParameterException(spec.commandLine(), "give either --from or --server");
         }
+        if (source != null && spec.commandLine().getParseResult().hasMatchedOption("--local")) {
+            throw new ParameterException(spec.commandLine(), "give either --from or --local");
+        }
         try (Report out = report;
                 SourceOptions _ = source) {
             Export.Summary summary =

@@ -5,7 +5,9 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 import zabra.cli.client.EnsembleOptions;
+import zabra.cli.client.LocalOption;
 import zabra.cli.terminal.Report;
 import zabra.json.JsonObject;
 import zabra.tools.history.Moment;
@@ -29,10 +31,18 @@ import zabra.tools.subtree.Undo;
             "Examples:",
             "  zabra log zoo.cfg --path /app --kind delete --since 1h",
             "  zabra undo /app --from zoo.cfg --at before:0x300000a2c",
+            "  zabra undo /app --from zoo.cfg --at 10m --local zoo.cfg",
             "  zabra undo /app/config --from backup.zip --at end --overwrite"
         })
 public final class UndoCommand implements Callable<Integer> {
     @Mixin private SubtreeArgument subtree;
+
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = LocalOption.LABEL,
+            description = LocalOption.HELP)
+    private String local;
 
     @Option(
             names = "--at",
@@ -49,6 +59,7 @@ public final class UndoCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        session.takeLocal(local);
         String path = subtree.path();
         try (Report out = report;
                 SourceOptions _ = source) {

@@ -11,6 +11,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import zabra.cli.client.LocalOption;
 import zabra.peer.tenant.LimitRule;
 import zabra.tools.load.Limits;
 import zabra.tools.load.LoadText;
@@ -28,7 +29,7 @@ import zabra.tools.load.View;
             "Examples:",
             "  zabra limit set batch --path /batch --requests 500 --report-only",
             "  zabra limit set bob --identity sasl:bob --watches 10000",
-            "  zabra limit remove batch"
+            "  zabra limit remove batch zoo.cfg"
         })
 public final class LimitsCommand implements Callable<Integer> {
     private enum Action {
@@ -44,10 +45,10 @@ public final class LimitsCommand implements Callable<Integer> {
     @Parameters(
             index = "0",
             arity = "0..1",
-            defaultValue = "list",
             paramLabel = "ACTION",
+            preprocessor = LocalOption.InsteadOfAction.class,
             description = "list, set or remove (list). set replaces a limit of the same name.")
-    private Action action;
+    private Action action = Action.LIST;
 
     @Parameters(
             index = "1",
@@ -55,6 +56,13 @@ public final class LimitsCommand implements Callable<Integer> {
             paramLabel = "NAME",
             description = "The name of the limit.")
     private String name;
+
+    @Parameters(
+            index = "2",
+            arity = "0..1",
+            paramLabel = LocalOption.LABEL,
+            description = LocalOption.HELP)
+    private String local;
 
     @Option(
             names = "--per-session",
@@ -120,6 +128,11 @@ public final class LimitsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        options.ensemble.takeLocal(local);
+        if (action == Action.LIST && name != null && LocalOption.isPlace(name)) {
+            options.ensemble.takeLocal(name);
+            name = null;
+        }
         if (perSession) {
             fields.put("per", "session");
         }

@@ -6,6 +6,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
+import zabra.cli.client.LocalOption;
 import zabra.tools.load.LoadText;
 import zabra.tools.load.Sessions;
 
@@ -38,10 +39,18 @@ public final class SessionCommand implements Callable<Integer> {
             description = "Its id, as zabra top shows it.")
     private String id;
 
+    @Parameters(
+            index = "2",
+            arity = "0..1",
+            paramLabel = LocalOption.LABEL,
+            description = LocalOption.HELP)
+    private String local;
+
     @Mixin private AdminOptions options;
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        options.ensemble.takeLocal(local);
         return switch (action) {
             case SHOW ->
                     options.run(

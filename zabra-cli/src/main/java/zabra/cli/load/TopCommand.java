@@ -5,6 +5,8 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import zabra.cli.client.LocalOption;
 import zabra.cli.terminal.TerminalWriter;
 import zabra.tools.load.Servers;
 import zabra.tools.load.View;
@@ -14,9 +16,23 @@ import zabra.tools.load.View;
         name = "top",
         description = "Shows who makes the load on the whole ensemble.",
         mixinStandardHelpOptions = true,
-        footer = {"", "On a terminal the view is live. --json prints all views once."})
+        footer = {
+            "",
+            "On a terminal the view is live. --json prints all views once.",
+            "",
+            "Examples:",
+            "  zabra top zoo.cfg",
+            "  zabra top --server zk1:2181 --auth-file admin.auth"
+        })
 public final class TopCommand implements Callable<Integer> {
     private static final int OVERVIEW_ROWS = 10;
+
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = LocalOption.LABEL,
+            description = LocalOption.HELP)
+    private String local;
 
     @Option(names = "--once", description = "Print the view once, also on a terminal.")
     private boolean once;
@@ -26,6 +42,7 @@ public final class TopCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        options.ensemble.takeLocal(local);
         boolean json = options.report.isJson();
         if (once || json || !TerminalWriter.isTerminal(1)) {
             return options.run(

@@ -22,6 +22,7 @@ import zabra.client.ZabraClient;
 import zabra.protocol.ErrorCode;
 import zabra.tools.connect.Connector;
 import zabra.tools.connect.Credential;
+import zabra.tools.connect.LocalTarget;
 
 /** The shell's session, which may be closed and opened again, also with other servers. */
 final class Connection {
@@ -45,6 +46,7 @@ final class Connection {
     private final List<Credential> credentials = new ArrayList<>();
 
     private String servers;
+    private boolean local;
     private ZabraClient client;
     private CompletableFuture<Void> connected = new CompletableFuture<>();
     private volatile boolean telling = true;
@@ -54,8 +56,17 @@ final class Connection {
         this.output = output;
     }
 
+    /** Begins the first session, if the connector is that of a {@link LocalTarget}. */
+    void openLocal() throws ShellException {
+        open(LocalTarget.ADDRESS.toString());
+        local = true;
+    }
+
     /** Begins a session in the place of the one there is. */
     void open(String to) throws ShellException {
+        if (local && !to.equals(servers)) {
+            throw new ShellException("A shell with --local cannot connect to another server");
+        }
         ConnectString parsed;
         try {
             parsed = ConnectString.parse(to);

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -17,7 +18,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import zabra.cli.client.LocalOption;
 import zabra.cli.client.TlsOption;
+import zabra.tools.connect.LocalTarget;
 
 /** The shell, with the options of {@code zkCli.sh}. */
 @Command(
@@ -70,6 +73,8 @@ public final class ShellCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print each result as one line of JSON.")
     private boolean json;
 
+    @Mixin private LocalOption local;
+
     @Mixin private TlsOption tls;
 
     @Parameters(paramLabel = "COMMAND", description = "The command to run; 'help' lists them.")
@@ -84,19 +89,26 @@ public final class ShellCommand implements Callable<Integer> {
         boolean attended = console != null && console.isTerminal();
         boolean coloured = attended && System.getenv("NO_COLOR") == null;
 
+        Optional<LocalTarget> target = local.onlyTarget();
         Output output = new Output(out, spec.commandLine().getErr(), json, attended, coloured);
         Connection connection =
                 new Connection(
                         new Connection.Options(
                                 Duration.ofMillis(timeoutMillis),
                                 readOnly,
-                                tls.settings(properties).connector(),
+                                target.isPresent()
+                                        ? target.get().connector()
+                                        : tls.settings(properties).connector(),
                                 !command.isEmpty()),
                         output);
         Shell shell = new Shell(connection, output, attended);
-        output.line("Connecting to " + servers);
+        output.line("Connecting to " + target.map(LocalTarget::toString).orElse(servers));
         try {
-            connection.open(servers);
+            if (target.isPresent()) {
+                connection.openLocal();
+            } else {
+                connection.open(servers);
+            }
         } catch (ShellException e) {
             throw new ParameterException(spec.commandLine(), e.getMessage(), e);
         }

@@ -6,9 +6,12 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelOutboundBuffer;
 import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.channel.socket.nio.NioDomainSocketChannel;
+import io.netty.channel.unix.DomainSocketChannel;
 import io.netty.channel.unix.Socket;
 import io.netty.channel.unix.UnixChannel;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,12 +62,23 @@ final class ChannelTransport implements Transport {
                         : null;
         this.written = written;
         this.place = ConnectionLimits.Place.of(channel);
-        InetSocketAddress remote = (InetSocketAddress) channel.remoteAddress();
+        InetSocketAddress remote = remote(channel);
         this.host = remote.getAddress().getHostAddress();
         this.secure = secure;
         this.proved = proved;
         this.saslServers = saslServers;
         this.address = remote.getAddress() + ":" + remote.getPort();
+    }
+
+    /** A client of the {@link LocalSocket} has the port 0, which programs can still parse. */
+    static InetSocketAddress remote(Channel channel) {
+        return isLocal(channel)
+                ? new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0)
+                : (InetSocketAddress) channel.remoteAddress();
+    }
+
+    private static boolean isLocal(Channel channel) {
+        return channel instanceof DomainSocketChannel || channel instanceof NioDomainSocketChannel;
     }
 
     @Override
@@ -202,6 +216,9 @@ final class ChannelTransport implements Transport {
 
     @Override
     public List<Id> identities() {
+        if (isLocal(channel)) {
+            return proved;
+        }
         List<Id> all = new ArrayList<>(Transport.super.identities());
         all.addAll(proved);
         return List.copyOf(all);

@@ -3,6 +3,7 @@ package zabra.network.client;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
@@ -10,6 +11,8 @@ import io.netty.util.concurrent.EventExecutor;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.List;
@@ -124,32 +127,49 @@ public final class ClientListener {
 
     private Channel bind(ClientPortOptions port, Consumer<Channel> greeting) throws IOException {
         ServerBootstrap bootstrap =
-                new ServerBootstrap()
-                        .group(loops.acceptor(), loops.group())
+                bootstrap(List.of(admission), greeting)
                         .channel(loops.serverChannel())
-                        .handler(
-                                new ChannelInitializer<Channel>() {
-                                    @Override
-                                    protected void initChannel(Channel listening) {
-                                        listening
-                                                .pipeline()
-                                                .addLast(new AcceptFailures(), admission);
-                                    }
-                                })
                         .option(ChannelOption.SO_REUSEADDR, true)
                         .childOption(ChannelOption.TCP_NODELAY, true)
                         .childOption(ChannelOption.SO_KEEPALIVE, true)
-                        .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
-                        .childHandler(
-                                new ChannelInitializer<Channel>() {
-                                    @Override
-                                    protected void initChannel(Channel accepted) {
-                                        limitReads(accepted);
-                                        greeting.accept(accepted);
-                                    }
-                                });
+                        .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
         bootstrap.option(ChannelOption.SO_BACKLOG, port.backlog() > 0 ? port.backlog() : BACKLOG);
-        ChannelFuture bound = bootstrap.bind(port.address()).awaitUninterruptibly();
+        return bind(bootstrap, port.address());
+    }
+
+    /** Binds a Unix domain socket. The clients that the guards let in have these identities. */
+    Channel bindLocal(Path file, List<ChannelHandler> guards, List<Id> identities)
+            throws IOException {
+        return bind(
+                bootstrap(guards, accepted -> serve(accepted, false, identities))
+                        .channel(loops.localServerChannel()),
+                loops.localAddress(file));
+    }
+
+    private ServerBootstrap bootstrap(List<ChannelHandler> guards, Consumer<Channel> greeting) {
+        return new ServerBootstrap()
+                .group(loops.acceptor(), loops.group())
+                .handler(
+                        new ChannelInitializer<Channel>() {
+                            @Override
+                            protected void initChannel(Channel listening) {
+                                listening.pipeline().addLast(new AcceptFailures());
+                                guards.forEach(listening.pipeline()::addLast);
+                            }
+                        })
+                .childHandler(
+                        new ChannelInitializer<Channel>() {
+                            @Override
+                            protected void initChannel(Channel accepted) {
+                                limitReads(accepted);
+                                greeting.accept(accepted);
+                            }
+                        });
+    }
+
+    private static Channel bind(ServerBootstrap bootstrap, SocketAddress address)
+            throws IOException {
+        ChannelFuture bound = bootstrap.bind(address).awaitUninterruptibly();
         if (!bound.isSuccess()) {
             throw bindFailure(bound.cause());
         }
@@ -169,6 +189,10 @@ public final class ClientListener {
                 certificate
                         .map(shown -> x509.identities(shown.getSubjectX500Principal().getName()))
                         .orElse(List.of());
+        serve(accepted, secure, proved);
+    }
+
+    private void serve(Channel accepted, boolean secure, List<Id> proved) {
         LoopContext loop = loops.context(accepted.eventLoop());
         accepted.pipeline().addLast(new ClientHandler(this, loop, secure, proved));
     }

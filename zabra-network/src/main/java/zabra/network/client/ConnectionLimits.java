@@ -8,7 +8,6 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.ChannelOutboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -72,7 +71,7 @@ final class ConnectionLimits extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         Channel accepted = (Channel) message;
-        InetAddress client = ((InetSocketAddress) accepted.remoteAddress()).getAddress();
+        InetAddress client = ChannelTransport.remote(accepted).getAddress();
         int total = open.incrementAndGet();
         int ofClient = perClient.merge(client, 1, Integer::sum);
         String refusal = refusal(client, total, ofClient);

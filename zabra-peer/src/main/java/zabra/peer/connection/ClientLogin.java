@@ -68,7 +68,8 @@ final class ClientLogin {
     private boolean hasRequiredScheme() {
         Set<String> required = context.limits.requiredSchemes();
         for (int i = 0; !required.isEmpty() && i < identities.size(); i++) {
-            if (required.contains(identities.get(i).scheme())) {
+            String scheme = identities.get(i).scheme();
+            if (required.contains(scheme) || scheme.equals(Transport.LOCAL_SCHEME)) {
                 return true;
             }
         }

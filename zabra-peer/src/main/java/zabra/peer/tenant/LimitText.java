@@ -20,6 +20,12 @@ public final class LimitText {
     /** The znode that has the text. */
     public static final String PATH = "/zookeeper/limits";
 
+    /**
+     * {@link #PATH} is created with this znode's ACL, for servers that do not protect it. A
+     * stricter one would not help, because who may write the parent can replace the child.
+     */
+    public static final String PARENT = "/zookeeper";
+
     private static final int RULES_MAX = 100;
 
     private LimitText() {}

@@ -101,6 +101,11 @@ public final class AuditLog implements AuditTrail, AutoCloseable {
         server("login", SUCCESS);
     }
 
+    /** The server's system user has connected as the super user. */
+    public void localLogin() {
+        server("localLogin", SUCCESS);
+    }
+
     /** The server was asked to stop. */
     public void stopping() {
         server("serverStop", "invoked");

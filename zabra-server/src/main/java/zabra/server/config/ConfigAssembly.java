@@ -63,7 +63,8 @@ final class ConfigAssembly {
                 new MonitorConfig(
                         settings.get(AppliedKeys.AUDIT),
                         pauses(),
-                        settings.get(OwnKeys.LOAD_ADMINISTRATORS)),
+                        settings.get(OwnKeys.LOAD_ADMINISTRATORS),
+                        settings.get(OwnKeys.LOCAL_ACCESS)),
                 identity,
                 ensemble.config());
     }

@@ -4,14 +4,22 @@ import java.util.List;
 import zabra.protocol.Id;
 
 /**
- * The settings of the audit log, the pause monitor and the load reports.
+ * The settings of the audit log, the pause monitor and the administrators.
  *
  * @param audits whether there is an audit log ({@code audit.enable})
  * @param pauses whether and how pauses of the JVM are watched
  * @param administrators who may see the load and set limits ({@code load.administrators})
+ * @param localAccess whether the server's system user may act as the super user ({@code
+ *     local.access})
  */
-public record MonitorConfig(boolean audits, PauseConfig pauses, List<Id> administrators) {
+public record MonitorConfig(
+        boolean audits, PauseConfig pauses, List<Id> administrators, boolean localAccess) {
     public static final MonitorConfig DEFAULT = new MonitorConfig(false, PauseConfig.OFF);
+
+    /** With local access. */
+    public MonitorConfig(boolean audits, PauseConfig pauses, List<Id> administrators) {
+        this(audits, pauses, administrators, true);
+    }
 
     /** Without further administrators. */
     public MonitorConfig(boolean audits, PauseConfig pauses) {

@@ -114,6 +114,7 @@ final class OwnKeys {
 
     static final Applied<List<Id>> LOAD_ADMINISTRATORS =
             key("load.administrators", Values.identities(), List.of());
+    static final Applied<Boolean> LOCAL_ACCESS = key("local.access", Values.trueOrFalse(), true);
 
     static final Applied<Boolean> KEEPER = key("keeper.extensions", Values.trueOrFalse(), false);
     static final Applied<List<String>> LINEARIZABLE =

@@ -10,7 +10,7 @@ final class ProtectionKeys {
             Pattern.compile(
                     "ssl.*|tls\\..*|secureClientPort.*|clientPortAddress|fips-mode|quorum\\.auth\\..*"
                         + "|enforce\\.auth\\..*|sessionRequireClientSASLAuth|java\\.security\\..*"
-                        + "|admin\\.(enableServer|forceHttps|needClientAuth|.*\\.enabled)|audit\\.enable"
+                        + "|admin\\.(enableServer|forceHttps|needClientAuth|.*\\.enabled)|audit\\.enable|local\\.access"
                         + "|DigestAuthenticationProvider\\.enabled|metricsProvider\\.(httpsPort|ssl\\..*)");
 
     private ProtectionKeys() {}

@@ -77,7 +77,10 @@ final class LoadApi {
                     user,
                     OpCode.CREATE,
                     TreeApi.createRecord(
-                            LimitText.PATH, text.getBytes(StandardCharsets.UTF_8), Acl.OPEN, 0));
+                            LimitText.PATH,
+                            text.getBytes(StandardCharsets.UTF_8),
+                            parentAcl(user),
+                            0));
         } else {
             send(
                     user,
@@ -85,6 +88,19 @@ final class LoadApi {
                     out -> out.writeString(LimitText.PATH).writeString(text).writeInt(version));
         }
         return new JsonObject();
+    }
+
+    /** See {@link LimitText#PARENT}. */
+    private static List<Acl> parentAcl(UserSession user) throws ApiException {
+        try {
+            return Acl.readList(
+                    user.request(OpCode.GET_ACL, out -> out.writeString(LimitText.PARENT)));
+        } catch (ApiException e) {
+            if (e.code().equals("NOAUTH")) {
+                return Acl.READABLE;
+            }
+            throw e;
+        }
     }
 
     private static JsonObject delete(UserSession user, String path) throws ApiException {

@@ -6,6 +6,7 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import zabra.json.JsonObject;
+import zabra.network.client.ClientListener;
 import zabra.peer.Peer;
 import zabra.peer.load.Accounting;
 import zabra.peer.load.Sample;
@@ -32,18 +33,22 @@ public final class AdminZnodes implements AdminRequests {
     private final SessionControl sessions;
     private final TreeReports tree;
 
-    private AdminZnodes(Peer peer, Clock clock, ServerEvents events) {
+    private AdminZnodes(Peer peer, ClientListener listener, Clock clock, ServerEvents events) {
         this.peer = peer;
         this.clock = clock;
         this.events = events;
-        sessions = new SessionControl(peer, clock);
+        sessions = new SessionControl(peer, listener, clock);
         tree = new TreeReports(peer, sessions);
     }
 
     /** Lets the peer's clients reach the reports, and logs its limits. */
     public static void install(
-            Peer peer, Clock clock, ServerEvents events, List<Id> administrators) {
-        AdminZnodes znodes = new AdminZnodes(peer, clock, events);
+            Peer peer,
+            ClientListener listener,
+            Clock clock,
+            ServerEvents events,
+            List<Id> administrators) {
+        AdminZnodes znodes = new AdminZnodes(peer, listener, clock, events);
         peer.connections().administer(znodes, administrators);
         peer.limits().onChange(znodes::logLimits);
         if (peer.limits().current().znodeVersion() >= 0) {
@@ -111,7 +116,7 @@ public final class AdminZnodes implements AdminRequests {
         boolean expires = step.name().equals("sessions");
         boolean done =
                 expires
-                        ? sessions.expire(step.session())
+                        ? sessions.expire(step.session(), request.identities())
                         : step.name().equals("connections") && sessions.disconnect(step.session());
         if (done) {
             LOG.info(

@@ -1,23 +1,37 @@
 package zabra.server.load;
 
+import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import zabra.network.client.ClientListener;
+import zabra.network.client.LocalConnection;
+import zabra.network.client.LocalSocket;
 import zabra.peer.Peer;
 import zabra.peer.connection.ClientConnection;
 import zabra.peer.connection.Lane;
 import zabra.peer.load.ClientInfo;
 import zabra.peer.load.EndedSessions;
 import zabra.peer.port.Clock;
+import zabra.protocol.ConnectRequest;
+import zabra.protocol.ConnectResponse;
+import zabra.protocol.ErrorCode;
+import zabra.protocol.Id;
+import zabra.protocol.JuteReader;
+import zabra.protocol.OpCode;
+import zabra.protocol.ReplyHeader;
+import zabra.protocol.RequestHeader;
+import zabra.tree.session.SessionPassword;
 
 /**
  * Finds, disconnects and expires sessions. It waits for the lanes and the replica, so those threads
  * must not call it.
  */
-record SessionControl(Peer peer, Clock clock) {
+record SessionControl(Peer peer, ClientListener listener, Clock clock) {
     private static final int TIMEOUT_SECONDS = 5;
 
     /** Empty if the session is not connected to this server. */
@@ -29,10 +43,42 @@ record SessionControl(Peer peer, Clock clock) {
         return onConnection(sessionId, ClientConnection::closeConnection).isPresent();
     }
 
-    /** Begins to end the session. Only its server and the leader can do that. */
-    boolean expire(long sessionId) {
+    /**
+     * Begins to end the session. Only its server and the leader can do that. The local user cannot
+     * ask those, so this server becomes the session's server for that user.
+     */
+    boolean expire(long sessionId, List<Id> administrator) {
         return onConnection(sessionId, ClientConnection::closeSession).isPresent()
-                || ask(peer.replica()::execute, () -> expireAsLeader(sessionId));
+                || ask(peer.replica()::execute, () -> expireAsLeader(sessionId))
+                || (administrator.containsAll(LocalSocket.identities())
+                        && takeOverAndClose(sessionId));
+    }
+
+    private boolean takeOverAndClose(long sessionId) {
+        if (sessionId == 0) {
+            return false;
+        }
+        ConnectRequest request =
+                new ConnectRequest(
+                        0,
+                        0,
+                        TIMEOUT_SECONDS * 1000,
+                        sessionId,
+                        SessionPassword.of(sessionId),
+                        true,
+                        false);
+        try (LocalConnection connection =
+                listener.connect(
+                        new LocalConnection.Client("127.0.0.1", false, LocalSocket.identities()))) {
+            if (ConnectResponse.read(connection.exchange(request::write)).isRefused()) {
+                return false;
+            }
+            JuteReader reply =
+                    connection.exchange(new RequestHeader(1, OpCode.CLOSE_SESSION.code())::write);
+            return ReplyHeader.read(reply).error() == ErrorCode.OK.code();
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     private boolean expireAsLeader(long sessionId) {

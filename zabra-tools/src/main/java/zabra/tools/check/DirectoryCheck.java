@@ -299,6 +299,7 @@ final class DirectoryCheck {
         }
         space(trial.tree.snapshotBytes());
         needs(trial.tree);
+        AdministratorCheck.check(trial.tree, config, report);
         config.ifPresent(known -> memory(trial.tree.heapBytes(), PeerLimits.storedBytesMax(known)));
     }
 

@@ -80,6 +80,11 @@ final class EnsembleCheck {
             reportNoneServing();
             return;
         }
+        if (serving.stream()
+                .map(Probed::probe)
+                .anyMatch(one -> one.hasLimits() && !one.product().equals("Zabra"))) {
+            AdministratorCheck.foundLimits(report);
+        }
         Optional<Membership> known =
                 serving.stream().flatMap(one -> one.probe().membership().stream()).findFirst();
         if (configured.isEmpty()

@@ -23,6 +23,8 @@ import zabra.client.Sockets;
 import zabra.client.ZabraClient;
 import zabra.consensus.quorum.InvalidMembershipException;
 import zabra.consensus.quorum.Membership;
+import zabra.peer.tenant.LimitText;
+import zabra.protocol.ErrorCode;
 
 /**
  * The status that a running Zabra or ZooKeeper server reports, by four-letter words and in a
@@ -46,6 +48,7 @@ public final class ServerProbe {
     private boolean serves = true;
     private boolean portClosed;
     private boolean wrongCertificate;
+    private boolean hasLimits;
     private Map<String, String> summary = Map.of();
     private Map<String, String> monitor = Map.of();
     private Map<String, String> configured = Map.of();
@@ -164,11 +167,26 @@ public final class ServerProbe {
             if (own.find()) {
                 clockAheadMillis = OptionalLong.of(Long.parseLong(own.group(1)) - middle);
             }
+            hasLimits = exists(client, LimitText.PATH);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (IOException | ClientException e) {
             // The server may require a login, or lack the znode. The values stay empty.
         }
+    }
+
+    private static boolean exists(ZabraClient client, String path) throws InterruptedException {
+        try {
+            return client.exists(path).await().isPresent();
+        } catch (ClientException e) {
+            // Only a znode that exists has an ACL.
+            return e.code() == ErrorCode.NOAUTH;
+        }
+    }
+
+    /** Whether a session has found the znode of the limits. */
+    public boolean hasLimits() {
+        return hasLimits;
     }
 
     /** Asks again for the last transaction that it has applied; empty if it does not say. */

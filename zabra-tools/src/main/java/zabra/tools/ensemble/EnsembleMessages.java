@@ -167,8 +167,9 @@ final class EnsembleMessages {
                             + " leader last";
             case NOAUTH ->
                     "You may not change the members. That takes the super user, or write permission"
-                            + " on /zookeeper/config. Say who you are: --auth"
-                            + " digest:super:PASSWORD, or --auth-file FILE with such a line";
+                        + " on /zookeeper/config. Say who you are: --auth digest:super:PASSWORD, or"
+                        + " --auth-file FILE with such a line. Or give a server's zoo.cfg, as its"
+                        + " user on its machine";
             case RECONFIGINPROGRESS ->
                     "Another change of the members is under way. Wait until zabra ensemble shows"
                             + " it, and try again";

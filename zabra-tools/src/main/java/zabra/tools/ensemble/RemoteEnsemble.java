@@ -29,6 +29,8 @@ import zabra.protocol.ErrorCode;
 import zabra.protocol.Zxid;
 import zabra.tools.connect.Connector;
 import zabra.tools.connect.Credential;
+import zabra.tools.connect.Endpoints;
+import zabra.tools.connect.LocalTarget;
 import zabra.tools.connect.ServerAddress;
 import zabra.tools.connect.ServerProbe;
 import zabra.tools.ensemble.MemberStatus.Mode;
@@ -45,9 +47,10 @@ public final class RemoteEnsemble implements EnsembleAdmin, AutoCloseable {
     /** A session id contains the id of its server modulo this number. */
     private static final int SIDS = 256;
 
+    private static final int SID_SHIFT = 56;
+
+    private final Endpoints endpoints;
     private final Connector connector;
-    private final List<Credential> credentials;
-    private final List<InetSocketAddress> given;
 
     /** The client addresses that the user gave, and those of the members. */
     private final Set<InetSocketAddress> addresses;
@@ -60,35 +63,49 @@ public final class RemoteEnsemble implements EnsembleAdmin, AutoCloseable {
 
     private ZabraClient client;
 
+    /** Whether a change was sent that removes the local server. */
+    private boolean removesLocal;
+
     /** The answer from an address, and the id of the server that is expected there. */
     private record Probed(InetSocketAddress address, OptionalLong expected, ServerProbe probe) {}
 
-    /**
-     * @param given one server or more
-     */
-    public RemoteEnsemble(
-            List<InetSocketAddress> given, Connector connector, List<Credential> credentials) {
-        this.given = List.copyOf(given);
-        this.connector = connector;
-        this.credentials = List.copyOf(credentials);
-        addresses = new LinkedHashSet<>(given);
-    }
-
-    /** Where clients connect to servers whose lines do not say it. */
-    private int clientPort() {
-        return given.getFirst().getPort();
+    public RemoteEnsemble(Endpoints endpoints) {
+        this.endpoints = endpoints;
+        connector = endpoints.connector();
+        addresses = new LinkedHashSet<>(endpoints.given());
     }
 
     private ZabraClient client() throws IOException, InterruptedException {
         if (client == null || client.state() != SessionState.CONNECTED) {
             close();
+            client = localClient();
+        }
+        if (client == null) {
             ConnectString everybody = new ConnectString(List.copyOf(addresses), "");
             client = connector.client(everybody, TIMEOUT).connect();
-            for (Credential credential : credentials) {
+            for (Credential credential : endpoints.credentials()) {
                 authenticate(credential);
             }
         }
         return client;
+    }
+
+    /** Null without a local server, or if a change has taken it out of service. */
+    private ZabraClient localClient() throws InterruptedException {
+        if (endpoints.local().isEmpty()) {
+            return null;
+        }
+        ZabraClient local =
+                endpoints.local().get().connector().client(LocalTarget.ADDRESS, TIMEOUT).connect();
+        try {
+            if (removesLocal) {
+                local.sync("/").await();
+            }
+            return local;
+        } catch (ClientException e) {
+            local.close();
+            return null;
+        }
     }
 
     private void authenticate(Credential credential) throws IOException, InterruptedException {
@@ -147,16 +164,16 @@ public final class RemoteEnsemble implements EnsembleAdmin, AutoCloseable {
         for (Member member : membership.members().values()) {
             if (!ServerAddress.isUnknown(member, membership, usesTls())) {
                 targets.put(
-                        ServerAddress.address(member, clientPort(), usesTls()),
+                        ServerAddress.address(member, endpoints.clientPort(), usesTls()),
                         OptionalLong.of(member.sid()));
             }
         }
         addresses.addAll(targets.keySet());
         newcomer.ifPresent(server ->
                 targets.putIfAbsent(
-                        ServerAddress.address(server, clientPort(), usesTls()),
+                        ServerAddress.address(server, endpoints.clientPort(), usesTls()),
                         OptionalLong.of(server.sid())));
-        given.forEach(address -> targets.putIfAbsent(address, OptionalLong.empty()));
+        endpoints.given().forEach(address -> targets.putIfAbsent(address, OptionalLong.empty()));
         // A server that was removed has to say again which members it knows.
         numbers.values().retainAll(membership.members().keySet());
         List<CompletableFuture<Probed>> asked = new ArrayList<>();
@@ -184,17 +201,16 @@ public final class RemoteEnsemble implements EnsembleAdmin, AutoCloseable {
                         .map(Probed::probe)
                         .filter(probe -> probe.mode().equals("leader"))
                         .findFirst();
-        long reached = leader.map(ServerProbe::firstZxid).orElse(OptionalLong.empty()).orElse(0);
         SortedMap<Long, MemberStatus> servers = new TreeMap<>();
         for (Probed one : all) {
             OptionalLong number = number(one);
             if (number.isPresent()) {
-                put(servers, server(number.getAsLong(), one, membership, reached));
+                put(servers, server(number.getAsLong(), one, membership, leader));
                 if (one.expected().isPresent() && !one.expected().equals(number)) {
                     put(servers, absent(one, "server " + number.getAsLong() + " answers there"));
                 }
             } else if (one.expected().isPresent()) {
-                put(servers, server(one.expected().getAsLong(), one, membership, reached));
+                put(servers, server(one.expected().getAsLong(), one, membership, leader));
             }
         }
         for (Member member : located.members().values()) {
@@ -244,14 +260,19 @@ public final class RemoteEnsemble implements EnsembleAdmin, AutoCloseable {
                 one.expected().getAsLong(), text(one.address()), Mode.SILENT, 0, "", why, false);
     }
 
-    private MemberStatus server(long sid, Probed one, Membership membership, long reached) {
+    private MemberStatus server(
+            long sid, Probed one, Membership membership, Optional<ServerProbe> leader) {
+        long reached = leader.map(ServerProbe::firstZxid).orElse(OptionalLong.empty()).orElse(0);
         ServerProbe probe = one.probe();
         Mode mode = mode(probe);
         boolean belongs = membership.members().containsKey(sid);
         if (belongs && probe.serves()) {
             numbers.put(one.address(), sid);
         } else if (probe.serves()
-                && probe.membership().filter(membership::hasSameMembers).isEmpty()) {
+                && !probe.membership()
+                        .map(membership::hasSameMembers)
+                        .orElseGet(
+                                () -> leader.filter(known -> keepsUp(probe, known)).isPresent())) {
             mode = Mode.ELSEWHERE;
         }
         return new MemberStatus(
@@ -262,6 +283,17 @@ public final class RemoteEnsemble implements EnsembleAdmin, AutoCloseable {
                 version(probe),
                 probe.connectError(),
                 probe.hasWrongCertificate());
+    }
+
+    /**
+     * Whether a server's zxid lies between two of the leader. That shows where a server belongs
+     * that tells its members only after a login, which the local user may lack.
+     */
+    private static boolean keepsUp(ServerProbe server, ServerProbe leader) {
+        long zxid = server.zxid().orElse(0);
+        return Zxid.counter(zxid) > 0
+                && zxid >= leader.firstZxid().orElse(Long.MAX_VALUE)
+                && zxid <= leader.zxid().orElse(0);
     }
 
     /**
@@ -328,6 +360,10 @@ public final class RemoteEnsemble implements EnsembleAdmin, AutoCloseable {
     public void change(MembershipChange change)
             throws RefusedException, IOException, InterruptedException {
         long version = change.present().version();
+        removesLocal |=
+                endpoints.local().isPresent()
+                        && change.leaving() >= 0
+                        && change.leaving() % SIDS == client().sessionId() >>> SID_SHIFT;
         try {
             client().reconfigure(null, null, change.request().members(), version).await();
 

@@ -7,10 +7,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import zabra.client.ClientException;
+import zabra.client.CreateMode;
 import zabra.client.ZabraClient;
 import zabra.client.Znode;
 import zabra.peer.tenant.LimitRule;
 import zabra.peer.tenant.LimitText;
+import zabra.protocol.Acl;
 import zabra.protocol.ErrorCode;
 
 /** Lists and changes the limits of an ensemble. */
@@ -86,13 +88,28 @@ public record Limits(Servers servers) {
         return addTo(Answer.heading(after), after);
     }
 
+    private static List<Acl> parentAcl(ZabraClient client) throws InterruptedException {
+        try {
+            return client.getAcl(LimitText.PARENT).await().acl();
+        } catch (ClientException e) {
+            if (e.code() == ErrorCode.NOAUTH) {
+                return Acl.READABLE;
+            }
+            throw e;
+        }
+    }
+
     /** Returns false if somebody else has changed the limits meanwhile. */
     private static boolean write(ZabraClient client, UnaryOperator<String> edit)
             throws InterruptedException {
         try {
             client.sync(LimitText.PATH).await();
             if (client.exists(LimitText.PATH).await().isEmpty()) {
-                client.create(LimitText.PATH, edit.apply("").getBytes(StandardCharsets.UTF_8))
+                client.create(
+                                LimitText.PATH,
+                                edit.apply("").getBytes(StandardCharsets.UTF_8),
+                                CreateMode.PERSISTENT,
+                                parentAcl(client))
                         .await();
             } else {
                 Znode old = client.get(LimitText.PATH).await();

@@ -12,6 +12,7 @@ import zabra.client.ZabraClient;
 import zabra.client.Znode;
 import zabra.tools.connect.Connector;
 import zabra.tools.connect.Credential;
+import zabra.tools.connect.LocalTarget;
 
 /** A session with exactly one server. It connects again when that is needed. Thread-safe. */
 final class ServerSession implements AutoCloseable {
@@ -21,19 +22,34 @@ final class ServerSession implements AutoCloseable {
     private static final int SID_SHIFT = 56;
 
     private final ConnectString address;
+    private final String name;
     private final Connector connector;
     private final List<Credential> credentials;
     private CompletableFuture<ZabraClient> client;
     private volatile long sid = -1;
 
     ServerSession(InetSocketAddress address, Connector connector, List<Credential> credentials) {
-        this.address = ConnectString.of(address);
+        this(
+                ConnectString.of(address),
+                ConnectString.of(address).toString(),
+                connector,
+                credentials);
+    }
+
+    ServerSession(LocalTarget local) {
+        this(LocalTarget.ADDRESS, "local", local.connector(), List.of());
+    }
+
+    private ServerSession(
+            ConnectString address, String name, Connector connector, List<Credential> credentials) {
+        this.address = address;
+        this.name = name;
         this.connector = connector;
         this.credentials = credentials;
     }
 
     String address() {
-        return address.toString();
+        return name;
     }
 
     /** The last byte of the server's id; -1 before the first connection. */

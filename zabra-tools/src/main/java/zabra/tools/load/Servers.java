@@ -21,8 +21,8 @@ import zabra.consensus.quorum.Membership;
 import zabra.json.JsonReader;
 import zabra.peer.port.AdminRequests;
 import zabra.protocol.ErrorCode;
-import zabra.tools.connect.Connector;
-import zabra.tools.connect.Credential;
+import zabra.tools.connect.Endpoints;
+import zabra.tools.connect.LocalTarget;
 import zabra.tools.connect.ServerAddress;
 
 /** Finds the members of an ensemble, and asks all of them at once. One thread. */
@@ -35,25 +35,29 @@ public final class Servers implements AutoCloseable {
 
     private static final int SID_MASK = 0xff;
 
-    private final List<InetSocketAddress> given;
-    private final Connector connector;
-    private final List<Credential> credentials;
+    private final Endpoints endpoints;
+
+    /** Null without a local server. */
+    private final ServerSession local;
+
     private final Map<InetSocketAddress, ServerSession> sessions = new LinkedHashMap<>();
 
     /** Where each member is expected; null if that is not known. Empty for a standalone server. */
     private final SortedMap<Long, ServerSession> members = new TreeMap<>();
 
-    public Servers(
-            List<InetSocketAddress> given, Connector connector, List<Credential> credentials) {
-        this.given = given;
-        this.connector = connector;
-        this.credentials = credentials;
-        given.forEach(this::session);
+    public Servers(Endpoints endpoints) {
+        this.endpoints = endpoints;
+        local = endpoints.local().map(ServerSession::new).orElse(null);
+        if (local != null) {
+            sessions.put(LocalTarget.ADDRESS.servers().getFirst(), local);
+        }
+        endpoints.given().forEach(this::session);
     }
 
     private ServerSession session(InetSocketAddress address) {
         return sessions.computeIfAbsent(
-                address, _ -> new ServerSession(address, connector, credentials));
+                address,
+                _ -> new ServerSession(address, endpoints.connector(), endpoints.credentials()));
     }
 
     /**
@@ -151,6 +155,7 @@ public final class Servers implements AutoCloseable {
         CompletableFuture<String> first = new CompletableFuture<>();
         CompletableFuture<?>[] all =
                 sessions.values().stream()
+                        .filter(session -> local == null || session == local)
                         .map(session -> session.get(CONFIG).thenAccept(first::complete))
                         .toArray(CompletableFuture<?>[]::new);
         try {
@@ -172,20 +177,28 @@ public final class Servers implements AutoCloseable {
     }
 
     private void add(Membership membership) {
-        boolean tls = connector.usesTls();
+        boolean tls = endpoints.connector().usesTls();
         for (Member member : membership.members().values()) {
+            if (local != null && (member.sid() & SID_MASK) == local.sid()) {
+                members.put(member.sid(), local);
+                continue;
+            }
             members.put(
                     member.sid(),
                     ServerAddress.isUnknown(member, membership, tls)
                             ? null
-                            : session(
-                                    ServerAddress.address(
-                                            member, given.getFirst().getPort(), tls)));
+                            : session(ServerAddress.address(member, endpoints.clientPort(), tls)));
         }
     }
 
-    private static String explain(Throwable failure) {
+    private String explain(Throwable failure) {
         return switch (failure) {
+            case ClientException e
+                    when local != null
+                            && (e.code() == ErrorCode.NOAUTH
+                                    || e.code() == ErrorCode.SESSIONCLOSEDREQUIRESASLAUTH) ->
+                    "local access ends at this server. Run the command on that machine, too, or add"
+                            + " the login of an administrator";
             case ClientException e when e.code() == ErrorCode.NOAUTH ->
                     "only an administrator may do this. Log in with --auth-file, SASL or TLS as the"
                             + " super user or as an identity in load.administrators. Or give the"

@@ -1,0 +1,53 @@
+package zabra.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import zabra.server.ZabraServer;
+import zabra.server.ports.LocalAccess;
+
+/** The server checks who connects, even if the file's mode lets everybody in. */
+@Timeout(60)
+final class LocalSocketTest {
+    private static final String ASK =
+            """
+            import os, socket, sys
+            os.setuid(int(sys.argv[2]))
+            s = socket.socket(socket.AF_UNIX)
+            s.connect(sys.argv[1])
+            try:
+                s.send(b"srvr")
+                print("answered" if s.recv(1) else "refused")
+            except ConnectionError:
+                print("refused")
+            """;
+
+    private static String ask(Path socket, int uid) throws Exception {
+        Process process =
+                new ProcessBuilder("python3", "-c", ASK, socket.toString(), Integer.toString(uid))
+                        .redirectErrorStream(true)
+                        .start();
+        try (var out = process.inputReader()) {
+            return out.readAllAsString().strip();
+        }
+    }
+
+    @Test
+    void refusesAnotherUser(@TempDir Path data) throws Exception {
+        int own = (int) Files.getAttribute(data, "unix:uid");
+        try (ZabraServer _ = TestServer.start(data, "preAllocSize=0", "admin.enableServer=false")) {
+            Path socket = LocalAccess.places(LocalAccess.TEMPORARY, data).getFirst();
+            Files.setPosixFilePermissions(socket, PosixFilePermissions.fromString("rw-rw-rw-"));
+            assertThat(ask(socket, own)).isEqualTo("answered");
+            // Only root can become another user.
+            if (own == 0) {
+                assertThat(ask(socket, 65534)).isEqualTo("refused");
+            }
+        }
+    }
+}

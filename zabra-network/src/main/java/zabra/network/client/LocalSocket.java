@@ -1,0 +1,187 @@
+package zabra.network.client;
+
+import com.sun.security.auth.module.UnixSystem;
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.epoll.EpollDomainSocketChannel;
+import io.netty.channel.socket.nio.NioChannelOption;
+import io.netty.channel.unix.PeerCredentials;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.nio.file.attribute.UserPrincipal;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import jdk.net.ExtendedSocketOptions;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import zabra.peer.ConnectionThrottle;
+import zabra.peer.port.Transport;
+import zabra.protocol.Id;
+import zabra.tree.acl.Acls;
+
+/**
+ * A Unix domain socket at which the system user who runs this process is the super user. The kernel
+ * says who has connected, so there is no secret that anybody could copy.
+ */
+public final class LocalSocket implements AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(LocalSocket.class);
+
+    /** Linux allows 107, and macOS 103. */
+    private static final int PATH_BYTES_MAX = 103;
+
+    /** They do not count for {@code maxCnxns}, so that a flood cannot keep the operator out. */
+    private static final int CONNECTIONS_MAX = 16;
+
+    private static final Path STATUS = Path.of("/proc/self/status");
+
+    private final Channel listening;
+
+    private LocalSocket(Channel listening) {
+        this.listening = listening;
+    }
+
+    /**
+     * Opens the socket at a file that does not exist yet.
+     *
+     * @param onClient runs on a lane for each connection that does not ask a four-letter word
+     */
+    public static LocalSocket open(ClientListener listener, Path file, Runnable onClient)
+            throws IOException {
+        if (file.toString().getBytes(StandardCharsets.UTF_8).length > PATH_BYTES_MAX) {
+            throw new IOException("the path is longer than " + PATH_BYTES_MAX + " bytes");
+        }
+        if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+            // Netty would delete it.
+            throw new IOException("another file has this name");
+        }
+        int uid = ownUid();
+        ConnectionLimits limits =
+                new ConnectionLimits(
+                        new ConnectionOptions(
+                                0, CONNECTIONS_MAX, 0, 0, ConnectionThrottle.Options.OFF),
+                        Integer.MAX_VALUE);
+        LocalSocket socket =
+                new LocalSocket(
+                        listener.bindLocal(
+                                file,
+                                List.of(new Guard(file, uid, onClient), limits),
+                                identities()));
+        try {
+            if (!isOwn(file)) {
+                throw new IOException("the file system gives it to another user");
+            }
+            Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
+            return socket;
+        } catch (IOException | RuntimeException e) {
+            socket.close();
+            throw e;
+        }
+    }
+
+    /** The identities of its clients. The second one names the user in logs and reports. */
+    public static List<Id> identities() {
+        String user = System.getProperty("user.name", "");
+        return List.of(Acls.SUPER, new Id(Transport.LOCAL_SCHEME, user));
+    }
+
+    /** Whether the file belongs to the user of this process. It does not follow a link. */
+    public static boolean isOwn(Path file) throws IOException {
+        return Files.getAttribute(file, "unix:uid", LinkOption.NOFOLLOW_LINKS).equals(ownUid());
+    }
+
+    private static int ownUid() throws IOException {
+        if (!Files.exists(STATUS)) {
+            return (int) new UnixSystem().getUid();
+        }
+        // UnixSystem fails for a user without a name, which is common in containers.
+        for (String line : Files.readAllLines(STATUS, StandardCharsets.ISO_8859_1)) {
+            if (line.startsWith("Uid:")) {
+                return Integer.parseUnsignedInt(line.split("\\s+", -1)[2]);
+            }
+        }
+        throw new IOException(STATUS + " names no user");
+    }
+
+    /** Removes the file. Clients stay connected. */
+    @Override
+    public void close() {
+        listening.close().awaitUninterruptibly();
+    }
+
+    /** Tells clients from four-letter words, before the server has answered anything. */
+    private static final class FirstByte extends ChannelInboundHandlerAdapter {
+        private final Runnable onClient;
+
+        FirstByte(Runnable onClient) {
+            this.onClient = onClient;
+        }
+
+        @Override
+        public void channelRead(ChannelHandlerContext context, Object message) {
+            ByteBuf bytes = (ByteBuf) message;
+            if (!Character.isLowerCase(bytes.getByte(bytes.readerIndex()))) {
+                onClient.run();
+            }
+            context.fireChannelRead(message);
+            context.pipeline().remove(this);
+        }
+    }
+
+    /** Closes the connections of everybody else, on the accepting thread. */
+    private static final class Guard extends ChannelInboundHandlerAdapter {
+        private final Path file;
+        private final int uid;
+        private final Runnable onClient;
+        private final RareLine refusals =
+                new RareLine(() -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+
+        Guard(Path file, int uid, Runnable onClient) {
+            this.onClient = onClient;
+            this.file = file;
+            this.uid = uid;
+        }
+
+        @Override
+        public void channelRead(ChannelHandlerContext context, Object message) {
+            Channel accepted = (Channel) message;
+            try {
+                check(accepted);
+            } catch (IOException | RuntimeException | LinkageError e) {
+                refusals.write(more ->
+                        LOG.warn("Refusing a connection at {}: {}{}", file, e.getMessage(), more));
+                accepted.unsafe().closeForcibly();
+                return;
+            }
+            accepted.pipeline().addLast(new FirstByte(onClient));
+            context.fireChannelRead(accepted);
+        }
+
+        private void check(Channel accepted) throws IOException {
+            if (!(accepted instanceof EpollDomainSocketChannel epoll)) {
+                UserPrincipal user =
+                        accepted.config()
+                                .getOption(NioChannelOption.of(ExtendedSocketOptions.SO_PEERCRED))
+                                .user();
+                if (!isOwn(file) || !user.equals(Files.getOwner(file, LinkOption.NOFOLLOW_LINKS))) {
+                    throw new IOException("it comes from the user " + user.getName());
+                }
+                return;
+            }
+            PeerCredentials peer = epoll.peerCredentials();
+            if (peer.uid() != uid) {
+                throw new IOException(
+                        "it comes from the user " + Integer.toUnsignedString(peer.uid()));
+            }
+            // A container that may only read the volume can still connect to a socket in it.
+            if (peer.pid() == 0) {
+                throw new IOException("it comes from outside this container");
+            }
+        }
+    }
+}

@@ -1,0 +1,92 @@
+package zabra.server.ports;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import zabra.network.client.ClientListener;
+import zabra.network.client.LocalSocket;
+import zabra.server.audit.AuditLog;
+
+/** Opens the socket at which the server's system user is the super user, and records its use. */
+public final class LocalAccess {
+    /** The first choice: programs that copy a data directory may fail on a socket. */
+    public static final Path TEMPORARY = Path.of("/tmp");
+
+    private static final Logger LOG = LoggerFactory.getLogger(LocalAccess.class);
+
+    private LocalAccess() {}
+
+    /**
+     * Where the server of a {@code dataDir} may have its socket, in the order in which it tries.
+     */
+    public static List<Path> places(Path temporary, Path dataDir) throws IOException {
+        Path real = dataDir.toRealPath();
+        UUID name = UUID.nameUUIDFromBytes(real.toString().getBytes(StandardCharsets.UTF_8));
+        return List.of(temporary.resolve("zabra-" + name + ".sock"), real.resolve("zabra.sock"));
+    }
+
+    /** Whether there is a socket, and no link or ordinary file. */
+    public static boolean isSocket(Path file) {
+        try {
+            return Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)
+                    .isOther();
+        } catch (IOException e) {
+            return false;
+        }
+    }
+
+    /**
+     * Opens the socket, or logs why it cannot. The caller has locked the data directory, so a
+     * socket that exists is left from a killed server.
+     */
+    public static Optional<LocalSocket> open(
+            ClientListener listener, Path dataDir, AuditLog audit) {
+        List<String> problems = new ArrayList<>();
+        try {
+            List<Path> places = places(TEMPORARY, dataDir);
+            places.forEach(LocalAccess::removeStale);
+            for (Path file : places) {
+                try {
+                    LocalSocket socket = LocalSocket.open(listener, file, () -> record(audit));
+                    LOG.info("The system user of this server is the super user at {}", file);
+                    return Optional.of(socket);
+                } catch (IOException e) {
+                    problems.add(file + ": " + e.getMessage());
+                }
+            }
+        } catch (IOException | RuntimeException | LinkageError e) {
+            problems.add(e.toString());
+        }
+        LOG.warn(
+                "There is no local access for commands such as zabra top zoo.cfg: {}. Correct that,"
+                        + " or set local.access=false",
+                String.join("; ", problems));
+        return Optional.empty();
+    }
+
+    private static void removeStale(Path file) {
+        try {
+            if (isSocket(file)) {
+                Files.delete(file);
+            }
+        } catch (IOException e) {
+            // It belongs to another user. Opening this place fails, and says so.
+        }
+    }
+
+    private static void record(AuditLog audit) {
+        LOG.info(
+                "The system user {} has connected locally, as the super user",
+                LocalSocket.identities().getLast().id());
+        audit.localLogin();
+    }
+}

@@ -1,0 +1,119 @@
+package zabra.tools.connect;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import zabra.client.ConnectString;
+import zabra.client.FourLetterWord;
+import zabra.network.client.LocalSocket;
+import zabra.server.config.DataDirs;
+import zabra.server.ports.LocalAccess;
+import zabra.storage.DirectoryLock;
+
+/** A server on this machine that takes this process for the super user. */
+public final class LocalTarget {
+    /** The client library needs an address. The sockets of {@link #connector} ignore it. */
+    public static final ConnectString ADDRESS =
+            ConnectString.of(InetSocketAddress.createUnresolved("127.0.0.1", 1));
+
+    private static final int TIMEOUT_SECONDS = 10;
+
+    private final Path socket;
+
+    private LocalTarget(Path socket) {
+        this.socket = socket;
+    }
+
+    /**
+     * Finds the server that uses these directories.
+     *
+     * @throws IOException if there is none, or it refuses this process; with what to do
+     */
+    public static LocalTarget of(DataDirs dirs) throws IOException, InterruptedException {
+        Path lock = dirs.snapshotFiles().resolve(DirectoryLock.NAME);
+        if (!Files.exists(lock)) {
+            throw noServer(dirs);
+        }
+        Optional<LocalTarget> found = find(LocalAccess.TEMPORARY, dirs);
+        if (found.isPresent()) {
+            return found.get();
+        }
+        if (!LocalSocket.isOwn(lock)) {
+            String owner = Files.getOwner(lock).getName();
+            throw new IOException(
+                    "only the user who runs the server has local access. Its files belong to "
+                            + owner
+                            + ": run this as that user, for example with sudo -u");
+        }
+        long process = DirectoryLock.holder(dirs.snapshotFiles()).orElseThrow(() -> noServer(dirs));
+        // A service may have a /tmp of its own.
+        return find(Path.of("/proc/" + process + "/root/tmp"), dirs)
+                .orElseThrow(() ->
+                        new IOException(
+                                "the server of "
+                                        + dirs.data()
+                                        + " offers no local access here. It may still be starting,"
+                                        + " have local.access=false, be an older release, or run as"
+                                        + " another user or in another container. See its log, or"
+                                        + " use --server with a login"));
+    }
+
+    private static Optional<LocalTarget> find(Path temporary, DataDirs dirs)
+            throws IOException, InterruptedException {
+        for (Path socket : LocalAccess.places(temporary, dirs.data())) {
+            // Anybody can put a socket into /tmp, so only one of this user is trusted.
+            if (LocalAccess.isSocket(socket) && LocalSocket.isOwn(socket) && isListening(socket)) {
+                return Optional.of(new LocalTarget(socket));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static IOException noServer(DataDirs dirs) {
+        return new IOException("no Zabra server on this machine is using " + dirs.data());
+    }
+
+    /**
+     * Returns false for the socket of a killed server, and fails if the server refuses this
+     * process. Otherwise a server answers the word, even if that is not allowed.
+     */
+    private static boolean isListening(Path socket) throws IOException, InterruptedException {
+        try (UnixSocket probe = new UnixSocket(socket)) {
+            FutureTask<String> answer =
+                    new FutureTask<>(() ->
+                            FourLetterWord.ask(
+                                    ADDRESS.servers().getFirst(), "ruok", 0, () -> probe));
+            Thread.ofVirtual().name("zabra-ask").start(answer);
+            if (!answer.get(TIMEOUT_SECONDS, TimeUnit.SECONDS).isEmpty()) {
+                return true;
+            }
+        } catch (TimeoutException e) {
+            throw new IOException("the server does not answer at " + socket, e);
+        } catch (ExecutionException e) {
+            if (e.getCause().getCause() instanceof ConnectException) {
+                return false;
+            }
+        }
+        throw new IOException(
+                "the server refuses the connection at "
+                        + socket
+                        + ", and its log says why. Run this as its user, in its container");
+    }
+
+    /** Opens sessions at {@link #ADDRESS}. They need neither TLS nor a login. */
+    public Connector connector() {
+        return new Connector(() -> new UnixSocket(socket), false, Optional.empty());
+    }
+
+    @Override
+    public String toString() {
+        return socket.toString();
+    }
+}
