@@ -50,8 +50,10 @@ final class CheckedEnsembleTest {
                 for (int i = 0; i < 100; i++) {
                     client.succeed(Request.create("/znode" + i, null, 0));
                 }
+                client.succeed(Request.create("/zookeeper/limits", null, 0));
                 assertThat(check(ensemble)).isEqualTo(1);
                 assertThat(out.toString())
+                        .contains("There is a znode /zookeeper/limits")
                         .contains("127.0.0.1:" + follower.port())
                         // The second one where the machine was too slow for the first.
                         .containsPattern(
