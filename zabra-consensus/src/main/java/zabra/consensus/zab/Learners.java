@@ -304,7 +304,10 @@ final class Learners {
 
     /** What is wrong with a learner in {@link #silent}. */
     String complaint(LearnerState learner) {
-        return member.isOver(unheardAt(learner))
+        // A learner that is cut off owes an acknowledgement before it has been silent for as long.
+        boolean unheard =
+                member.now() - learner.heardAt() > member.options().timing().syncMillis() / 2;
+        return unheard || member.isOver(unheardAt(learner))
                 ? "no message for " + (member.now() - learner.heardAt()) + " ms"
                 : "it answers, but has not logged transaction "
                         + Zxid.toString(learner.acked() + 1)

@@ -79,6 +79,7 @@ final class Looking implements Phase {
         long sid = member.options().sid();
         if (own.leader() != sid
                 || !member.history().isVoting()
+                || theirs.zxid() == Election.NO_DATABASE
                 || member.roster().now().proposed().isPresent()
                 || theirs.proposed() != null) {
             return false;

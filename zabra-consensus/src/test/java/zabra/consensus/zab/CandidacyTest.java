@@ -4,7 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import zabra.consensus.election.Election;
 import zabra.protocol.Zxid;
+import zabra.protocol.quorum.Notification;
+import zabra.protocol.quorum.PeerState;
 
 /** Elections in which the best candidate cannot be connected to. */
 final class CandidacyTest {
@@ -38,6 +41,25 @@ final class CandidacyTest {
         ensemble.run(10_000);
         assertThat(ensemble.serving()).hasSize(3);
         assertThat(ahead.zxids()).containsExactly(FIRST);
+    }
+
+    @Test
+    void theVotesOfAServerWithoutDataMakeNobodyWithdraw() {
+        Recorder healthy = new Recorder(1, new ZabState(1, 1, FIRST, FIRST));
+        healthy.zab.start();
+        for (int round = 2; round < 20; round++) {
+            healthy.zab.onVote(
+                    2,
+                    Notification.of(
+                            PeerState.LOOKING,
+                            2,
+                            Election.NO_DATABASE,
+                            round,
+                            1,
+                            healthy.membership.text()));
+            healthy.passStepwise(Recorder.TICK);
+        }
+        assertThat(healthy.zab.lookingBecause()).isEqualTo("started");
     }
 
     /** Server 2 is down, and may have acknowledged the second transaction. */

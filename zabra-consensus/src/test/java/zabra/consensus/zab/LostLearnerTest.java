@@ -103,6 +103,20 @@ final class LostLearnerTest {
                 .endsWith("its disk may be too slow");
     }
 
+    @Test
+    void aFollowerThatIsCutOffIsNotBlamedOnItsDisk() {
+        leader.zab.propose(new Proposal(leader.zab.nextZxid(), new byte[4]));
+        first.says(new Ack(z(2, 1)));
+        leader.passStepwise(HALF);
+        answerPings(leader.asked());
+        for (int i = 0; i < 2 * Recorder.SYNC_LIMIT + 2; i++) {
+            leader.passStepwise(HALF);
+            answerPings(
+                    leader.asked().stream().filter(words -> !words.startsWith("link2 ")).toList());
+        }
+        assertThat(lost()).singleElement().asString().contains("no message for");
+    }
+
     private void answerPings(List<String> asked) {
         for (String words : asked) {
             if (words.contains(" PING ")) {
