@@ -30,9 +30,8 @@ class PlantedMemberBugsTest {
 
     @Test
     void forgettingTheMembersIsFound() {
-        // The old and the new members each elect a leader.
-        assertThat(found(forgetting(name -> name.startsWith(FILES))))
-                .contains("an epoch has one leader");
+        // The old members elect a leader that lacks what the new ones have committed.
+        assertThat(found(forgetting(name -> name.startsWith(FILES)))).contains("history stays");
     }
 
     @Test

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import zabra.consensus.quorum.Membership;
 import zabra.peer.ensemble.MemberOptions;
@@ -50,6 +51,7 @@ class ScriptedEnsemble extends TamperedLinks {
     private final List<QuorumMessage> sent = new ArrayList<>();
     private final Map<Tampered, List<QuorumMessage>> delayed = new LinkedHashMap<>();
     private BiPredicate<Tampered, QuorumMessage> delays = (_, _) -> false;
+    private UnaryOperator<QuorumMessage> rewrite = UnaryOperator.identity();
     private Machine leader;
     private int clients;
 
@@ -132,6 +134,11 @@ class ScriptedEnsemble extends TamperedLinks {
                 new ScriptedClient("c" + ++clients, world, checks, server.name(), sessionMillis);
         await("the client connects", client::isConnected);
         return client;
+    }
+
+    void move(ScriptedClient client, Machine server, int sessionMillis) {
+        client.moveTo(server.name(), sessionMillis);
+        await("the client returns", client::isConnected);
     }
 
     Map<RareBranch, Long> branches() {
@@ -228,7 +235,15 @@ class ScriptedEnsemble extends TamperedLinks {
                             .findFirst()
                             .orElseThrow();
         }
-        link.pass(message);
+        QuorumMessage changed = rewrite.apply(message);
+        if (changed != null) {
+            link.pass(changed);
+        }
+    }
+
+    /** Changes all messages from now on. Null loses a message. */
+    void rewrite(UnaryOperator<QuorumMessage> change) {
+        rewrite = change;
     }
 
     @Override

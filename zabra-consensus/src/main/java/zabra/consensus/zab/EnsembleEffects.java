@@ -124,8 +124,10 @@ public interface EnsembleEffects extends Effects {
     /**
      * Deletes all transactions after {@code zxid}: from the log, from snapshots, and from the tree
      * if they are applied. Answer with {@code onTruncated}.
+     *
+     * @param savesCopy false if they are proposals of this server that it has never committed
      */
-    void truncate(long zxid);
+    void truncate(long zxid, boolean savesCopy);
 
     /**
      * Replaces tree, log and snapshots by the state that was received on this link, which is that
@@ -153,6 +155,9 @@ public interface EnsembleEffects extends Effects {
 
     /** The role has changed. If the server was serving clients, it stops. */
     void role(Role role);
+
+    /** Precedes {@link #serve}. See {@link QuorumMessage.LeaderInfo#recordsMoves}. */
+    default void leaderRecordsMoves(boolean records) {}
 
     /**
      * Serve clients from now on: an epoch is established, and this server is part of it. Everything
@@ -184,6 +189,20 @@ public interface EnsembleEffects extends Effects {
 
     /** The role ends, and the disk of this server is too slow. It will not serve again soon. */
     default void diskTooSlow(String why) {}
+
+    /** This leader has handed over because of its disk, and follows when the disk has caught up. */
+    default void handedOverForDisk(String why) {}
+
+    /**
+     * For how long the clients of this leader could do without a leader. {@link Long#MAX_VALUE} if
+     * it has none, or if its disk stops their writes anyway.
+     */
+    default long clientsCanWaitMillis() {
+        return Long.MAX_VALUE;
+    }
+
+    /** This learner leaves a silent leader, for which ZooKeeper would wait until syncLimit. */
+    default void leaderSilent() {}
 
     /** For operators: the leader lost the learner on that link, or closed the link itself. */
     void learnerLost(Link link, LostLearner lost);

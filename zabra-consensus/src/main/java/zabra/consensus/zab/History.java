@@ -49,6 +49,11 @@ final class History {
 
     private boolean disputed;
 
+    /** The last epoch that this process has led, and the end of its initial history. */
+    private long ledEpoch = -1;
+
+    private long ledFrom;
+
     History(ZabOptions options, ZabState recovered, Roster roster, EnsembleEffects effects) {
         this.effects = effects;
         this.roster = roster;
@@ -105,6 +110,23 @@ final class History {
 
     boolean isDisputed() {
         return disputed;
+    }
+
+    /** This server has established its current epoch as the leader. */
+    void lead() {
+        ledEpoch = currentEpoch;
+        ledFrom = lastLogged;
+    }
+
+    /**
+     * Whether this server proposed all transactions after {@code zxid}, and has neither committed
+     * them nor joined another leader since. After a restart it cannot know that.
+     */
+    boolean hasOnlyOwnProposalsAfter(long zxid) {
+        return currentEpoch == ledEpoch
+                && Zxid.epoch(lastLogged) == ledEpoch
+                && zxid >= Math.max(ledFrom, committed())
+                && !disputed;
     }
 
     /** Checks the leader's next transaction against the delivered ones. */
@@ -195,13 +217,18 @@ final class History {
         }
     }
 
-    /** Delivers this committed transaction, and all before it. */
-    void commit(long zxid) {
+    /** Delivers committed transactions before this server serves. */
+    void deliver(long zxid) {
         if (advances(zxid)) {
             delivered = zxid;
             effects.deliver(zxid);
             trim();
         }
+    }
+
+    /** Delivers this committed transaction, and all before it. */
+    void commit(long zxid) {
+        deliver(zxid);
         // ZooKeeper may name a state by the start of an epoch, which is not a transaction.
         if (Zxid.counter(zxid) != 0) {
             committed = Math.max(committed, zxid);
@@ -261,7 +288,7 @@ final class History {
     void truncate(long zxid) {
         checkNotCommitted("truncation to", zxid);
         steps.add(new Step.Truncated(zxid));
-        effects.truncate(zxid);
+        effects.truncate(zxid, !hasOnlyOwnProposalsAfter(zxid));
     }
 
     void truncated(boolean done) {

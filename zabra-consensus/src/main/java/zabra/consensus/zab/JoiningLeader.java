@@ -61,6 +61,7 @@ final class JoiningLeader implements Phase {
     private Link link;
     private long epoch;
     private boolean ranges;
+    private boolean recordsMoves;
 
     /** An epoch that is reserved for this leader, on disk, and for nobody else; 0 for none. */
     private long reserved;
@@ -263,6 +264,7 @@ final class JoiningLeader implements Phase {
         }
         epoch = info.epoch();
         ranges = info.ranges();
+        recordsMoves = info.recordsMoves();
         long accepted = history.acceptedEpoch();
         if (epoch <= 0
                 || epoch > PhaseContext.EPOCH_MAX
@@ -363,6 +365,7 @@ final class JoiningLeader implements Phase {
         if (zxid < required()) {
             refuseEndingAt(zxid);
         } else if (!needsState
+                && !history.hasOnlyOwnProposalsAfter(zxid)
                 && (history.isDisputed() || history.lastLogged() - zxid > TRUNCATED_MAX)) {
             askForState();
         } else {
@@ -500,6 +503,7 @@ final class JoiningLeader implements Phase {
         Following following =
                 new Following(member, leader, epoch, link, ranges, observes, proposals);
         member.joined(following);
+        member.effects().leaderRecordsMoves(recordsMoves);
         following.start(heartbeats);
     }
 

@@ -283,11 +283,13 @@ final class Leading implements Phase {
         }
         enter(LeadingStage.ESTABLISHED);
         ending.established(broadcast, epoch);
+        history.lead();
         history.commit(history.lastLogged());
         member.roster().committed(Zxid.of(epoch, 0));
         synchronizer.established();
         broadcast.established();
         member.voting().established(epoch);
+        member.effects().leaderRecordsMoves(true);
         member.effects().serve(sid, epoch);
         learners.at(LearnerState.Stage.SYNCHRONIZED).forEach(broadcast::serve);
     }
@@ -472,5 +474,11 @@ final class Leading implements Phase {
     @Override
     public long leader() {
         return sid;
+    }
+
+    /** See {@link Zab#isZabra}. */
+    boolean isZabra(Link link) {
+        LearnerState learner = learners.get(link);
+        return learner != null && learner.hasRanges();
     }
 }

@@ -247,6 +247,11 @@ public final class Zab implements Consensus {
         primary().barrier(token, learnerSid);
     }
 
+    /** Whether the learner on that link is a Zabra server. Only while leading. */
+    public boolean isZabra(Link learner) {
+        return primary().isZabra(learner);
+    }
+
     private Leading primary() {
         if (roles.phase() instanceof Leading leading) {
             return leading;

@@ -293,7 +293,7 @@ final class ModelServer implements EnsembleEffects, ModelDisk.Reports {
     }
 
     @Override
-    public void truncate(long zxid) {
+    public void truncate(long zxid, boolean savesCopy) {
         simulation.trace("  truncate to " + Zxid.toString(zxid));
         replacing = true;
         disk.truncate(zxid);

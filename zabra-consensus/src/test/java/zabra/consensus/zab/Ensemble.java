@@ -418,7 +418,7 @@ final class Ensemble {
         }
 
         @Override
-        public void truncate(long zxid) {
+        public void truncate(long zxid, boolean savesCopy) {
             steps.add(() -> {
                 boolean has = zxid == 0 || zxids().contains(zxid);
                 if (has) {

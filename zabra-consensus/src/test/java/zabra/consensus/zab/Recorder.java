@@ -253,7 +253,7 @@ final class Recorder implements EnsembleEffects {
     }
 
     @Override
-    public void truncate(long zxid) {
+    public void truncate(long zxid, boolean savesCopy) {
         asked.add("truncate " + Zxid.toString(zxid));
     }
 

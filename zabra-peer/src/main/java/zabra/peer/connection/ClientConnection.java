@@ -354,7 +354,9 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
         }
         return flow.inFlight() > 0
                 ? route == Route.ORDERED
-                : ReplySizes.isAtMostOneZnode(op) && lane.memory.allReplies.hasPlenty();
+                : ReplySizes.isAtMostOneZnode(op)
+                        && !awaitsMove(op)
+                        && lane.memory.allReplies.hasPlenty();
     }
 
     /**
@@ -362,7 +364,7 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
      * {@link #WAIT}.
      */
     private long reserve(OpCode op, Route route, JuteReader in) {
-        boolean local = route == Route.READ && flow.inFlight() == 0;
+        boolean local = route == Route.READ && flow.inFlight() == 0 && !awaitsMove(op);
 
         if ((route != Route.READ && route != Route.ORDERED) || !login.isEnough()) {
             return 0;
@@ -386,6 +388,16 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
         return flow.admitReply(bytes) ? bytes : WAIT;
     }
 
+    /**
+     * Whether a read must wait for writes of the session's older connections. Restored watches need
+     * not, because they report these writes later.
+     */
+    private boolean awaitsMove(OpCode op) {
+        return handle.ownerSince() > context.replica.lastZxid()
+                && op != OpCode.SET_WATCHES
+                && op != OpCode.SET_WATCHES2;
+    }
+
     /** The writes before a read may make a list longer. */
     private long margin(OpCode op) {
         return ReplySizes.isAtMostOneZnode(op) ? 0 : flow.bytesInFlight();
@@ -404,7 +416,7 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
             case AUTH -> answered(login.auth(xid, in));
             case SASL -> answered(login.sasl(xid, in));
             case ORDERED, READ -> {
-                if (route == Route.ORDERED || flow.inFlight() > 0) {
+                if (route == Route.ORDERED || flow.inFlight() > 0 || awaitsMove(op)) {
                     long expected = route == Route.READ ? replyBytes - margin(op) : 0;
                     order(xid, op, in, replyBytes);
                     admission.account(replyBytes >= ReplySizes.TOO_LARGE ? 0 : expected);

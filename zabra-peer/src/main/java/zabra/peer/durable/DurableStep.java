@@ -20,8 +20,9 @@ public sealed interface DurableStep {
      *
      * @param reload whether to load the tree again from the remaining files, because it has
      *     transactions after {@code zxid}
+     * @param savesCopy whether to save the data first
      */
-    record Truncate(long zxid, boolean reload) implements DurableStep {}
+    record Truncate(long zxid, boolean reload, boolean savesCopy) implements DurableStep {}
 
     /**
      * Replaces the whole history by the state that a leader sent. The epochs stay.

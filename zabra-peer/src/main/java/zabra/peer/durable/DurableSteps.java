@@ -71,7 +71,8 @@ public final class DurableSteps {
                 epochs.writeCurrent(epoch);
                 yield StepResult.DONE;
             }
-            case DurableStep.Truncate(long zxid, boolean reload) -> truncate(zxid, reload);
+            case DurableStep.Truncate(long zxid, boolean reload, boolean savesCopy) ->
+                    truncate(zxid, reload, savesCopy);
             case DurableStep.Install(
                             long zxid,
                             DataTree tree,
@@ -99,10 +100,10 @@ public final class DurableSteps {
         };
     }
 
-    private StepResult truncate(long zxid, boolean reload) throws IOException {
+    private StepResult truncate(long zxid, boolean reload, boolean savesCopy) throws IOException {
         log.rest();
         String why = "The leader does not have the transactions after " + Zxid.toString(zxid);
-        if (!snapshots.truncate(zxid, () -> replaced.save(why))) {
+        if (!snapshots.truncate(zxid, savesCopy ? () -> replaced.save(why) : () -> {})) {
             return StepResult.REFUSED;
         }
         log.continueAfter(zxid);

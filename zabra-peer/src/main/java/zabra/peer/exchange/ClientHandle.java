@@ -8,6 +8,7 @@ import zabra.peer.output.EventBlock;
 import zabra.peer.tenant.ClientLimits;
 import zabra.peer.tenant.Resource;
 import zabra.protocol.Id;
+import zabra.protocol.Zxid;
 import zabra.tree.session.SessionTracker;
 import zabra.tree.watch.EventType;
 import zabra.tree.watch.Watcher;
@@ -47,6 +48,9 @@ public final class ClientHandle implements Watcher {
         ClientInfo info();
     }
 
+    /** For {@link #ownerSince}, while the server does not know the zxid. */
+    public static final long NOT_YET = Long.MAX_VALUE;
+
     final Connection connection;
     private final Mailbox mailbox;
     private final ClientLimits limits = new ClientLimits();
@@ -58,7 +62,9 @@ public final class ClientHandle implements Watcher {
     private boolean keeperForm;
     private boolean gone;
     private boolean aborted;
-    private boolean usedElsewhere;
+    private boolean replaced;
+    private boolean moveRecorded;
+    private volatile long ownerSince;
     private volatile boolean local;
     private volatile long sessionId;
     private volatile SessionTracker.Session session;
@@ -155,21 +161,37 @@ public final class ClientHandle implements Watcher {
         return aborted;
     }
 
-    /** Whether the last write of its session came through another connection. */
-    public void setUsedElsewhere(boolean used) {
-        if (usedElsewhere != used) {
-            usedElsewhere = used;
-        }
+    /**
+     * All writes of the session's older connections are at or before this zxid, and all writes of
+     * this one follow it. Replies wait until it is applied. 0 for a new session. Any thread.
+     */
+    public long ownerSince() {
+        return ownerSince;
     }
 
     /**
-     * Whether the client may have continued on another connection. Clients leave after two thirds
-     * of their timeout.
+     * @param recorded whether that transaction records the move
      */
-    public boolean mayHaveMoved(long nowMillis) {
-        return gone
-                || usedElsewhere
-                || !session.isHeardSince(nowMillis - session.timeoutMillis() * 2L / 3);
+    public void setOwnerSince(long zxid, boolean recorded) {
+        ownerSince = zxid;
+        moveRecorded = recorded;
+    }
+
+    /**
+     * Whether the leader that made this transaction has recorded the move to this connection. It
+     * would then also record a move away from it, before it refuses a write.
+     */
+    boolean isKnownToLeaderOf(long zxid) {
+        return moveRecorded && Zxid.epoch(ownerSince) == Zxid.epoch(zxid);
+    }
+
+    /** The session has moved to a newer connection. This one may read, but not write. */
+    public void setReplaced() {
+        replaced = true;
+    }
+
+    public boolean isReplaced() {
+        return replaced;
     }
 
     /** Closes the connection soon, because it has reached a limit. */

@@ -7,6 +7,7 @@ import zabra.protocol.Id;
 import zabra.protocol.OpCode;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.protocol.txn.RequestRecord;
+import zabra.protocol.txn.Txn;
 import zabra.tree.prepare.WriteRequest;
 
 /**
@@ -14,8 +15,9 @@ import zabra.tree.prepare.WriteRequest;
  * This object goes from the lane through the replica, until the request is answered.
  *
  * <p>A write waits for its transaction. The leader knows the zxid, and a learner recognizes the
- * transaction by session and xid. A sync waits until its barrier is reached. Everything else only
- * waits for the requests before it.
+ * transaction by its place in the order, session, xid and operation. A sync waits until its barrier
+ * is reached. Everything else only waits for the requests before it, and for those of the session's
+ * older connections.
  *
  * <p>The lane makes it. After that, only the replica thread uses it.
  */
@@ -118,10 +120,6 @@ public final class ClientRequest implements ReplicaMessage, WriteRequest {
             throw new IllegalStateException("the body of " + op + " is read after its end");
         }
         return body;
-    }
-
-    public boolean hasBody() {
-        return body != null;
     }
 
     /** The length that counts for limits, also without the body. */
@@ -234,15 +232,40 @@ public final class ClientRequest implements ReplicaMessage, WriteRequest {
         return switch (kind) {
             case WRITE -> false;
             case SYNC -> reached && applied >= zxid;
-            case AT_ONCE -> true;
+            case AT_ONCE -> applied >= connection.ownerSince() || connection.isAborted();
         };
     }
 
-    /** Whether that is the transaction of this write. */
+    /** Whether that is the transaction of this write, if no earlier write waits. */
     public boolean became(LoggedTxn txn) {
-        return kind == Kind.WRITE
-                && (zxid == UNKNOWN
-                        ? sessionId == txn.sessionId() && xid == txn.cxid()
-                        : zxid == txn.zxid());
+        if (kind != Kind.WRITE || zxid != UNKNOWN) {
+            return kind == Kind.WRITE && zxid == txn.zxid();
+        }
+        return sessionId == txn.sessionId()
+                && xid == txn.cxid()
+                && txn.zxid() > connection.ownerSince()
+                && canBecome(txn);
+    }
+
+    private boolean canBecome(LoggedTxn txn) {
+        return switch (txn.txn()) {
+            case Txn.Failed(int error) ->
+                    error != ErrorCode.SESSIONMOVED.code()
+                            || !connection.isKnownToLeaderOf(txn.zxid());
+            case Txn.Create _, Txn.CreateContainer _, Txn.CreateTtl _ -> isCreate();
+            case Txn.Delete _ -> op == OpCode.DELETE;
+            case Txn.SetData _ -> op == OpCode.SET_DATA || op == OpCode.RECONFIG;
+            case Txn.SetAcl _ -> op == OpCode.SET_ACL;
+            case Txn.Multi _ -> op == OpCode.MULTI || op.isOfKeeper();
+            case Txn.CloseSession _ -> op == OpCode.CLOSE_SESSION;
+            case Txn.CreateSession _, Txn.Check _ -> false;
+        };
+    }
+
+    private boolean isCreate() {
+        return op == OpCode.CREATE
+                || op == OpCode.CREATE2
+                || op == OpCode.CREATE_CONTAINER
+                || op == OpCode.CREATE_TTL;
     }
 }

@@ -2,11 +2,11 @@ package zabra.peer.replica;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import java.util.function.Predicate;
 import zabra.consensus.quorum.Membership;
 import zabra.peer.ensemble.RareBranch;
+import zabra.peer.exchange.ClientHandle;
 import zabra.peer.exchange.ClientRequest;
 import zabra.peer.exchange.Mailbox;
 import zabra.peer.exchange.OutputBatch;
@@ -85,6 +85,10 @@ final class Applier {
     private long deliverable;
     private boolean batchFull;
     private boolean leaderGone;
+
+    /** While the leader is gone: a transaction of a later epoch ends the history before it. */
+    private long movesCheckedEpoch;
+
     private long comparableAfter = Long.MIN_VALUE;
 
     private long nowMicros;
@@ -168,14 +172,9 @@ final class Applier {
         return logged.isEmpty() ? tree.lastZxid() : logged.peekLast().zxid();
     }
 
-    /** The leader has answered the oldest sync. */
-    void syncReached() {
-        for (ClientRequest waiting : pending) {
-            if (waiting.isSync() && !waiting.isReached()) {
-                waiting.reach(deliverable);
-                return;
-            }
-        }
+    /** The last transaction that is committed, applied or not. */
+    long delivered() {
+        return deliverable;
     }
 
     /** Transactions after {@code zxid} are removed, and will never be committed. */
@@ -231,16 +230,31 @@ final class Applier {
     }
 
     /**
-     * Disconnects the clients of such writes. None of their requests is answered or submitted any
-     * more.
+     * An epoch has ended, and all of its history is applied. Closes the connections whose moves are
+     * not in that history, because an older connection may still own their sessions.
      */
-    void abortWrites(Predicate<ClientRequest> which) {
+    void closeUnrecordedMoves() {
+        long last = tree.lastZxid();
+        sessions.forEachConnection(connection -> {
+            if (connection.ownerSince() > last) {
+                connection.abort();
+            }
+        });
+        abort(request -> request.connection().ownerSince() > last);
+    }
+
+    /** Disconnects the clients of such requests. No transaction answers their writes any more. */
+    private void abort(Predicate<ClientRequest> which) {
         for (ClientRequest request : pending) {
-            if (request.isWrite() && (request.connection().isAborted() || which.test(request))) {
-                request.connection().abort();
-                request.refused(ErrorCode.SESSIONMOVED);
+            if (!request.isSync() && which.test(request)) {
+                abort(request);
             }
         }
+    }
+
+    private static void abort(ClientRequest request) {
+        request.connection().abort();
+        request.refused(ErrorCode.SESSIONMOVED);
     }
 
     /** Removes and returns all requests that wait for an answer, in order. */
@@ -250,8 +264,18 @@ final class Applier {
         return taken;
     }
 
-    /** Whether the leader that should answer the pending syncs is gone. */
-    void setLeaderGone(boolean gone) {
+    /** The leader of that epoch is gone, and answers no more syncs. */
+    void leaderGone(long epoch) {
+        movesCheckedEpoch = epoch;
+        setLeaderGone(true);
+    }
+
+    /** This server has a leader again. */
+    void leaderFound() {
+        setLeaderGone(false);
+    }
+
+    private void setLeaderGone(boolean gone) {
         leaderGone = gone;
         slow.setLeaderGone(gone);
     }
@@ -319,28 +343,31 @@ final class Applier {
             return false;
         }
         LoggedTxn txn = next.decoded();
+        if (leaderGone && Zxid.epoch(txn.zxid()) > movesCheckedEpoch) {
+            // After this transaction, the zxid of a lost move would seem to be applied.
+            movesCheckedEpoch = Zxid.epoch(txn.zxid());
+            closeUnrecordedMoves();
+            return true;
+        }
         if (head == null) {
             apply(txn, null);
         } else if (head.became(txn)) {
             apply(txn, pending.pollFirst());
-        } else if (leaderGone && isOfFirstWrite(txn)) {
-            // A sync is in front. All that was committed before the sync precedes this write.
+        } else if (leaderGone && head.isSync() && isOfFirstWrite(txn)) {
+            // All that was committed before the sync precedes this write.
             events.took(RareBranch.SYNC_ANSWERED_BY_LATER_WRITE);
             answerInOrder(pending.pollFirst());
-        } else if (isOfLaterWrite(txn)) {
-            // Only a sync can be in front. The leader received it before this write. Either it was
-            // answered, and everything that it waited for is applied by now, or its answer is on
-            // the way.
-            if (!head.isSync()) {
-                skip(txn);
-            } else if (head.isReached() || leaderGone) {
-                answerInOrder(pending.pollFirst());
-            } else {
-                return false;
-            }
-            return true;
-        } else {
+        } else if (!isOfLaterWrite(txn)) {
             apply(txn, null);
+        } else if (!head.isSync()) {
+            // The leader has skipped the request in front. It is not known what happened to it.
+            abort(head);
+        } else if (head.isReached() || leaderGone) {
+            // The leader received the sync before this write, so all that it waited for is applied.
+            answerInOrder(pending.pollFirst());
+        } else {
+            // Its answer is on the way.
+            return false;
         }
         return true;
     }
@@ -354,30 +381,26 @@ final class Applier {
         return false;
     }
 
+    /** Whether it belongs to the oldest write of its session, and other requests are in front. */
     private boolean isOfLaterWrite(LoggedTxn txn) {
-        if (!sessions.isAttachedHere(txn.sessionId())) {
+        if (!mayHaveWriteHere(txn)) {
             return false;
         }
         for (ClientRequest later : pending) {
-            if (later.became(txn)) {
-                return true;
+            if (later.isWrite() && later.sessionId() == txn.sessionId()) {
+                return later.became(txn);
             }
         }
         return false;
     }
 
-    /** The leader skipped writes before this one. It is not known what happened to them. */
-    private void skip(LoggedTxn txn) {
-        Iterator<ClientRequest> all = pending.iterator();
-        while (all.hasNext()) {
-            ClientRequest lost = all.next();
-            if (lost.became(txn)) {
-                return;
-            }
-            lost.connection().abort();
-            complete(lost, OutputBatch.Kind.ABORT);
-            all.remove();
-        }
+    /** Avoids a search for most transactions. A refusal for a move may be anybody's. */
+    private boolean mayHaveWriteHere(LoggedTxn txn) {
+        return !isRefusedAsMoved(txn.txn()) && sessions.connection(txn.sessionId()) != null;
+    }
+
+    private static boolean isRefusedAsMoved(Txn txn) {
+        return txn instanceof Txn.Failed(int error) && error == ErrorCode.SESSIONMOVED.code();
     }
 
     private void apply(LoggedTxn txn, ClientRequest asked) {
@@ -387,6 +410,7 @@ final class Applier {
         long appendedMicros = appendTimes.take(next.zxid());
         stats.applied(nowMicros - appendedMicros, (wallMillis - txn.timeMillis()) * 1000);
         audit.applying(txn, tree);
+        boolean moves = asked == null && showsMove(txn);
         tree.apply(txn, watches, asked == null ? null : replies.stats());
         if (txn.zxid() > comparableAfter) {
             if (txn.hasDigest() && txn.digest() != tree.digest()) {
@@ -394,15 +418,14 @@ final class Applier {
             }
             digests.record(tree);
         }
-        if (txn.txn() instanceof Txn.CreateSession(int timeoutMillis)) {
-            sessions.created(txn.sessionId(), timeoutMillis);
-        }
         if (asked != null) {
-            asked.connection().setUsedElsewhere(false);
             answer(asked, txn.txn());
             slow.answered(asked, txn, appendedMicros, nowMicros, wallMillis);
-        } else if (txn.cxid() != 0) {
-            sessions.usedElsewhere(txn.sessionId());
+        } else if (moves) {
+            replaceOlderConnections(txn);
+        }
+        if (txn.txn() instanceof Txn.CreateSession(int timeoutMillis)) {
+            sessions.created(txn.sessionId(), timeoutMillis);
         }
         if (txn.txn() instanceof Txn.CloseSession) {
             sessions.recordEnd(txn.timeMillis(), txn.sessionId(), txn.cxid() != 0);
@@ -410,9 +433,37 @@ final class Applier {
         }
     }
 
+    /**
+     * Whether a transaction that no request here became shows that its session has a newer
+     * connection: it records the move, or it is a successful write of that connection.
+     */
+    private boolean showsMove(LoggedTxn txn) {
+        if (txn.txn() instanceof Txn.CreateSession) {
+            return tree.sessions().containsKey(txn.sessionId());
+        }
+        ClientHandle connection = sessions.connection(txn.sessionId());
+        return connection != null
+                && !connection.isReplaced()
+                && connection.ownerSince() < txn.zxid()
+                && !(txn.txn() instanceof Txn.CloseSession)
+                && !txn.txn().isFailed();
+    }
+
+    private void replaceOlderConnections(LoggedTxn txn) {
+        ClientHandle connection = sessions.connection(txn.sessionId());
+        if (connection != null && connection.ownerSince() < txn.zxid()) {
+            connection.setReplaced();
+        }
+        abort(request ->
+                request.sessionId() == txn.sessionId()
+                        && request.isWrite()
+                        && request.connection().ownerSince() < txn.zxid());
+    }
+
     private void answer(ClientRequest request, Txn txn) {
-        if (txn instanceof Txn.Failed(int error) && error == ErrorCode.SESSIONMOVED.code()) {
+        if (isRefusedAsMoved(txn)) {
             events.took(RareBranch.SESSION_MOVED);
+            request.connection().abort();
             complete(request, OutputBatch.Kind.ABORT);
             return;
         }

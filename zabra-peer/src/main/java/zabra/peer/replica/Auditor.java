@@ -36,7 +36,7 @@ final class Auditor {
         if (!needs(request) || Route.of(request.op()) != Route.ORDERED) {
             return;
         }
-        boolean done = txn != null && !isFailed(txn);
+        boolean done = txn != null && !txn.isFailed();
         if (request.op() == OpCode.MULTI && !done) {
             tell(request, FAILED_MULTI, false);
             return;
@@ -60,10 +60,6 @@ final class Auditor {
                 }
             }
         }
-    }
-
-    private static boolean isFailed(Txn txn) {
-        return txn instanceof Txn.Failed || (txn instanceof Txn.Multi multi && multi.isFailed());
     }
 
     private static Txn part(Txn txn, int index) {

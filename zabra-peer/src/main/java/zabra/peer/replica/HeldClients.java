@@ -1,13 +1,8 @@
 package zabra.peer.replica;
 
-import java.util.List;
 import zabra.consensus.zab.Role;
 import zabra.consensus.zab.ZabOptions;
 import zabra.peer.ensemble.RareBranch;
-import zabra.peer.exchange.ClientRequest;
-import zabra.protocol.OpCode;
-import zabra.protocol.quorum.QuorumMessage;
-import zabra.protocol.txn.RequestRecord;
 
 /**
  * Keeps clients connected from one leader to the next, in a handover or an election. Replica thread
@@ -37,13 +32,17 @@ final class HeldClients {
     private long sinceMillis;
     private boolean looking;
 
+    /** Whether ZooKeeper would keep its clients until syncLimit, because it would not elect. */
+    private boolean longWait;
+
     /** The last epoch in which requests were submitted. */
     private long epoch;
 
     /** The end of the history that is delivered, but may still be removed. */
     private long uncommitted = NOTHING;
 
-    private boolean awaitsSync;
+    /** Whether the leader of that epoch made a transaction of each move of a session. */
+    private boolean movesRecorded;
 
     /**
      * @param settle applies and answers everything that is due
@@ -69,12 +68,42 @@ final class HeldClients {
 
     /** The leader is gone, or has handed over. */
     void hold() {
-        awaitsSync = false;
+        requests.askedSyncs().clear();
         if (requests.mode() == ServingMode.PRIMARY || requests.mode() == ServingMode.LEARNER) {
             sinceMillis = parts.ports().clock().monotonicMillis();
-            requests.hold();
+            requests.hold(epoch);
             settle.run();
+            if (!movesRecorded) {
+                release(
+                        "the last leader ran an older release, which does not say whether a session"
+                                + " has moved");
+            }
         }
+    }
+
+    /** The role ends because of a pause or a slow disk. */
+    void expectLongWait() {
+        longWait = true;
+    }
+
+    /** See {@link zabra.consensus.zab.EnsembleEffects#clientsCanWaitMillis}. */
+    long canWaitMillis() {
+        long[] least = {Long.MAX_VALUE};
+        if (!parts.memory().isDiskBehind()) {
+            // A client gives up its connection after two thirds of its timeout.
+            parts.sessions()
+                    .forEachConnection(connection -> {
+                        long millis =
+                                Math.min(
+                                        totalMillis, connection.session().timeoutMillis() * 2L / 3);
+                        least[0] = Math.min(least[0], millis);
+                    });
+        }
+        return least[0];
+    }
+
+    void setLeaderRecordsMoves(boolean records) {
+        movesRecorded = records;
     }
 
     /** Without a lease, clients are kept only through a handover. */
@@ -83,7 +112,7 @@ final class HeldClients {
         if (looking && parts.lease().isLimited()) {
             hold();
         }
-        awaitsSync = false;
+        requests.askedSyncs().clear();
         if (isHolding()) {
             if (looking && !parts.lease().isLimited()) {
                 release("the handover has failed");
@@ -96,9 +125,7 @@ final class HeldClients {
 
     /** This server is part of an established epoch. */
     void serve(ServingMode mode, long newEpoch) {
-        // Some clients use the same xids on each connection, so a transaction could seem to be
-        // theirs.
-        applier.abortWrites(this::mayHaveMoved);
+        longWait = false;
         deliverUncommitted();
         // The leader checks new requests against the tree, so the tree must have all its
         // transactions.
@@ -107,45 +134,25 @@ final class HeldClients {
             // This leader may have proposed held requests. It commits them before it answers a
             // sync.
             parts.ports().events().took(RareBranch.SAME_EPOCH_REJOINED);
-            awaitsSync = true;
-            leader.toLeader(
-                    new QuorumMessage.Request(
+            requests.askedSyncs()
+                    .ask(
+                            leader,
                             0,
-                            0,
-                            OpCode.SYNC.code(),
-                            RequestRecord.copyOf(new byte[0]),
-                            List.of()));
+                            _ -> {
+                                settle.run();
+                                if (requests.mode() != ServingMode.LEAVING) {
+                                    resume(ServingMode.LEARNER);
+                                }
+                            });
         } else {
             epoch = newEpoch;
             resume(mode);
         }
     }
 
-    /** The leader has answered the oldest sync. */
-    void syncReached() {
-        if (!awaitsSync) {
-            applier.syncReached();
-            return;
-        }
-        awaitsSync = false;
-        settle.run();
-        if (requests.mode() != ServingMode.LEAVING) {
-            resume(ServingMode.LEARNER);
-        }
-    }
-
-    /**
-     * A write must not follow later requests that its client has sent to another server. A leader
-     * has not kept the bodies of the writes that it proposed.
-     */
     private void resume(ServingMode mode) {
-        applier.abortWrites(write -> mayHaveMoved(write) || !write.hasBody());
+        applier.closeUnrecordedMoves();
         requests.serve(mode);
-    }
-
-    private boolean mayHaveMoved(ClientRequest write) {
-        return write.op() != OpCode.CLOSE_SESSION
-                && write.connection().mayHaveMoved(parts.ports().clock().monotonicMillis());
     }
 
     // ---- the history of the next leader
@@ -214,7 +221,7 @@ final class HeldClients {
 
     long nextMillis() {
         return isHolding()
-                ? sinceMillis + (looking ? electionMillis : totalMillis)
+                ? sinceMillis + (looking && !longWait ? electionMillis : totalMillis)
                 : Long.MAX_VALUE;
     }
 }

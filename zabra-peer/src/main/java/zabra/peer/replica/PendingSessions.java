@@ -5,7 +5,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import zabra.peer.exchange.ClientHandle;
 import zabra.peer.exchange.ReplicaMessage;
+import zabra.tree.session.LongMap;
 
 /** Clients whose sessions are not open yet, and sessions that are being created. */
 final class PendingSessions {
@@ -17,6 +19,9 @@ final class PendingSessions {
 
     /** Clients that returned with a session, and wait until the leader says whether it is alive. */
     private final ArrayDeque<ReplicaMessage.OpenSession> revalidating = new ArrayDeque<>();
+
+    /** For each of their sessions, the connection that came last. */
+    private final LongMap<ClientHandle> newest = new LongMap<>();
 
     void open(long sessionId, ReplicaMessage.OpenSession open) {
         opening.put(sessionId, open);
@@ -48,8 +53,14 @@ final class PendingSessions {
         return opening.remove(sessionId);
     }
 
+    /** The leader cannot tell two connections of one server apart, so an older one is closed. */
     void revalidate(ReplicaMessage.OpenSession open) {
         revalidating.add(open);
+        ClientHandle older = newest.get(open.sessionId());
+        if (older != null) {
+            older.abort();
+        }
+        newest.put(open.sessionId(), open.connection());
     }
 
     /** The leader has answered for this session. Returns the client that asked. */
@@ -62,6 +73,9 @@ final class PendingSessions {
                             + ", asked was "
                             + open);
         }
+        if (newest.get(sessionId) == open.connection()) {
+            newest.remove(sessionId);
+        }
         return open;
     }
 
@@ -69,6 +83,7 @@ final class PendingSessions {
     List<ReplicaMessage.OpenSession> takeRevalidating() {
         List<ReplicaMessage.OpenSession> taken = List.copyOf(revalidating);
         revalidating.clear();
+        newest.clear();
         return taken;
     }
 

@@ -161,7 +161,7 @@ public final class ReplicaMemory {
         return unappliedBytes >= log.max() + proposedBytesMax;
     }
 
-    private boolean isDiskBehind() {
+    boolean isDiskBehind() {
         return ports.journal().queuedBytes() >= log.max();
     }
 

@@ -8,6 +8,7 @@ import zabra.consensus.zab.Link;
 import zabra.peer.ensemble.MemberOptions;
 import zabra.peer.ensemble.PeerLink;
 import zabra.peer.ensemble.RareBranch;
+import zabra.peer.exchange.ClientHandle;
 import zabra.peer.exchange.ClientRequest;
 import zabra.peer.exchange.ReplicaMessage;
 import zabra.peer.exchange.Route;
@@ -63,6 +64,7 @@ final class RequestProcessor {
     private final PeerEvents events;
 
     private final WaitingRequests waiting;
+    private final AskedSyncs askedSyncs = new AskedSyncs();
     private final TxnEncoder encoder = new TxnEncoder();
 
     /** Clients that connected while nobody was served. They wait a little for a leader. */
@@ -118,6 +120,10 @@ final class RequestProcessor {
         return mode;
     }
 
+    AskedSyncs askedSyncs() {
+        return askedSyncs;
+    }
+
     /** Whether this server makes transactions. */
     boolean isPrimary() {
         return mode == ServingMode.PRIMARY && consensus.isPrimary();
@@ -147,7 +153,7 @@ final class RequestProcessor {
         }
         boolean held = mode == ServingMode.HOLDING;
         mode = serving;
-        applier.setLeaderGone(false);
+        applier.leaderFound();
         if (serving == ServingMode.PRIMARY) {
             preparer.reset();
             sessions.becomeLeader();
@@ -182,12 +188,15 @@ final class RequestProcessor {
         }
     }
 
-    /** The leader is gone. Requests wait for the next one; see {@link HeldClients}. */
-    void hold() {
+    /**
+     * The leader of that epoch is gone. Requests wait for the next one; see {@link HeldClients}.
+     */
+    void hold(long epoch) {
         mode = ServingMode.HOLDING;
-        applier.setLeaderGone(true);
+        applier.leaderGone(epoch);
         processWaiting(Integer.MAX_VALUE);
         barriers.abandon();
+        askedSyncs.clear();
     }
 
     /** Accepts no more requests. Accepted ones are still answered. */
@@ -202,6 +211,7 @@ final class RequestProcessor {
         preparer.reset();
         readOnlyAtMillis = Long.MAX_VALUE;
         barriers.abandon();
+        askedSyncs.clear();
         applier.abandon();
         sessions.disconnectAll();
     }
@@ -276,6 +286,11 @@ final class RequestProcessor {
                 || mode == ServingMode.LEAVING
                 || request.connection().isAborted()) {
             applier.add(request.refused(ErrorCode.SESSIONMOVED));
+        } else if (request.connection().isReplaced()
+                && route == Route.ORDERED
+                && request.op() != OpCode.SYNC) {
+            events.took(RareBranch.SESSION_MOVED);
+            applier.add(request.refused(ErrorCode.SESSIONMOVED));
         } else if (request.op() == OpCode.CLOSE_SESSION && sessions.isLocal(request.sessionId())) {
             sessions.closedLocal(request.sessionId(), request.xid() != 0);
             applier.add(request.refused(ErrorCode.OK));
@@ -331,6 +346,7 @@ final class RequestProcessor {
     private void sync(ClientRequest request) {
         applier.add(request.synchronizing());
         if (mode == ServingMode.LEARNER) {
+            askedSyncs.add(request);
             forward(request);
         } else if (isPrimary()) {
             barriers.add(request, applier.appended(), consensus);
@@ -360,13 +376,20 @@ final class RequestProcessor {
             encoded = encoder.encode(made.txn());
         } else {
             encoded = encoder.encode(made.txn(), request.body());
-            request.forgetBody();
+            // A leader may have to submit the write to its successor.
+            if (uplink == null) {
+                request.forgetBody();
+            }
         }
         applier.add(request.proposed(made.txn().zxid()));
         consensus.propose(new QuorumMessage.Proposal(made.txn(), encoded));
     }
 
     private Prepared prepare(WriteRequest request) {
+        // Any other transaction could be taken for the answer to the newer connection.
+        if (sessions.check(request.sessionId(), request.attachment()) == ErrorCode.SESSIONMOVED) {
+            return new Prepared(null, ErrorCode.SESSIONMOVED);
+        }
         preparer.setFull(memory.isFull() && !changesLimits(request));
         Prepared made = preparer.prepare(request, consensus.nextZxid(), clock.wallMillis());
         if (made.txn() != null
@@ -390,9 +413,15 @@ final class RequestProcessor {
     void open(ReplicaMessage.OpenSession open) {
         if (mode == ServingMode.IDLE
                 || mode == ServingMode.LEAVING
-                || mode == ServingMode.HOLDING) {
+                || mode == ServingMode.HOLDING
+                || (mode == ServingMode.PRIMARY && !consensus.isPrimary())) {
             early.add(open);
             earlyUntil.add(nowMillis + options.tickMillis());
+            return;
+        }
+        if (open.sessionId() != 0
+                && (open.connection().isGone() || open.connection().isAborted())) {
+            // It must not take the session from a connection that the client has made since.
             return;
         }
         if (open.sessionId() == 0 && memory.budget().of(MemoryKind.SESSIONS).isFull()) {
@@ -405,6 +434,7 @@ final class RequestProcessor {
             case VALIDATE ->
                     uplink.toLeader(
                             new QuorumMessage.Revalidate(open.sessionId(), open.timeoutMillis()));
+            case MOVED -> moved(open.connection());
             case ANSWERED -> {}
         }
     }
@@ -416,13 +446,90 @@ final class RequestProcessor {
     private void create(long sessionId, int timeoutMillis) {
         // If another leader takes over before the session is created, it is requested again.
         sessions.pending().creating(sessionId, timeoutMillis);
-        RequestRecord body = record(new JuteWriter(4).writeInt(timeoutMillis));
+        RequestRecord body = createSessionBody(timeoutMillis);
         if (mode == ServingMode.LEARNER) {
             uplink.toLeader(
                     new QuorumMessage.Request(
                             sessionId, 0, OpCode.CREATE_SESSION.code(), body, null));
         } else if (mode == ServingMode.PRIMARY) {
             proposeOwn(sessionId, OpCode.CREATE_SESSION, body);
+        }
+    }
+
+    private static RequestRecord createSessionBody(int timeoutMillis) {
+        return record(new JuteWriter(4).writeInt(timeoutMillis));
+    }
+
+    // ---- sessions that move: see "A session has one connection" in docs/zab.md
+
+    /** A client has returned to its session here, and no leader has named a transaction for it. */
+    private void moved(ClientHandle connection) {
+        if (mode == ServingMode.LEARNER) {
+            askedSyncs.ask(
+                    uplink, connection.sessionId(), zxid -> connection.setOwnerSince(zxid, false));
+        } else if (uplink == null || connection.isLocal()) {
+            connection.setOwnerSince(applier.appended(), false);
+        } else {
+            int timeoutMillis = connection.session().timeoutMillis();
+            inOrder(() -> recordOwnMove(connection, timeoutMillis));
+        }
+    }
+
+    private void recordOwnMove(ClientHandle connection, int timeoutMillis) {
+        long sessionId = connection.sessionId();
+        if (isPrimary() && sessions.check(sessionId, connection) == ErrorCode.OK) {
+            connection.setOwnerSince(recordMove(sessionId, timeoutMillis), true);
+        } else {
+            connection.abort();
+        }
+    }
+
+    /** Returns the zxid of the transaction. */
+    private long recordMove(long sessionId, int timeoutMillis) {
+        long zxid = consensus.nextZxid();
+        proposeOwn(sessionId, OpCode.CREATE_SESSION, createSessionBody(timeoutMillis));
+        return zxid;
+    }
+
+    /**
+     * A client has connected to a learner with its session. A leader that is handing over does not
+     * answer: the learner asks the next one.
+     *
+     * @param namesZxid whether the learner wants to know the transaction of the move
+     */
+    void revalidate(Link learner, long sid, QuorumMessage.Revalidate ask, boolean namesZxid) {
+        Runnable answer =
+                () -> {
+                    if (!isPrimary()) {
+                        return;
+                    }
+                    boolean alive = sessions.renew(ask.sessionId());
+                    long zxid = QuorumMessage.Revalidated.NO_ZXID;
+                    if (alive) {
+                        sessions.movedTo(sessions.learner(sid), ask);
+                        long recorded = recordMove(ask.sessionId(), ask.timeoutMillis());
+                        zxid = namesZxid ? recorded : zxid;
+                    }
+                    learner.send(new QuorumMessage.Revalidated(ask.sessionId(), alive, zxid));
+                };
+        if (mustWait()) {
+            sessions.renew(ask.sessionId());
+            waiting.add(learner, ClientRequest.cost(0, 0), answer);
+        } else {
+            answer.run();
+        }
+    }
+
+    /** The leader has answered for the oldest client that has returned to this learner. */
+    void revalidated(QuorumMessage.Revalidated answer) {
+        ClientHandle connection = sessions.revalidated(answer.sessionId(), answer.valid());
+        if (connection == null) {
+            return;
+        }
+        if (answer.zxid() == QuorumMessage.Revalidated.NO_ZXID) {
+            moved(connection);
+        } else {
+            connection.setOwnerSince(answer.zxid(), true);
         }
     }
 
@@ -466,7 +573,7 @@ final class RequestProcessor {
             waiting.add(
                     learner,
                     ClientRequest.cost(0, 0),
-                    () -> fail(sessionId, xid, ErrorCode.SYSTEMERROR));
+                    () -> fail(sid, sessionId, xid, ErrorCode.SYSTEMERROR));
         }
     }
 
@@ -509,18 +616,20 @@ final class RequestProcessor {
             }
             refusal = made.refusal();
         }
-        fail(request.sessionId(), request.cxid(), refusal);
+        fail(sid, request.sessionId(), request.cxid(), refusal);
     }
 
-    private void fail(long sessionId, int xid, ErrorCode error) {
+    private void fail(long sid, long sessionId, int xid, ErrorCode error) {
         if (isPrimary()) {
+            boolean moved =
+                    sessions.check(sessionId, sessions.learner(sid)) == ErrorCode.SESSIONMOVED;
             propose(
                     new LoggedTxn(
                             sessionId,
                             xid,
                             consensus.nextZxid(),
                             clock.wallMillis(),
-                            Txn.Failed.of(error)));
+                            Txn.Failed.of(moved ? ErrorCode.SESSIONMOVED : error)));
         }
     }
 

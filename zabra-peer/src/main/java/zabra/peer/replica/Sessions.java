@@ -39,6 +39,8 @@ public final class Sessions implements SessionCheck {
         CREATE,
         /** Ask the leader whether the session is alive. */
         VALIDATE,
+        /** The client has its answer. Find out where the writes of its older connections end. */
+        MOVED,
         /** Nothing: the client has its answer. */
         ANSWERED
     }
@@ -190,12 +192,15 @@ public final class Sessions implements SessionCheck {
             answer(open, open.sessionId(), false);
         } else if (local.get(open.sessionId()) != null) {
             move(local, local.get(open.sessionId()), open);
+            return Opening.MOVED;
         } else if (mode == ServingMode.LEARNER) {
             // Only the leader knows, because this server's state may be behind.
+            disconnect(open.sessionId());
             pending.revalidate(open);
             return Opening.VALIDATE;
         } else if (known) {
             move(tracker, session, open);
+            return Opening.MOVED;
         } else {
             refuse(open, UNKNOWN);
         }
@@ -210,23 +215,39 @@ public final class Sessions implements SessionCheck {
         }
     }
 
-    /** The leader's answer for the oldest request. */
-    void revalidated(long sessionId, boolean valid) {
+    /**
+     * The leader's answer for the oldest request.
+     *
+     * @return the connection, if it has got the session; otherwise null
+     */
+    ClientHandle revalidated(long sessionId, boolean valid) {
         ReplicaMessage.OpenSession open = pending.revalidated(sessionId);
-        if (valid) {
-            move(tracker, track(tracker, sessionId, open), open);
-        } else {
-            refuse(open, UNKNOWN);
+        if (open.connection().isAborted()) {
+            return null;
         }
+        if (!valid) {
+            refuse(open, UNKNOWN);
+            return null;
+        }
+        move(tracker, track(tracker, sessionId, open), open);
+        return open.connection();
     }
 
     private void move(
             SessionTracker by, SessionTracker.Session session, ReplicaMessage.OpenSession open) {
-        if (session.attachment() instanceof ClientHandle old && old != open.connection()) {
-            old.abort();
-        }
+        disconnect(session.id());
+        open.connection().setOwnerSince(ClientHandle.NOT_YET, false);
         attach(by, session, open);
         answer(open, open.sessionId(), false);
+    }
+
+    /** Closes the session's connection to this server, if it has one. */
+    private void disconnect(long sessionId) {
+        ClientHandle connection = attachedHere.get(sessionId);
+        if (connection != null) {
+            connection.abort();
+            attachedHere.remove(sessionId);
+        }
     }
 
     private void attach(
@@ -275,7 +296,10 @@ public final class Sessions implements SessionCheck {
         batch.mark(open.connection(), OutputBatch.Kind.OPENED);
     }
 
-    /** A createSession was applied. If its client is connected here, it gets its answer. */
+    /**
+     * A createSession was applied. If the client of a new session is connected here, it gets its
+     * answer.
+     */
     void created(long sessionId, int timeoutMillis) {
         tracker.add(sessionId, timeoutMillis, clock.monotonicMillis());
         ReplicaMessage.OpenSession open = pending.created(sessionId);
@@ -286,12 +310,8 @@ public final class Sessions implements SessionCheck {
 
     /** A connection is closed. Its session lives until it expires. */
     void detach(ClientHandle connection) {
-        if (connection.sessionId() != 0) {
-            tracker.detach(connection.sessionId(), connection);
-            local.detach(connection.sessionId(), connection);
-            if (attachedHere.get(connection.sessionId()) == connection) {
-                attachedHere.remove(connection.sessionId());
-            }
+        if (attachedHere.get(connection.sessionId()) == connection) {
+            attachedHere.remove(connection.sessionId());
         }
     }
 
@@ -335,16 +355,17 @@ public final class Sessions implements SessionCheck {
                 sessionId -> {
                     SessionTracker.Session session = local.get(sessionId);
                     events.sessionExpired(sessionId, session.timeoutMillis());
-                    if (session.attachment() instanceof ClientHandle connection) {
+                    ClientHandle connection = attachedHere.get(sessionId);
+                    if (connection != null) {
                         connection.abort();
                     }
                     closedLocal(sessionId, false);
                 });
     }
 
-    /** Whether the session's client is connected to this server. */
-    boolean isAttachedHere(long sessionId) {
-        return attachedHere.containsKey(sessionId);
+    /** The session's connection to this server; null for none. */
+    ClientHandle connection(long sessionId) {
+        return attachedHere.get(sessionId);
     }
 
     /** Disconnects the client without an answer, because nobody is served here at the moment. */
@@ -371,18 +392,13 @@ public final class Sessions implements SessionCheck {
     // ---- the leader
 
     /**
-     * This server leads from now on. Every session gets its full timeout. Where the clients are
-     * connected is not known, because they may have moved under other leaders.
+     * This server leads from now on. Every session gets its full timeout, as its last move has
+     * recorded it. Only the connection of that move can still write, so it is the first that does.
      */
     void becomeLeader() {
         matchState();
-        List<Long> elsewhere = new ArrayList<>();
-        tracker.forEach(session -> {
-            if (!attachedHere.containsKey(session.id())) {
-                elsewhere.add(session.id());
-            }
-        });
-        elsewhere.forEach(tracker::disown);
+        long now = clock.monotonicMillis();
+        tree.sessions().forEach((id, timeoutMillis) -> tracker.disown(id, timeoutMillis, now));
         expired.clear();
         learners.clear();
         tracker.restart(clock.monotonicMillis());
@@ -430,20 +446,19 @@ public final class Sessions implements SessionCheck {
         tracker.attach(request.sessionId(), learner, timeoutMillis, now);
     }
 
-    /**
-     * A client connected to a learner with its session. If the session is alive, it moves there.
-     */
-    boolean revalidate(QuorumMessage.Revalidate ask, SessionReporter learner) {
-        SessionTracker.Session session = tracker.get(ask.sessionId());
+    /** Whether the session can get another connection. It then has its full timeout again. */
+    boolean renew(long sessionId) {
+        SessionTracker.Session session = tracker.get(sessionId);
         if (session == null || session.isClosing()) {
             return false;
         }
-        if (session.attachment() instanceof ClientHandle old) {
-            old.abort();
-            attachedHere.remove(ask.sessionId());
-        }
-        tracker.attach(ask.sessionId(), learner, ask.timeoutMillis(), clock.monotonicMillis());
+        session.touch(clock.monotonicMillis());
         return true;
+    }
+
+    /** A client has connected to a learner with its session, which is alive. */
+    void movedTo(SessionReporter learner, QuorumMessage.Revalidate ask) {
+        tracker.attach(ask.sessionId(), learner, ask.timeoutMillis(), clock.monotonicMillis());
     }
 
     /** A learner has heard from these sessions. */
@@ -483,14 +498,6 @@ public final class Sessions implements SessionCheck {
         reportAgain = true;
     }
 
-    /** A request of this session was applied that did not come through this server. */
-    void usedElsewhere(long sessionId) {
-        ClientHandle connection = attachedHere.get(sessionId);
-        if (connection != null) {
-            connection.setUsedElsewhere(true);
-        }
-    }
-
     void expire(long nowMillis) {
         tracker.expire(
                 nowMillis,
@@ -513,14 +520,11 @@ public final class Sessions implements SessionCheck {
      */
     void closed(long sessionId, boolean tellByClosing) {
         events.sessionClosed(sessionId);
-        SessionTracker.Session session = tracker.get(sessionId);
-        if (session != null) {
-            if (tellByClosing && session.attachment() instanceof ClientHandle connection) {
-                connection.abort();
-            }
-            tracker.remove(sessionId);
-            attachedHere.remove(sessionId);
+        if (tellByClosing) {
+            disconnect(sessionId);
         }
+        tracker.remove(sessionId);
+        attachedHere.remove(sessionId);
     }
 
     void recordEnd(long wallMillis, long sessionId, boolean byClient) {

@@ -179,7 +179,7 @@ public final class ZabAdapter implements EnsembleEffects, LeaderLink {
         switch (step) {
             case DurableStep.AcceptedEpoch(long epoch) -> zab.onAcceptedEpochStored(epoch);
             case DurableStep.CurrentEpoch(long epoch) -> zab.onCurrentEpochStored(epoch);
-            case DurableStep.Truncate(long zxid, _) -> {
+            case DurableStep.Truncate(long zxid, _, _) -> {
                 if (outcome.done()) {
                     clients.truncated(zxid);
                 }
@@ -389,12 +389,12 @@ public final class ZabAdapter implements EnsembleEffects, LeaderLink {
     }
 
     @Override
-    public void truncate(long zxid) {
+    public void truncate(long zxid, boolean savesCopy) {
         boolean reload = tree.lastZxid() > zxid || tree.isUnloaded();
         if (reload) {
             expectState();
         }
-        journal.perform(new DurableStep.Truncate(zxid, reload));
+        journal.perform(new DurableStep.Truncate(zxid, reload, savesCopy));
     }
 
     @Override
@@ -443,6 +443,11 @@ public final class ZabAdapter implements EnsembleEffects, LeaderLink {
     }
 
     @Override
+    public void leaderRecordsMoves(boolean records) {
+        clients.setLeaderRecordsMoves(records);
+    }
+
+    @Override
     public void serve(long leader, long epoch) {
         sessions.reportAgain();
         leaseWatch.serving();
@@ -471,9 +476,7 @@ public final class ZabAdapter implements EnsembleEffects, LeaderLink {
             }
             case QuorumMessage.Revalidate ask -> {
                 replica.stats().revalidated();
-                link.send(
-                        new QuorumMessage.Revalidated(
-                                ask.sessionId(), sessions.revalidate(ask, sessions.learner(from))));
+                requests.revalidate(link, from, ask, zab.isZabra(link));
             }
             default -> throw new IllegalStateException(message + " from learner " + from);
         }
@@ -504,6 +507,22 @@ public final class ZabAdapter implements EnsembleEffects, LeaderLink {
         requests.stopServing();
     }
 
+    @Override
+    public void handedOverForDisk(String why) {
+        events.diskTooSlow(why);
+        clients.expectLongWait();
+    }
+
+    @Override
+    public long clientsCanWaitMillis() {
+        return clients.canWaitMillis();
+    }
+
+    @Override
+    public void leaderSilent() {
+        clients.expectLongWait();
+    }
+
     /** The sessions of this learner live until another learner reports them, or they expire. */
     @Override
     public void learnerLost(Link link, LostLearner lost) {
@@ -515,9 +534,8 @@ public final class ZabAdapter implements EnsembleEffects, LeaderLink {
     @Override
     public void fromLeader(QuorumMessage message) {
         switch (message) {
-            case QuorumMessage.Revalidated(long sessionId, boolean valid) ->
-                    sessions.revalidated(sessionId, valid);
-            case QuorumMessage.Sync _ -> clients.syncReached();
+            case QuorumMessage.Revalidated answer -> requests.revalidated(answer);
+            case QuorumMessage.Sync _ -> requests.askedSyncs().answered(applier.delivered());
             default -> throw new IllegalStateException(message + " from the leader");
         }
     }

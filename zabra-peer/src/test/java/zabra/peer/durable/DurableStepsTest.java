@@ -158,7 +158,7 @@ class DurableStepsTest {
     @Test
     void aTruncationWithoutReloadLeavesTheTreeToItsOwner() throws IOException {
         Server server = history();
-        assertThat(server.steps.perform(new DurableStep.Truncate(EPOCH2 + 2, false)))
+        assertThat(server.steps.perform(new DurableStep.Truncate(EPOCH2 + 2, false, true)))
                 .isEqualTo(StepResult.DONE);
         // The log goes on right there.
         DataTree expected = restarted(server).tree;
@@ -175,7 +175,7 @@ class DurableStepsTest {
     void aReloadedTreeIsWhatIsOnDisk() throws IOException {
         for (long to : List.of(0L, EPOCH1 + 2, EPOCH1 + 4, EPOCH1 + 6, EPOCH2 + 1, EPOCH2 + 3)) {
             Server server = history();
-            StepResult outcome = server.steps.perform(new DurableStep.Truncate(to, true));
+            StepResult outcome = server.steps.perform(new DurableStep.Truncate(to, true, true));
             assertThat(outcome.done()).isTrue();
             assertThat(outcome.reloaded().lastZxid()).isEqualTo(to);
             assertThat(outcome.reloaded()).isNotSameAs(server.tree);
@@ -194,7 +194,7 @@ class DurableStepsTest {
         Server server = history();
         Map<String, String> before = server.znodes();
         for (long to : List.of(EPOCH1 + 8, EPOCH2, EPOCH2 + 4, zxid(3, 1))) {
-            assertThat(server.steps.perform(new DurableStep.Truncate(to, true)))
+            assertThat(server.steps.perform(new DurableStep.Truncate(to, true, true)))
                     .isEqualTo(StepResult.REFUSED);
         }
         server.write(EPOCH2 + 4, EPOCH2 + 4);
@@ -291,7 +291,7 @@ class DurableStepsTest {
                 allowed.add(znodesOf(prefix));
             }
         }
-        assertThat(afterCrashes(new DurableStep.Truncate(EPOCH1 + 6, true)))
+        assertThat(afterCrashes(new DurableStep.Truncate(EPOCH1 + 6, true, true)))
                 .contains(allowed.getFirst(), allowed.getLast())
                 .isSubsetOf(allowed);
     }
@@ -299,7 +299,7 @@ class DurableStepsTest {
     @Test
     void dataIsSavedUnlessTheNewStateContainsIt() throws IOException {
         Server server = history();
-        server.steps.perform(new DurableStep.Truncate(EPOCH2 + 1, false));
+        server.steps.perform(new DurableStep.Truncate(EPOCH2 + 1, false, true));
         server.steps.perform(new DurableStep.Install(EPOCH2 + 4, received(EPOCH2 + 4), true, true));
         server.steps.perform(
                 new DurableStep.Install(EPOCH2 + 5, received(EPOCH2 + 5), true, false));

@@ -57,6 +57,9 @@ public final class QuorumCodec {
     private static final int REVALIDATE_LENGTH = 12;
     private static final int REVALIDATED_LENGTH = 9;
 
+    /** Behind the first mark of LEADERINFO, where older releases ignore it: {@code ZABRAMOV}. */
+    private static final long MOVES_MARK = 0x5a41_4252_414d_4f56L;
+
     private QuorumCodec() {}
 
     /** Appends the packet. */
@@ -76,7 +79,7 @@ public final class QuorumCodec {
                                     .writeInt(m.timeoutMillis()));
             case Revalidated m ->
                     end(
-                            head(out, PacketType.REVALIDATE, -1)
+                            head(out, PacketType.REVALIDATE, m.zxid())
                                     .writeInt(REVALIDATED_LENGTH)
                                     .writeLong(m.sessionId())
                                     .writeBoolean(m.valid()));
@@ -141,11 +144,15 @@ public final class QuorumCodec {
     }
 
     private static void writeLeaderInfo(JuteWriter out, LeaderInfo message) {
+        int marks = (message.ranges() ? 1 : 0) + (message.recordsMoves() ? 1 : 0);
         head(out, PacketType.LEADER_INFO, Zxid.of(message.epoch(), 0))
-                .writeInt(message.ranges() ? 4 + LearnerInfo.MARK_LENGTH : 4)
+                .writeInt(4 + marks * LearnerInfo.MARK_LENGTH)
                 .writeInt(message.protocolVersion());
         if (message.ranges()) {
             out.writeLong(LearnerInfo.RANGES_MARK);
+        }
+        if (message.recordsMoves()) {
+            out.writeLong(MOVES_MARK);
         }
         end(out);
     }
@@ -243,7 +250,7 @@ public final class QuorumCodec {
             case ACK -> new Ack(zxid);
             case COMMIT -> new Commit(zxid);
             case PING -> data == null ? new Ping(zxid) : new PingReply(zxid, touches(data));
-            case REVALIDATE -> revalidate(need(data, type));
+            case REVALIDATE -> revalidate(need(data, type), zxid);
             case SYNC -> new Sync();
             case INFORM -> new Inform(zxid, txn(data, type, zxid));
             case COMMIT_AND_ACTIVATE -> new CommitAndActivate(zxid, need(data, type).readLong());
@@ -256,10 +263,9 @@ public final class QuorumCodec {
             case OBSERVER_INFO -> new ObserverInfo(Zxid.epoch(zxid), LearnerInfo.read(data));
             case LEADER_INFO -> {
                 int protocolVersion = need(data, type).readInt();
-                yield new LeaderInfo(
-                        Zxid.epoch(zxid),
-                        protocolVersion,
-                        LearnerInfo.hasMark(data, LearnerInfo.RANGES_MARK));
+                boolean ranges = LearnerInfo.hasMark(data, LearnerInfo.RANGES_MARK);
+                boolean moves = ranges && LearnerInfo.hasMark(data, MOVES_MARK);
+                yield new LeaderInfo(Zxid.epoch(zxid), protocolVersion, ranges, moves);
             }
             case ACK_EPOCH -> new AckEpoch(zxid, need(data, type).readInt());
             case INFORM_AND_ACTIVATE -> {
@@ -334,10 +340,10 @@ public final class QuorumCodec {
         return touches;
     }
 
-    private static QuorumMessage revalidate(JuteReader data) {
+    private static QuorumMessage revalidate(JuteReader data, long zxid) {
         return switch (data.remaining()) {
             case REVALIDATE_LENGTH -> new Revalidate(data.readLong(), data.readInt());
-            case REVALIDATED_LENGTH -> new Revalidated(data.readLong(), data.readBoolean());
+            case REVALIDATED_LENGTH -> new Revalidated(data.readLong(), data.readBoolean(), zxid);
             default ->
                     throw new MarshallingException(
                             "revalidation of " + data.remaining() + " bytes");

@@ -8,7 +8,6 @@ import zabra.protocol.MarshallingException;
 import zabra.protocol.Slice;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.protocol.txn.RequestRecord;
-import zabra.protocol.txn.Txn;
 
 /**
  * A message between a leader and its learners. {@link QuorumCodec} encodes it.
@@ -80,11 +79,19 @@ public sealed interface QuorumMessage {
      * @param protocolVersion {@link LearnerInfo#PROTOCOL_VERSION}
      * @param ranges said to a learner that offered it: from now on one {@link Ack}, and one {@link
      *     Commit}, stands for all proposals of the epoch up to it
+     * @param recordsMoves said only with ranges: the leader makes a transaction of each move of a
+     *     session, and names it in {@link Revalidated}
      */
-    record LeaderInfo(long epoch, int protocolVersion, boolean ranges) implements QuorumMessage {
+    record LeaderInfo(long epoch, int protocolVersion, boolean ranges, boolean recordsMoves)
+            implements QuorumMessage {
         /** As ZooKeeper sends it. */
         public LeaderInfo(long epoch, int protocolVersion) {
             this(epoch, protocolVersion, false);
+        }
+
+        /** As Zabra sends it. */
+        public LeaderInfo(long epoch, int protocolVersion, boolean ranges) {
+            this(epoch, protocolVersion, ranges, ranges);
         }
     }
 
@@ -159,7 +166,7 @@ public sealed interface QuorumMessage {
 
         /** Whether it records a refused request. It then changes nothing, and has no digest. */
         public boolean isFailed() {
-            return LoggedTxn.read(new JuteReader(txn)).txn() instanceof Txn.Failed;
+            return LoggedTxn.isFailed(txn);
         }
 
         /** The encoded transaction. */
@@ -206,8 +213,19 @@ public sealed interface QuorumMessage {
      */
     record Ping(long zxid) implements QuorumMessage {}
 
-    /** The answer to a {@link Revalidate}. */
-    record Revalidated(long sessionId, boolean valid) implements QuorumMessage {}
+    /**
+     * The answer to a {@link Revalidate}.
+     *
+     * @param zxid the transaction that records the move, or {@link #NO_ZXID}
+     */
+    record Revalidated(long sessionId, boolean valid, long zxid) implements QuorumMessage {
+        public static final long NO_ZXID = -1;
+
+        /** As ZooKeeper sends it. */
+        public Revalidated(long sessionId, boolean valid) {
+            this(sessionId, valid, NO_ZXID);
+        }
+    }
 
     /** All that was committed before the learner's oldest unanswered sync request was sent. */
     record Sync() implements QuorumMessage {}

@@ -2,6 +2,8 @@ package zabra.protocol.txn;
 
 import zabra.protocol.JuteReader;
 import zabra.protocol.JuteWriter;
+import zabra.protocol.OpCode;
+import zabra.protocol.Slice;
 
 /**
  * A transaction as it stands in the log and in proposals: its origin, its place in history and its
@@ -49,6 +51,16 @@ public record LoggedTxn(
         if (hasDigest) {
             out.writeInt(TxnCodec.DIGEST_VERSION).writeLong(digest);
         }
+    }
+
+    /** Whether the header of that payload has the type of a refused request. */
+    public static boolean isFailed(Slice payload) {
+        if (payload.length() < HEADER_LENGTH) {
+            return false;
+        }
+        JuteReader in = new JuteReader(payload);
+        in.skip(HEADER_LENGTH - Integer.BYTES);
+        return in.readInt() == OpCode.ERROR.code();
     }
 
     /** Reads a whole payload. A digest of another version than 2 is passed over. */

@@ -1,5 +1,6 @@
 package zabra.protocol.txn;
 
+import java.util.Arrays;
 import zabra.protocol.JuteReader;
 import zabra.protocol.Slice;
 
@@ -18,8 +19,13 @@ public final class RequestRecord {
 
     private final int length;
 
-    /** Null when a transaction was put around the record. */
     private byte[] array;
+
+    /**
+     * While a transaction is in the array: the end of the record, which the transaction has
+     * overwritten. Otherwise null.
+     */
+    private byte[] end;
 
     private boolean shared;
 
@@ -44,7 +50,7 @@ public final class RequestRecord {
         return length;
     }
 
-    /** What it says. Not after a transaction was put around it. */
+    /** What it says. */
     public Slice bytes() {
         return new Slice(array(), ROOM_BEFORE, length);
     }
@@ -66,17 +72,24 @@ public final class RequestRecord {
         return shared;
     }
 
+    /** A record that has become a transaction is copied back, as for another leader. */
     byte[] array() {
-        if (array == null) {
-            throw new IllegalStateException("a record is read after it became a transaction");
+        if (end != null) {
+            array = array.clone();
+            System.arraycopy(end, 0, array, ROOM_BEFORE + length - end.length, end.length);
+            end = null;
         }
         return array;
     }
 
-    /** The array with its room. It belongs to the transaction from now on. */
-    byte[] giveAway() {
+    /**
+     * The array with its room. It belongs to the transaction from now on.
+     *
+     * @param keptUntil the index up to which the transaction leaves the record as it is
+     */
+    byte[] giveAway(int keptUntil) {
         byte[] given = array();
-        array = null;
+        end = Arrays.copyOfRange(given, keptUntil, ROOM_BEFORE + length);
         return given;
     }
 }

@@ -14,6 +14,11 @@ public sealed interface Txn {
     /** The operation; its number is the header's type. */
     OpCode op();
 
+    /** Whether it records a refused request, and so changes nothing. */
+    default boolean isFailed() {
+        return this instanceof Failed;
+    }
+
     /** One whose record begins with a path and data, as that of the request does. */
     sealed interface WithData extends Txn {
         String path();
@@ -131,6 +136,7 @@ public sealed interface Txn {
         }
 
         /** True where a part failed, so that none is applied. */
+        @Override
         public boolean isFailed() {
             for (Txn part : parts) {
                 if (part instanceof Failed) {

@@ -22,13 +22,13 @@ public final class TxnEncoder {
 
     /**
      * The transaction that a request became. It is written around path and data of the request's
-     * record, if that has the same ones and is not shared. The record cannot be read afterwards.
+     * record, if that has the same ones and is not shared. Reading the record afterwards copies it.
      */
     public Slice encode(LoggedTxn txn, RequestRecord record) {
         if (record.isShared() || !(txn.txn() instanceof Txn.WithData made) || !isAt(record, made)) {
             return encode(txn);
         }
-        byte[] array = record.giveAway();
+        byte[] array = record.giveAway(made.data().end());
         around.wrap(array, 0);
         txn.writeHeader(around);
         around.wrap(array, made.data().end());

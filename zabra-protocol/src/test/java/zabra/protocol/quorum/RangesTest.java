@@ -38,7 +38,23 @@ final class RangesTest {
     void aLeaderAgreesBehindWhatZooKeeperReads() {
         assertMarked(
                 new QuorumMessage.LeaderInfo(3, LearnerInfo.PROTOCOL_VERSION),
-                new QuorumMessage.LeaderInfo(3, LearnerInfo.PROTOCOL_VERSION, true));
+                new QuorumMessage.LeaderInfo(3, LearnerInfo.PROTOCOL_VERSION, true, false));
+    }
+
+    @Test
+    void aLeaderSaysThatItRecordsMovesBehindWhatOlderReleasesRead() {
+        assertMarked(
+                new QuorumMessage.LeaderInfo(3, LearnerInfo.PROTOCOL_VERSION, true, false),
+                new QuorumMessage.LeaderInfo(3, LearnerInfo.PROTOCOL_VERSION, true, true));
+    }
+
+    @Test
+    void theZxidOfAMoveIsInTheHeaderOfRevalidate() {
+        QuorumMessage named = new QuorumMessage.Revalidated(7, true, 0x2_0000_0003L);
+        byte[] with = bytes(named);
+        assertThat(QuorumCodec.read(new JuteReader(with))).isEqualTo(named);
+        Arrays.fill(with, 4, 12, (byte) -1);
+        assertThat(with).isEqualTo(bytes(new QuorumMessage.Revalidated(7, true)));
     }
 
     @Test

@@ -1,7 +1,6 @@
 package zabra.protocol.txn;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import java.util.List;
 import java.util.Random;
@@ -74,8 +73,11 @@ class TxnEncoderTest {
             assertThat(encoded).isEqualTo(expected);
             if (data != null && encoded.array() == data.array()) {
                 shared++;
-                assertThatIllegalStateException().isThrownBy(record::bytes);
             }
+            assertThat(record.bytes())
+                    .as("for the next leader")
+                    .isEqualTo(Slice.of(request.toByteArray()));
+            assertThat(encoded).as("afterwards").isEqualTo(expected);
         }
         assertThat(shared).isGreaterThan(ROUNDS / 4);
     }

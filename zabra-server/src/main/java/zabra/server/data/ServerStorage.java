@@ -383,7 +383,7 @@ public final class ServerStorage {
 
     private void performed(DurableStep step, StepResult outcome) {
         switch (step) {
-            case DurableStep.Truncate(long zxid, _) when outcome.done() -> durable.set(zxid);
+            case DurableStep.Truncate(long zxid, _, _) when outcome.done() -> durable.set(zxid);
             case DurableStep.Install(long zxid, _, _, _) -> durable.set(zxid);
             case DurableStep.Admit _ -> admitted();
             default -> {

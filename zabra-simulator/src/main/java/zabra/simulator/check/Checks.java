@@ -47,6 +47,7 @@ public final class Checks {
         history = new History(all);
         all.add(history.model());
         all.add(new OneTransactionPerRequest());
+        all.add(new OldConnectionsEnd());
         all.add(new WritesAreHistory(history));
         all.add(new RealTimeOrder());
         all.add(new ReadsShowHistory(history));

@@ -4,28 +4,46 @@ import java.util.Map;
 import java.util.TreeMap;
 import zabra.protocol.Zxid;
 import zabra.protocol.txn.LoggedTxn;
+import zabra.protocol.txn.Txn;
 
 /**
- * What a client asked for once is done at most once, whoever leads meanwhile: a session's request
- * is one transaction of history, or none. A client gives no number twice in a session, also where
- * it comes back and asks again; what servers do of themselves has number 0.
+ * What a client asked for once is done at most once, whoever leads meanwhile: a session has no more
+ * transactions with an xid than it has sent writes with that xid. Clients that do not report their
+ * requests use each xid once.
  */
 final class OneTransactionPerRequest implements Check {
-    private final Map<Long, Map<Integer, Long>> zxids = new TreeMap<>();
+    private static final class Count {
+        int requests;
+        int transactions;
+    }
+
+    private final Map<Long, Map<Integer, Count>> counts = new TreeMap<>();
+
+    private Count count(long session, int xid) {
+        return counts.computeIfAbsent(session, _ -> new TreeMap<>())
+                .computeIfAbsent(xid, _ -> new Count());
+    }
+
+    @Override
+    public void invoked(Operation operation) {
+        if (operation.isWrite()) {
+            count(operation.session().id(), operation.xid()).requests++;
+        }
+    }
 
     @Override
     public void delivered(long zxid, LoggedTxn txn) {
-        int cxid = txn.cxid();
-        if (cxid == 0) {
-            return;
-        }
-        long session = txn.sessionId();
-        Long before = zxids.computeIfAbsent(session, _ -> new TreeMap<>()).putIfAbsent(cxid, zxid);
-        if (before != null) {
+        Count count = count(txn.sessionId(), txn.cxid());
+        boolean byServer =
+                txn.cxid() == 0
+                        && (count.requests == 0
+                                || txn.txn() instanceof Txn.CreateSession
+                                || txn.txn() instanceof Txn.CloseSession);
+        if (!byServer && ++count.transactions > Math.max(1, count.requests)) {
             throw new Violation(
                     "a request is one transaction at most",
-                    "xid %d of session 0x%x is %s and %s"
-                            .formatted(cxid, session, Zxid.toString(before), Zxid.toString(zxid)));
+                    "xid %d of session 0x%x is repeated in %s"
+                            .formatted(txn.cxid(), txn.sessionId(), Zxid.toString(zxid)));
         }
     }
 }

@@ -1,7 +1,7 @@
 package zabra.simulator.check;
 
+import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.TreeMap;
 import zabra.protocol.Zxid;
 
 /**
@@ -9,11 +9,7 @@ import zabra.protocol.Zxid;
  */
 final class RealTimeOrder implements Check {
     private long newest;
-    private final Map<Operation, Long> newestWhenInvoked =
-            new TreeMap<>(
-                    java.util.Comparator.comparingLong((Operation o) -> o.session().id())
-                            .thenComparing(o -> o.session().client())
-                            .thenComparingInt(Operation::xid));
+    private final Map<Operation, Long> newestWhenInvoked = new LinkedHashMap<>();
 
     @Override
     public void invoked(Operation operation) {

@@ -1,7 +1,7 @@
 package zabra.simulator.check;
 
+import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.TreeMap;
 import zabra.protocol.OpCode;
 import zabra.protocol.Zxid;
 
@@ -10,13 +10,13 @@ import zabra.protocol.Zxid;
  * the sync was asked for.
  */
 final class SyncIsFresh implements Check {
-    private final Map<String, Long> asked = new TreeMap<>();
+    private final Map<Operation, Long> asked = new LinkedHashMap<>();
     private long newest;
 
     @Override
     public void invoked(Operation operation) {
         if (operation.op() == OpCode.SYNC) {
-            asked.put(key(operation), newest);
+            asked.put(operation, newest);
         }
     }
 
@@ -25,15 +25,11 @@ final class SyncIsFresh implements Check {
         if (operation.isWrite() && operation.isOk()) {
             newest = Math.max(newest, operation.zxid());
         }
-        Long before = asked.remove(key(operation));
+        Long before = asked.remove(operation);
         if (before != null && operation.isOk() && operation.zxid() < before) {
             throw new Violation(
                     "sync brings a server up to date",
                     operation + " after " + Zxid.toString(before) + " was answered");
         }
-    }
-
-    private static String key(Operation operation) {
-        return operation.session() + " " + operation.xid();
     }
 }

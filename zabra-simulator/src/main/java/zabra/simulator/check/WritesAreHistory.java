@@ -1,6 +1,7 @@
 package zabra.simulator.check;
 
 import java.util.Objects;
+import zabra.protocol.ErrorCode;
 import zabra.protocol.OpCode;
 import zabra.protocol.Slice;
 import zabra.protocol.Zxid;
@@ -23,7 +24,10 @@ final class WritesAreHistory implements Check {
 
     @Override
     public void completed(Operation operation) {
-        if (!operation.isWrite()) {
+        // These refusals have no transaction, and an earlier request may have had the same xid.
+        if (!operation.isWrite()
+                || operation.error() == ErrorCode.NOTREADONLY.code()
+                || operation.error() == ErrorCode.EPHEMERALONLOCALSESSION.code()) {
             return;
         }
         LoggedTxn logged = history.txn(operation.zxid());

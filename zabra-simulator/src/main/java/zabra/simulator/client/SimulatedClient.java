@@ -25,11 +25,32 @@ import zabra.simulator.world.World;
 
 /**
  * A client as ZooKeeper's own behaves: keeps a session, over one server after the other, sets its
- * watches anew when it comes back, and asks for something all the time. Now and then it closes its
- * session, or walks away from it.
+ * watches anew when it comes back, and asks for something all the time. Now and then it changes its
+ * server, closes its session, or walks away from it. Some choose other xids, or return with another
+ * timeout.
  */
 public final class SimulatedClient {
     private static final int OUTSTANDING_MAX = 8;
+
+    /** How a client numbers its requests. */
+    public enum Xids {
+        /** From 1 in each session, as ZooKeeper's Java client does. */
+        RISING,
+        /** From 1 on each connection, as Kazoo does. */
+        RESTARTING,
+        ZERO,
+        /** Downwards on each connection, below the numbers that the protocol reserves. */
+        NEGATIVE;
+
+        private int of(int inSession, int onConnection) {
+            return switch (this) {
+                case RISING -> inSession;
+                case RESTARTING -> onConnection;
+                case ZERO -> 0;
+                case NEGATIVE -> -100 - onConnection;
+            };
+        }
+    }
 
     /** A request that was sent, null for one about watches, and whether it may leave a watch. */
     private record Sent(Operation operation, boolean watch) {}
@@ -40,14 +61,20 @@ public final class SimulatedClient {
     private final Dice dice;
     private final Network network;
     private final Checks checks;
-    private final List<String> servers;
     private final Incarnation life;
     private final Script script;
-    private final int timeoutMillis;
     private final long thinkMicrosMax;
     private final boolean acceptsReadOnly;
 
     private final ArrayDeque<Sent> outstanding = new ArrayDeque<>();
+    private List<String> servers;
+    private int timeoutMillis;
+    private Xids xids = Xids.RISING;
+
+    /** The client may ask for any timeout up to this when it returns; 0 if it keeps its timeout. */
+    private int timeoutMillisMax;
+
+    private int timeoutMillisMin;
     private Socket socket;
     private Frames frames;
     private boolean connected;
@@ -55,7 +82,8 @@ public final class SimulatedClient {
     private Session session;
     private byte[] password = new byte[ConnectResponse.PASSWORD_LENGTH];
     private long lastZxid;
-    private int xid;
+    private int requestsInSession;
+    private int requestsOnConnection;
     private int grantedMillis;
     private long heardMicros;
     private long dials;
@@ -137,6 +165,14 @@ public final class SimulatedClient {
     }
 
     public void start() {
+        Dice habits = dice.named("habits");
+        if (habits.oneIn(2)) {
+            xids = habits.pick(List.of(Xids.RESTARTING, Xids.RESTARTING, Xids.ZERO, Xids.NEGATIVE));
+        }
+        if (habits.oneIn(4)) {
+            timeoutMillisMin = timeoutMillis;
+            timeoutMillisMax = 6 * timeoutMillis;
+        }
         life.after(dice.between(0L, 1_000_000L), this::dial);
         life.after(thinkMicrosMax, this::think);
     }
@@ -154,6 +190,18 @@ public final class SimulatedClient {
         forgetSession();
         parents = 0;
         redial();
+    }
+
+    void setXids(Xids chosen) {
+        xids = chosen;
+    }
+
+    /** Closes the connection, and returns to the session at that address. */
+    void moveTo(String server, int askedMillis) {
+        leave();
+        servers = List.of(server);
+        timeoutMillis = askedMillis;
+        dial();
     }
 
     // ---- the connection
@@ -198,6 +246,10 @@ public final class SimulatedClient {
         socket = made;
         frames = new Frames();
         heardMicros = time.nowMicros();
+        requestsOnConnection = 0;
+        if (timeoutMillisMax > 0) {
+            timeoutMillis = dice.between(timeoutMillisMin, timeoutMillisMax);
+        }
         grantedMillis = timeoutMillis;
         JuteWriter out = new JuteWriter();
         new ConnectRequest(
@@ -319,7 +371,7 @@ public final class SimulatedClient {
         if (session == null) {
             session = new Session(name, response.sessionId(), this::seemsConnected);
             password = response.password();
-            xid = 0;
+            requestsInSession = 0;
         } else if (session.id() != response.sessionId()) {
             throw new Violation(
                     "a session comes back as itself",
@@ -381,14 +433,19 @@ public final class SimulatedClient {
             leave();
             forgetSession();
             redial();
+        } else if (dice.oneIn(200)) {
+            trace.line(name, "leaves its server");
+            leave();
+            dial();
         } else {
             ask(script.next());
         }
     }
 
     Operation ask(Script.Request request) {
+        int xid = xids.of(++requestsInSession, ++requestsOnConnection);
         Operation operation =
-                new Operation(session, ++xid, request.op(), request.path(), request.data());
+                new Operation(session, xid, request.op(), request.path(), request.data());
         outstanding.add(new Sent(operation, request.watch()));
         checks.invoked(operation);
         send(

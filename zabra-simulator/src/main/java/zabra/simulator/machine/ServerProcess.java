@@ -376,7 +376,7 @@ final class ServerProcess {
 
     private void beginning(DurableStep step) {
         switch (step) {
-            case DurableStep.Truncate(long zxid, _) -> checks.cutting(name, zxid);
+            case DurableStep.Truncate(long zxid, _, _) -> checks.cutting(name, zxid);
             case DurableStep.Install(long zxid, _, _, _) -> checks.cutting(name, zxid);
             case DurableStep.AcceptedEpoch _,
                     DurableStep.CurrentEpoch _,
@@ -399,7 +399,7 @@ final class ServerProcess {
                             name,
                             machine.epochOnDisk("acceptedEpoch"),
                             machine.epochOnDisk("currentEpoch"));
-            case DurableStep.Truncate(long zxid, boolean reload) -> {
+            case DurableStep.Truncate(long zxid, boolean reload, _) -> {
                 if (outcome.done()) {
                     durable = zxid;
                     checks.truncated(name, zxid);

@@ -27,6 +27,19 @@ public final class ScriptedClient {
         return client.isConnected();
     }
 
+    public String name() {
+        return client.name();
+    }
+
+    public void setXids(SimulatedClient.Xids xids) {
+        client.setXids(xids);
+    }
+
+    /** Closes the connection. What was sent on it still arrives. */
+    public void moveTo(String server, int timeoutMillis) {
+        client.moveTo(server + ":client", timeoutMillis);
+    }
+
     public Operation create(String path) {
         return client.ask(script.createParent(path));
     }

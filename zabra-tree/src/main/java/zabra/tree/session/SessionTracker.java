@@ -84,9 +84,6 @@ public final class SessionTracker implements SessionCheck {
         boolean isClosing();
 
         void setClosing();
-
-        /** The connection it is attached to; null where it is attached to none here. */
-        Object attachment();
     }
 
     /** Adds a session (or finds it), with a full fresh timeout from {@code nowMillis}. */
@@ -129,26 +126,11 @@ public final class SessionTracker implements SessionCheck {
     }
 
     /**
-     * Its connection is gone; the session lives on until its deadline. Nothing happens where it is
-     * attached to another connection by now.
+     * Gives a known session this timeout, and no owner. The first connection that uses it becomes
+     * its owner.
      */
-    @SuppressWarnings("ReferenceEquality") // A connection is itself.
-    public void detach(long sessionId, Object attachment) {
-        TrackedSession session = sessions.get(sessionId);
-        if (session != null && session.attachment() == attachment) {
-            session.detach();
-        }
-    }
-
-    /**
-     * It is not known where the session is attached. The first connection that uses it becomes its
-     * owner.
-     */
-    public void disown(long sessionId) {
-        TrackedSession session = sessions.get(sessionId);
-        if (session != null) {
-            session.disown();
-        }
+    public void disown(long sessionId, int timeoutMillis, long nowMillis) {
+        attach(sessionId, null, timeoutMillis, nowMillis);
     }
 
     /** The session is closed: forget it. */
@@ -160,9 +142,9 @@ public final class SessionTracker implements SessionCheck {
     }
 
     /**
-     * As {@link SessionCheck} asks. A connection that was detached still counts as the session's
-     * own until another is attached, so that what it had sent is done, and one that was replaced
-     * stays shut out.
+     * As {@link SessionCheck} asks. A connection that was closed still counts as the session's own
+     * until another is attached, so that what it had sent is done, and one that was replaced stays
+     * shut out.
      */
     @Override
     @SuppressWarnings("ReferenceEquality") // A connection is itself.

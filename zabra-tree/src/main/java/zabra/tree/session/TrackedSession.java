@@ -26,7 +26,6 @@ final class TrackedSession implements SessionTracker.Session {
     private long heardMillis;
 
     private volatile boolean closing;
-    private Object attachment;
 
     /** The connection attached last, kept after its end. */
     private Object owner;
@@ -132,24 +131,9 @@ final class TrackedSession implements SessionTracker.Session {
         closing = false;
     }
 
-    @Override
-    public Object attachment() {
-        return attachment;
-    }
-
     void attach(Object connection, int negotiatedMillis) {
-        attachment = connection;
         owner = connection;
         timeoutMillis = negotiatedMillis;
         reporter = connection instanceof SessionReporter server ? server : null;
-    }
-
-    void detach() {
-        attachment = null;
-    }
-
-    void disown() {
-        attachment = null;
-        owner = null;
     }
 }

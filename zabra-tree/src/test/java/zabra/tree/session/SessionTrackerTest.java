@@ -132,7 +132,6 @@ class SessionTrackerTest {
         tracker.add(7, 10_000, 0);
         tracker.attach(7, connection, 200, 50);
         assertThat(tracker.get(7).timeoutMillis()).isEqualTo(200);
-        assertThat(tracker.get(7).attachment()).isSameAs(connection);
         runTo(299);
         assertThat(expired).isEmpty();
         runTo(300);
@@ -160,12 +159,10 @@ class SessionTrackerTest {
         assertThat(tracker.check(7, first)).isEqualTo(ErrorCode.SESSIONMOVED);
         assertThat(tracker.check(7, second)).isEqualTo(ErrorCode.OK);
 
-        tracker.detach(7, first);
-        assertThat(tracker.get(7).attachment()).as("the late end of the first").isSameAs(second);
-        tracker.detach(7, second);
-        assertThat(tracker.get(7).attachment()).isNull();
-        assertThat(tracker.check(7, second)).as("what it had sent").isEqualTo(ErrorCode.OK);
-        assertThat(tracker.check(7, first)).as("still shut out").isEqualTo(ErrorCode.SESSIONMOVED);
+        tracker.disown(7, 300, 0);
+        assertThat(tracker.get(7).timeoutMillis()).isEqualTo(300);
+        assertThat(tracker.check(7, second)).as("the first that writes").isEqualTo(ErrorCode.OK);
+        assertThat(tracker.check(7, first)).isEqualTo(ErrorCode.SESSIONMOVED);
 
         tracker.setClosing(7);
         assertThat(tracker.check(7, second)).isEqualTo(ErrorCode.SESSIONEXPIRED);

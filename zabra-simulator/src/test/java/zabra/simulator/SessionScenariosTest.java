@@ -1,0 +1,201 @@
+package zabra.simulator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import zabra.protocol.ErrorCode;
+import zabra.simulator.check.Operation;
+import zabra.simulator.client.ScriptedClient;
+import zabra.simulator.client.SimulatedClient.Xids;
+import zabra.simulator.machine.Machine;
+
+/** Sessions that move from one server to another. The times are simulated. */
+@ParameterizedClass
+@ValueSource(longs = {1, 2, 3, 4, 5})
+final class SessionScenariosTest {
+    private static final int SESSION_MILLIS = 30_000;
+
+    @Parameter long seed;
+
+    private ScriptedEnsemble ensemble;
+    private Machine leader;
+
+    /** Of the two followers, this one leads next. */
+    private Machine high;
+
+    private Machine low;
+
+    @BeforeEach
+    void start() {
+        ensemble = new ScriptedEnsemble(seed).serving();
+        ensemble.machines().forEach(Machine::calm);
+        leader = ensemble.leader();
+        low = ensemble.follower(0);
+        high = ensemble.follower(1);
+        ensemble.complete(ensemble.connect(leader).create("/a"));
+        ensemble.run(2_000);
+    }
+
+    /** The network keeps the write until the test mends it. */
+    private void sendLateWrite(ScriptedClient client, Machine server) {
+        ensemble.network().cut(client.name(), server.name());
+        client.set("/a");
+    }
+
+    private void endLeader(boolean killed) {
+        if (killed) {
+            leader.kill();
+        } else {
+            leader.stop();
+        }
+        ensemble.run(1_000);
+    }
+
+    private int version() {
+        ScriptedClient reader = ensemble.connect(high);
+        reader.sync("/a");
+        return ensemble.complete(reader.get("/a", false)).stat().version();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true,true", "true,false", "false,true", "false,false"})
+    void aLateWriteDoesNotFollowANewerOneUnderTheNextLeader(
+            boolean killed, boolean oldServerLeads) {
+        Machine old = oldServerLeads ? high : low;
+        ScriptedClient client = ensemble.connect(old);
+        sendLateWrite(client, old);
+        ensemble.move(client, leader, SESSION_MILLIS);
+        ensemble.complete(client.set("/a"));
+        ensemble.network().cut(client.name(), low.name());
+        endLeader(killed);
+        ensemble.network().mendAll();
+        ensemble.run(1_000);
+
+        assertThat(version()).isOne();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aLateWriteDoesNotFollowAMoveWithoutAWrite(boolean killed) {
+        ScriptedClient client = ensemble.connect(high);
+        sendLateWrite(client, high);
+        ensemble.move(client, low, SESSION_MILLIS);
+        ensemble.complete(client.get("/a", false));
+        endLeader(killed);
+        ensemble.network().mendAll();
+        ensemble.run(1_000);
+
+        assertThat(version()).isZero();
+        assertThat(ensemble.complete(client.set("/a")).stat().version()).isOne();
+    }
+
+    @Test
+    void aServerThatMissedTheMoveDoesNotSubmitTheOldWriteAgain() {
+        ScriptedClient client = ensemble.connect(high);
+        ensemble.cut(high, leader);
+        client.set("/a");
+        ensemble.run(20);
+        ensemble.network().cut(client.name(), high.name());
+        ensemble.move(client, low, SESSION_MILLIS);
+        ensemble.complete(client.sync("/a"));
+        endLeader(true);
+
+        assertThat(version()).isZero();
+    }
+
+    @Test
+    void aConnectionWhoseMoveIsLostWithTheLeaderIsClosed() {
+        ScriptedClient client = ensemble.connect(high);
+        ensemble.cut(leader, high);
+        ensemble.cut(leader, low);
+        ensemble.move(client, leader, SESSION_MILLIS);
+        Operation write = client.set("/a");
+        ensemble.run(1_500);
+        ensemble.network().mendAll();
+        ensemble.run(1_500);
+
+        assertThat(write.isOk()).isFalse();
+        assertThat(version()).isZero();
+        ensemble.complete(client.set("/a"));
+    }
+
+    @Test
+    void theNextLeaderUsesTheTimeoutOfTheLastReconnect() {
+        ScriptedClient client = ensemble.connect(low, 4_000);
+        long session = ensemble.complete(client.get("/a", false)).session().id();
+        ensemble.move(client, low, SESSION_MILLIS);
+        ensemble.run(100);
+        leader.stop();
+        ensemble.run(9_000);
+
+        assertThat(high.tree().sessions()).containsKey(session);
+    }
+
+    @ParameterizedTest
+    @EnumSource(Xids.class)
+    void aWriteDoesNotGetTheReplyOfAnOlderConnection(Xids xids) {
+        ScriptedClient client = ensemble.connect(low);
+        ScriptedClient bystander = ensemble.connect(high);
+        client.setXids(xids);
+        ensemble.machines().forEach(each -> each.hangDisk(3_000_000));
+        client.create("/mine");
+        ensemble.run(20);
+        Operation other = bystander.set("/a");
+        Operation sync = bystander.sync("/a");
+        ensemble.move(client, high, SESSION_MILLIS);
+        Operation refused = client.create("/a");
+        ensemble.run(4_000);
+
+        assertThat(refused.error()).isEqualTo(ErrorCode.NODEEXISTS.code());
+        assertThat(List.of(other, sync)).allMatch(Operation::isOk);
+    }
+
+    @ParameterizedTest
+    @EnumSource(Xids.class)
+    void theRefusalOfALateWriteDoesNotDisturbTheNewConnection(Xids xids) {
+        ScriptedClient client = ensemble.connect(low);
+        client.setXids(xids);
+        sendLateWrite(client, low);
+        ensemble.machines().forEach(each -> each.hangDisk(3_000_000));
+        ensemble.move(client, high, SESSION_MILLIS);
+        ensemble.network().mendAll();
+        ensemble.run(20);
+
+        assertThat(ensemble.complete(client.set("/a")).stat().version()).isOne();
+    }
+
+    @Test
+    void theFirstReadOfANewConnectionShowsTheWritesOfTheOldOne() {
+        int version = 0;
+        for (Machine from : ensemble.machines()) {
+            for (Machine to : ensemble.machines()) {
+                ScriptedClient client = ensemble.connect(from);
+                ensemble.machines().forEach(each -> each.hangDisk(1_000_000));
+                client.set("/a");
+                ensemble.run(20);
+                ensemble.move(client, to, SESSION_MILLIS);
+                assertThat(ensemble.complete(client.get("/a", false)).stat().version())
+                        .isEqualTo(++version);
+            }
+        }
+    }
+
+    @Test
+    void aReconnectDoesNotWaitForTheDisks() {
+        ScriptedClient client = ensemble.connect(low, 4_000);
+        ensemble.machines().forEach(each -> each.hangDisk(8_000_000));
+        client.moveTo(high.name(), 4_000);
+        for (int i = 0; i < 70; i++) {
+            ensemble.run(100);
+            assertThat(client.isConnected()).isTrue();
+        }
+    }
+}
