@@ -27,10 +27,10 @@ final class HandoverScenariosTest {
         ensemble.complete(watcher.create("/watched"));
         Session session = ensemble.complete(watcher.get("/watched", true)).session();
 
-        // The epoch ends. One follower keeps its clients, but misses much of the next epoch.
+        // The epoch ends. One follower keeps its clients, but misses the whole next epoch.
         ensemble.delay(late, QuorumMessage.AckEpoch.class);
         ensemble.complete(writer.create("/other"));
-        for (int i = 0; i < ScriptedEnsemble.EPOCH_LENGTH * 3 / 2; i++) {
+        for (int i = 0; i < ScriptedEnsemble.EPOCH_LENGTH * 5 / 2; i++) {
             ensemble.complete(writer.set("/other"));
         }
         ensemble.complete(writer.set("/watched"));

@@ -14,6 +14,9 @@ final class DiskLag {
 
     private static final int SLOW_SAMPLES_MIN = 4;
 
+    /** The queued batches, the two epochs with their directory, and the missed transactions. */
+    private static final int SYNCS_TO_JOIN = 8;
+
     private final History history;
     private final Pace pace;
     private final long timeoutMillis;
@@ -65,6 +68,17 @@ final class DiskLag {
                 slowSamples >= SLOW_SAMPLES_MIN
                         && sampledAt - slowSince >= SLOW_TIMEOUTS * timeoutMillis;
         return timeoutMillis > 0 && (slow || isHanging());
+    }
+
+    /**
+     * How long this server may need to join another leader.
+     *
+     * @param limitMillis the longest sync that must not disconnect a client
+     */
+    long catchUpMillis(long limitMillis) {
+        return Math.max(
+                isHanging() ? limitMillis - lagMillis() : 0,
+                slowSamples == 0 ? 0 : SYNCS_TO_JOIN * lastLagMillis);
     }
 
     boolean isHanging() {

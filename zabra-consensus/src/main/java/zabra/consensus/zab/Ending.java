@@ -20,6 +20,9 @@ final class Ending {
     /** What is wrong with the disk, if that is why this server steps down; otherwise null. */
     private String diskProblem;
 
+    /** Whether the disk was syncLimit behind then. Clients need not wait for it. */
+    private boolean diskGivenUp;
+
     Ending(PhaseContext member, Learners learners) {
         this.member = member;
         this.learners = learners;
@@ -60,19 +63,23 @@ final class Ending {
     }
 
     /**
-     * Steps down if the disk is too slow. Without a handover all clients have to reconnect, so that
-     * waits for syncLimit.
+     * Steps down if the disk is too slow. This server cannot follow before its disk has caught up,
+     * so it stays while its clients could not wait that long. Without a handover all clients have
+     * to reconnect, so that waits for syncLimit.
      */
     void checkDisk(DiskLag disk) {
         if (broadcast == null || drain.hasBegun() || handover.isUnderWay()) {
             return;
         }
+        long limit = member.options().timing().syncMillis();
+        diskGivenUp = disk.lagMillis() > limit;
         if (disk.isTooSlow()
+                && (diskGivenUp
+                        || disk.catchUpMillis(limit) <= member.effects().clientsCanWaitMillis())
                 && learners.isQuorumCapable(false)
                 && handover.begin(epoch + 1, false)) {
             diskProblem = disk.describe();
-        } else if (disk.lagMillis() > member.options().timing().syncMillis()
-                && learners.canDoWithoutThis()) {
+        } else if (diskGivenUp && learners.canDoWithoutThis()) {
             diskProblem = disk.describe();
             drain.begin(true);
         }
@@ -215,8 +222,11 @@ final class Ending {
         }
         if (diskProblem == null) {
             member.change(next, last.round());
-        } else {
+        } else if (diskGivenUp) {
             stepDownForDisk();
+        } else {
+            member.effects().handedOverForDisk(diskProblem);
+            member.look(diskProblem);
         }
     }
 }

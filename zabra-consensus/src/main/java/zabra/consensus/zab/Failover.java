@@ -4,14 +4,15 @@ package zabra.consensus.zab;
  * What a member remembers about the fast failover from one leader to the next: whether it is on,
  * the lease, and how long a leader may be silent.
  *
- * <p>The timeout grows to twice the longest silence after which a leader was heard again. It
- * shrinks slowly.
+ * <p>Two things raise the timeout, and both compare with the configured one, so that neither feeds
+ * itself. After a false alarm it is twice the silence, and shrinks again. It also doubles with each
+ * leader that fails right after its election, until one leader works.
  */
 final class Failover {
     /** A silence of more than this many configured timeouts was a real failure. */
     private static final int FALSE_ALARM_TIMEOUTS = 4;
 
-    private static final long HALF_LIFE_MILLIS = 10 * 60_000;
+    private static final long HALF_LIFE_MILLIS = 60_000;
 
     /** A time before every reading of the clock. */
     private static final long LONG_AGO = Long.MIN_VALUE / 2;
@@ -23,6 +24,8 @@ final class Failover {
     private long confirmedMillis = LONG_AGO;
     private long raisedMillis;
     private long raisedAt;
+    private int earlyFailures;
+    private long servingSince;
     private long deposed = -1;
     private long deposedHeardAt;
 
@@ -49,6 +52,7 @@ final class Failover {
     void setInterval(int millis) {
         intervalMillis = millis;
         startTimeouts = 0;
+        servingSince = member.now();
         publish();
     }
 
@@ -68,6 +72,9 @@ final class Failover {
     void confirm(long millis) {
         if (millis > confirmedMillis) {
             confirmedMillis = millis;
+            if (earlyFailures > 0 && millis - servingSince > 2 * configuredMillis()) {
+                earlyFailures = 0;
+            }
             publish();
         }
     }
@@ -83,7 +90,8 @@ final class Failover {
     /** How long a leader may be silent now. */
     long timeoutMillis() {
         long halvings = Math.clamp((member.now() - raisedAt) / HALF_LIFE_MILLIS, 0, Long.SIZE - 1);
-        return Math.max(configuredMillis(), raisedMillis >> halvings);
+        long raised = Math.max(raisedMillis >> halvings, configuredMillis() << earlyFailures);
+        return Math.max(configuredMillis(), Math.min(raised, timing.syncMillis()));
     }
 
     /** The leader may be configured with a longer timeout than this server. */
@@ -95,17 +103,30 @@ final class Failover {
 
     /** The leader was heard again after this much silence. */
     void silenceEnded(long millis) {
-        if (millis <= FALSE_ALARM_TIMEOUTS * configuredMillis()) {
-            raise(2 * millis);
+        long most = FALSE_ALARM_TIMEOUTS * configuredMillis();
+        long before = timeoutMillis();
+        if (millis <= most && 2 * millis > before) {
+            raisedMillis = Math.min(2 * millis, most);
+            raisedAt = member.now();
+            reportRaise(before);
         }
     }
 
-    void raise(long wantedMillis) {
-        long millis = Math.min(wantedMillis, timing.syncMillis());
-        if (millis > timeoutMillis()) {
-            raisedMillis = millis;
-            raisedAt = member.now();
-            member.effects().failoverTimeoutRaised(millis);
+    /**
+     * A leader has failed after it had worked for that long. If that was short, the cause may be a
+     * slow request that is submitted again to each new leader.
+     */
+    void leaderFailedAfter(long millis) {
+        if (millis < 2 * configuredMillis()) {
+            long before = timeoutMillis();
+            earlyFailures = Math.min(earlyFailures + 1, Short.SIZE);
+            reportRaise(before);
+        }
+    }
+
+    private void reportRaise(long beforeMillis) {
+        if (timeoutMillis() > beforeMillis) {
+            member.effects().failoverTimeoutRaised(timeoutMillis());
         }
     }
 

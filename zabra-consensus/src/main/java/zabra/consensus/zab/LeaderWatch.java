@@ -142,10 +142,8 @@ final class LeaderWatch {
         long timeout = failover.timeoutMillis();
         boolean silent = pace.running() - heardAt >= timeout;
         long since = silent ? heardAt : confirmedAt;
-        if (since - startedAt < 2 * timeout) {
-            // The cause may be a slow request that is submitted again to each new leader.
-            failover.raise(2 * timeout);
-        }
+        failover.leaderFailedAfter(since - startedAt);
+        member.effects().leaderSilent();
         failover.depose(leader, since);
         member.look(
                 "leader "

@@ -142,7 +142,15 @@ final class Proposals {
             throw new Breach("it committed " + Zxid.toString(zxid) + ", which was never proposed");
         }
         switch (stage) {
-            case SYNCHRONIZING -> history.deliverEarly(committed);
+            case SYNCHRONIZING -> {
+                if (ranges && Zxid.epoch(committed) == epoch) {
+                    // The epoch is established. Held clients need not wait for UPTODATE, and so
+                    // the transactions need not fit into memory.
+                    history.deliver(committed);
+                } else {
+                    history.deliverEarly(committed);
+                }
+            }
             case HOLDING -> {}
             case LIVE -> history.commit(committed);
         }

@@ -2,6 +2,7 @@ package zabra.consensus.zab;
 
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.quorum.Memberships;
+import zabra.protocol.Zxid;
 import zabra.protocol.quorum.QuorumMessage.Diff;
 import zabra.protocol.quorum.QuorumMessage.NewLeader;
 import zabra.protocol.quorum.QuorumMessage.Trunc;
@@ -12,6 +13,7 @@ final class Synchronizer {
     private final History history;
     private final Broadcast broadcast;
     private final long epoch;
+    private final long startMillis;
     private boolean established;
 
     /** Whether a learner waits until its last transactions are committed. */
@@ -22,6 +24,7 @@ final class Synchronizer {
         history = member.history();
         this.broadcast = broadcast;
         this.epoch = epoch;
+        startMillis = member.now();
     }
 
     /** The epoch is established. From now on commits are counted. */
@@ -70,12 +73,28 @@ final class Synchronizer {
                         committed,
                         member.options().sync().alwaysSnapshot(),
                         learner.hasRanges());
-        if (plan instanceof SyncPlan.Locate) {
+        if (plan instanceof SyncPlan.Locate && mayHoldClients(learner)) {
+            located(learner, history.window().previousEnd());
+        } else if (plan instanceof SyncPlan.Locate) {
             learner.enter(LearnerState.Stage.LOCATING, member.now());
             member.effects().locate(learner.link(), learner.lastZxid());
         } else {
             send(learner, plan, committed);
         }
+    }
+
+    /**
+     * Whether the learner may be the previous leader, back from a pause that its clients can sit
+     * out. A snapshot would disconnect them, so it gets the log, however long that is.
+     */
+    private boolean mayHoldClients(LearnerState learner) {
+        long previousEnd = history.window().previousEnd();
+        return learner.hasHeartbeats()
+                && member.now() - startMillis < member.options().timing().syncMillis()
+                && Zxid.epoch(history.lastLogged()) == epoch
+                && previousEnd > 0
+                && learner.lastZxid() >= previousEnd
+                && Zxid.epoch(learner.lastZxid()) < epoch;
     }
 
     void located(LearnerState learner, long found) {

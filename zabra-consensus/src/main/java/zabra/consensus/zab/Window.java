@@ -28,6 +28,11 @@ final class Window {
     private long heapBytes;
     private long floor;
 
+    /** The last transaction before the newest epoch, if it was an entry; otherwise -1. */
+    private long previousEnd = -1;
+
+    private Optional<Checksum> previousEndChecksum = Optional.empty();
+
     /**
      * @param floor the last transaction of the history so far
      * @param txnsKept the least number of transactions to keep
@@ -51,6 +56,11 @@ final class Window {
         return size == 0 ? floor : get(size - 1).zxid();
     }
 
+    /** The last transaction before the newest epoch, if the log has it; otherwise -1. */
+    long previousEnd() {
+        return previousEnd;
+    }
+
     int size() {
         return size;
     }
@@ -69,6 +79,10 @@ final class Window {
         if (!follows(proposal.zxid(), last())) {
             throw new IllegalStateException(
                     Zxid.toString(proposal.zxid()) + " after " + Zxid.toString(last()));
+        }
+        if (Zxid.counter(proposal.zxid()) == 1) {
+            previousEndChecksum = checksum(last());
+            previousEnd = size == 0 ? -1 : last();
         }
         if (size == ring.length) {
             grow();
@@ -118,6 +132,9 @@ final class Window {
 
     /** Removes all entries after {@code zxid}, which becomes the last one. */
     void truncate(long zxid) {
+        if (zxid <= previousEnd) {
+            previousEnd = -1;
+        }
         if (zxid < floor) {
             reset(zxid);
             return;
@@ -141,6 +158,7 @@ final class Window {
         size = 0;
         bytes = 0;
         heapBytes = 0;
+        previousEnd = -1;
         floor = zxid;
     }
 
@@ -178,7 +196,7 @@ final class Window {
             index--;
         }
         if (index < 0) {
-            return Optional.empty();
+            return zxid == previousEnd ? previousEndChecksum : Optional.empty();
         }
         CRC32C crc = new CRC32C();
         crc.update(get(index).txn().toByteArray());
