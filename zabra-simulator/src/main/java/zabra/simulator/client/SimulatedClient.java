@@ -71,10 +71,9 @@ public final class SimulatedClient {
     private int timeoutMillis;
     private Xids xids = Xids.RISING;
 
-    /** The client may ask for any timeout up to this when it returns; 0 if it keeps its timeout. */
+    /** The client asks for a random timeout up to this on each connection; 0 if it keeps one. */
     private int timeoutMillisMax;
 
-    private int timeoutMillisMin;
     private Socket socket;
     private Frames frames;
     private boolean connected;
@@ -170,8 +169,7 @@ public final class SimulatedClient {
             xids = habits.pick(List.of(Xids.RESTARTING, Xids.RESTARTING, Xids.ZERO, Xids.NEGATIVE));
         }
         if (habits.oneIn(4)) {
-            timeoutMillisMin = timeoutMillis;
-            timeoutMillisMax = 6 * timeoutMillis;
+            timeoutMillisMax = timeoutMillis;
         }
         life.after(dice.between(0L, 1_000_000L), this::dial);
         life.after(thinkMicrosMax, this::think);
@@ -248,7 +246,7 @@ public final class SimulatedClient {
         heardMicros = time.nowMicros();
         requestsOnConnection = 0;
         if (timeoutMillisMax > 0) {
-            timeoutMillis = dice.between(timeoutMillisMin, timeoutMillisMax);
+            timeoutMillis = dice.between(timeoutMillisMax / 8, timeoutMillisMax);
         }
         grantedMillis = timeoutMillis;
         JuteWriter out = new JuteWriter();
