@@ -6,6 +6,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import zabra.protocol.Zxid;
 
 /**
@@ -18,6 +19,7 @@ import zabra.protocol.Zxid;
  * that there was something in between.
  */
 final class LogHistory implements Closeable {
+    private static final int REMAINS_SEARCHED = 2 << 20;
 
     private final Disk disk;
     private final List<StorageNames.Named> files;
@@ -304,11 +306,27 @@ final class LogHistory implements Closeable {
      * Removes what interrupted writes left, so that no later reader can stumble over it, and makes
      * the rest durable: a process may have ended between a write and its sync, and what only the
      * operating system holds is not to be built on.
+     *
+     * @param removed gets a line for each cut, and for a deleted file
      */
-    void removeRemains() throws IOException {
+    void removeRemains(Consumer<String> removed) throws IOException {
         for (TxnLogReader end : ended) {
             boolean closed = end.size() == end.end() + LogFormat.MARK_LENGTH;
-            boolean torn = end.tail().kind() == LogTail.Kind.TORN;
+            LogTail tail = end.tail();
+            boolean torn = tail.kind() == LogTail.Kind.TORN;
+            if (torn || hasBytesAfterMark(end)) {
+                removed.accept(
+                        end.describe()
+                                + ": offset "
+                                + end.end()
+                                + ": "
+                                + (torn
+                                        ? tail.reason()
+                                        : "the beginning of the last batch was not written")
+                                + ". A server cuts the log off here. A crash leaves such an end,"
+                                + " before the write is acknowledged. If there was no crash, check"
+                                + " the disk");
+            }
             if (torn || (end.isMarked() && !closed)) {
                 cut(disk, end.name(), end.end(), end.isMarked());
             } else {
@@ -318,9 +336,20 @@ final class LogHistory implements Closeable {
             }
         }
         if (unfinished != null) {
+            removed.accept(
+                    disk.describe(unfinished)
+                            + ": offset 0: the file has no header. A server deletes it. A crash"
+                            + " leaves such a file, before its first transaction. If there was no"
+                            + " crash, check the disk");
             disk.delete(unfinished);
         }
         disk.syncDirectory();
+    }
+
+    /** It does not read all the zeros of a preallocated file. */
+    private static boolean hasBytesAfterMark(TxnLogReader end) throws IOException {
+        long from = end.end() + LogFormat.MARK_LENGTH;
+        return LogTail.lastNonZero(end, from, Math.min(end.size(), from + REMAINS_SEARCHED)) > from;
     }
 
     /** Makes {@code end} the end of a log file's data, durably. */

@@ -84,6 +84,28 @@ public final class LogRecords implements Closeable {
         return true;
     }
 
+    /**
+     * Fails if {@link #next} has returned false because of damage, such as a wrong length.
+     *
+     * @param disk and {@code name} are the file that this object reads
+     */
+    public void checkEnd(Disk disk, String name) throws IOException {
+        LogTail tail;
+        try (TxnLogReader reader = new TxnLogReader(disk, name)) {
+            reader.skipTo(next);
+            tail = reader.tail();
+        }
+        if (tail.kind() == LogTail.Kind.DAMAGED) {
+            // A running server may have finished the record meanwhile.
+            try (TxnLogReader again = new TxnLogReader(disk, name)) {
+                again.skipTo(next);
+                if (!again.next()) {
+                    throw broken(tail.reason());
+                }
+            }
+        }
+    }
+
     private StorageException broken(String what) {
         return new StorageException(file + ": offset " + next + ": " + what);
     }

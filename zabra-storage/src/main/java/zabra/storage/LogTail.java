@@ -41,6 +41,8 @@ public record LogTail(Kind kind, long end, String reason) {
     /** Zeros at a sector's edge that count as an unwritten sector. */
     private static final int HOLE_MIN = 16;
 
+    private static final int ADLER_MODULUS = 65521;
+
     static LogTail judge(TxnLogReader log) throws IOException {
         long end = log.end();
         byte[] head = new byte[LogFormat.MARK_LENGTH];
@@ -126,7 +128,7 @@ public record LogTail(Kind kind, long end, String reason) {
                 return besideMark();
             }
             if (nextRecord < length) {
-                return marked && isHole(nextRecord)
+                return marked && isTorn(nextRecord)
                         ? torn("parts of the last batch were not written")
                         : damaged(
                                 base,
@@ -146,7 +148,7 @@ public record LogTail(Kind kind, long end, String reason) {
                                 + start
                                 + ", where everything had been synced");
             }
-            return isHole(Math.min(nextRecord, mark))
+            return isTorn(Math.min(nextRecord, mark))
                     ? torn("parts of the last batch were not written")
                     : damaged(
                             base,
@@ -175,7 +177,7 @@ public record LogTail(Kind kind, long end, String reason) {
             if (plausible && claimedEnd > length) {
                 return torn("a record that was not written completely");
             }
-            return isHole(length)
+            return isTorn(length)
                     ? torn("parts of the last batch were not written")
                     : damaged(base, "the last record is damaged (its checksum is wrong)");
         }
@@ -219,17 +221,86 @@ public record LogTail(Kind kind, long end, String reason) {
                     && hasSum(at + LogFormat.PREFIX_LENGTH, count, crc);
         }
 
-        /** Whether a sector between the bad record's begin and {@code to} looks unwritten. */
-        private boolean isHole(int to) {
-            int firstEdge = (int) (LogFormat.SECTOR - base % LogFormat.SECTOR);
-            // Old content at a batch's begin is the mark of the batch before. Four zeros begin any
-            // record; five are evidence.
-            if (firstEdge > 4
-                    && firstEdge <= LogFormat.MARK_LENGTH
-                    && LogFormat.isMarkBegin(bytes, 0, firstEdge)) {
+        /**
+         * Zeros may be the data of a znode. So they only count if no flipped bit explains the
+         * record.
+         */
+        private boolean isTorn(int to) {
+            return (beginsAsOldMark() || isHole(to)) && !hasFlippedBit(to);
+        }
+
+        /** Whether the bad record is right except for its length, its end byte, or one bit. */
+        private boolean hasFlippedBit(int to) {
+            long crc = LogFormat.getLong(bytes, 0);
+            if (bytes[to - 1] == LogFormat.END_OF_RECORD
+                    && hasSum(LogFormat.PREFIX_LENGTH, to - LogFormat.FRAME_LENGTH, crc)) {
                 return true;
             }
-            int edge = firstEdge;
+            int count = LogFormat.getInt(bytes, 8);
+            if (count < LogFormat.PAYLOAD_MIN || count > length - LogFormat.FRAME_LENGTH) {
+                return false;
+            }
+            long found = LogFormat.adler(adler, bytes, LogFormat.PREFIX_LENGTH, count);
+            byte last = bytes[LogFormat.PREFIX_LENGTH + count];
+            if (last != LogFormat.END_OF_RECORD) {
+                return found == crc && last != 0;
+            }
+            if (Long.bitCount(found ^ crc) == 1) {
+                return !beginsAsOldMark();
+            }
+            return hasFlipInPayload(count, crc, found);
+        }
+
+        /**
+         * A byte that changes by {@code d} moves the low half of an Adler-32 by {@code d}, and the
+         * high half by {@code d} times its distance from the end. So the two sums show the byte.
+         */
+        private boolean hasFlipInPayload(int count, long crc, long found) {
+            int change =
+                    Math.floorMod((crc & 0xffff) - (found & 0xffff) + 128, ADLER_MODULUS) - 128;
+            int bit = Math.abs(change);
+            if (bit > 128 || Integer.bitCount(bit) != 1) {
+                return false;
+            }
+            int high = Math.floorMod((crc >>> 16) - (found >>> 16), ADLER_MODULUS);
+            for (int i = 0; i < count; i++) {
+                int at = LogFormat.PREFIX_LENGTH + i;
+                if (Math.floorMod((long) (count - i) * change, ADLER_MODULUS) == high
+                        && ((bytes[at] & bit) == 0) == (change > 0)
+                        && !isInZeroSector(at)) {
+                    return true;
+                }
+            }
+            return false;
+        }
+
+        private boolean isInZeroSector(int at) {
+            int from = (int) (at - (base + at) % LogFormat.SECTOR);
+            return at >= LogFormat.MARK_LENGTH
+                    && LogFormat.isZero(
+                            bytes,
+                            Math.max(from, LogFormat.MARK_LENGTH),
+                            Math.min(from + LogFormat.SECTOR, length));
+        }
+
+        private int firstEdge() {
+            return (int) (LogFormat.SECTOR - base % LogFormat.SECTOR);
+        }
+
+        /**
+         * The mark of the batch before stood where a batch begins. Four zeros begin any record;
+         * five are evidence.
+         */
+        private boolean beginsAsOldMark() {
+            int edge = firstEdge();
+            return edge > 4
+                    && edge <= LogFormat.MARK_LENGTH
+                    && LogFormat.isMarkBegin(bytes, 0, edge);
+        }
+
+        /** Whether a sector between the bad record's begin and {@code to} looks unwritten. */
+        private boolean isHole(int to) {
+            int edge = firstEdge();
             int from = LogFormat.MARK_LENGTH;
             while (from < to) {
                 while (edge <= from) {

@@ -35,6 +35,13 @@ public final class Recovery {
          * @param message names the file, what is wrong, what was used instead, and what to do
          */
         default void passedOver(String message) {}
+
+        /**
+         * The remains of an interrupted write are removed from the log.
+         *
+         * @param message names the file and the offset
+         */
+        default void removed(String message) {}
     }
 
     /**
@@ -202,7 +209,7 @@ public final class Recovery {
                 throw logWithoutSnapshot(begin);
             }
             search.checkReached(history.zxid());
-            history.removeRemains();
+            history.removeRemains(target::removed);
             // The names of snapshot and epoch files as well: see removeRemains.
             snapshots.syncDirectory();
             boolean empty = snapshotZxid < 0 && count == 0;

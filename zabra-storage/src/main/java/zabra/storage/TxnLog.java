@@ -167,6 +167,26 @@ public final class TxnLog implements Closeable {
     }
 
     /**
+     * Replaces the last mark by one that says that its batch is synced. Recovery then takes no
+     * damage in this batch for an interrupted write. Call it when no batch waits, because the mark
+     * of the next batch says the same. It does not sync: without this mark the log is as good as
+     * before.
+     */
+    public void markSynced() throws IOException {
+        checkUsable();
+        if (file == null || buffered > 0 || batchStart < position || !options.forceSync()) {
+            return;
+        }
+        try {
+            LogFormat.putMark(buffer, 0, position, position);
+            file.write(position, buffer, 0, LogFormat.MARK_LENGTH);
+        } catch (IOException | RuntimeException | Error e) {
+            failure = e;
+            throw e;
+        }
+    }
+
+    /**
      * Writes zeros where the next batches will lie, if few are left, and syncs them: between
      * batches nobody waits for it, within {@link #sync} every client would. Not behind a large
      * batch.

@@ -138,6 +138,7 @@ final class Histories {
         final List<Long> zxids = new ArrayList<>();
         final List<LoggedTxn> txns = new ArrayList<>();
         final List<String> passedOver = new ArrayList<>();
+        final List<String> removed = new ArrayList<>();
         boolean ended;
         String digest = "none";
 
@@ -162,6 +163,11 @@ final class Histories {
         @Override
         public void passedOver(String message) {
             passedOver.add(message);
+        }
+
+        @Override
+        public void removed(String message) {
+            removed.add(message);
         }
 
         @Override

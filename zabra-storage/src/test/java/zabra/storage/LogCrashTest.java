@@ -40,6 +40,7 @@ class LogCrashTest {
                 log.sync();
                 synced = last;
                 if (random.nextBoolean()) {
+                    log.markSynced();
                     log.zeroAhead();
                 }
             }

@@ -64,6 +64,18 @@ final class LogCommandTest {
     }
 
     @Test
+    void aDamagedLengthIsNotTheEndOfTheFile() throws IOException {
+        try (RandomAccessFile bytes = new RandomAccessFile(file.toFile(), "rw")) {
+            bytes.seek(24);
+            bytes.write(0x40);
+        }
+        Executed run = Executed.of(new LogCommand(), file);
+        assertThat(run.code()).isEqualTo(1);
+        assertThat(run.err()).contains("log.1: offset 16");
+        assertThat(run.out()).doesNotContain("EOF reached");
+    }
+
+    @Test
     void printsWhoChangedWhat() {
         Executed run = Executed.of(new LogCommand(), file);
         assertThat(run.code()).as(run.err()).isZero();

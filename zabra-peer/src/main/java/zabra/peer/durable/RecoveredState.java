@@ -65,6 +65,11 @@ public final class RecoveredState implements Recovery.Target {
     }
 
     @Override
+    public void removed(String message) {
+        LOG.warn(message);
+    }
+
+    @Override
     public StateVisitor snapshot(long zxid) {
         expectedZxid = -1;
         // A state that another server sent may have no digest, because it has parts of later

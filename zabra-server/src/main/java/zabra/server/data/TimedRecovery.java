@@ -50,4 +50,9 @@ final class TimedRecovery implements Recovery.Target {
     public void passedOver(String message) {
         target.passedOver(message);
     }
+
+    @Override
+    public void removed(String message) {
+        target.removed(message);
+    }
 }

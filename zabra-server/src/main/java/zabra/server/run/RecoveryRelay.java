@@ -205,4 +205,9 @@ final class RecoveryRelay implements Recovery.Target, StateVisitor {
         handOverTxns();
         pass(() -> target.passedOver(message));
     }
+
+    @Override
+    public void removed(String message) {
+        pass(() -> target.removed(message));
+    }
 }

@@ -69,6 +69,7 @@ final class DirectoryCheck {
         private final DataTree tree;
         private final List<String> wrongDigests = new ArrayList<>();
         private final List<String> damaged = new ArrayList<>();
+        private final List<String> removed = new ArrayList<>();
         private final RecoveredState state;
         private Recovery.Recovered recovered;
         private long lastMillis;
@@ -97,6 +98,11 @@ final class DirectoryCheck {
         @Override
         public void passedOver(String message) {
             damaged.add(message);
+        }
+
+        @Override
+        public void removed(String message) {
+            removed.add(message);
         }
     }
 
@@ -276,6 +282,9 @@ final class DirectoryCheck {
                             ? "The server may be writing this snapshot just now: check again in a"
                                     + " minute."
                             : "");
+        }
+        if (occupant.isEmpty()) {
+            trial.removed.forEach(message -> report.warning("data-log-cut", message + ".", ""));
         }
         for (String message : trial.wrongDigests) {
             report.warning("data-digest", message, "");

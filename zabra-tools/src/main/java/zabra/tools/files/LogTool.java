@@ -16,6 +16,8 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import zabra.protocol.JuteReader;
 import zabra.protocol.txn.LoggedTxn;
+import zabra.storage.DurableFiles;
+import zabra.storage.FileSystemDisk;
 import zabra.storage.LogRecords;
 
 /**
@@ -75,8 +77,17 @@ public final class LogTool implements AutoCloseable {
             }
             out.println(text.line(txn));
         }
+        checkEnd();
         if (!json) {
             end(count);
+        }
+    }
+
+    private void checkEnd() throws IOException {
+        if (Files.isRegularFile(file)) {
+            Path real = file.toRealPath();
+            records.checkEnd(
+                    FileSystemDisk.forReading(real.getParent()), real.getFileName().toString());
         }
     }
 
@@ -133,12 +144,14 @@ public final class LogTool implements AutoCloseable {
                 copy.write(each.getValue());
             }
         }
+        DurableFiles.sync(fixed);
         out.println(
                 "Recovery file "
                         + fixed
                         + " has been written with "
                         + checksums.size()
                         + " fixed CRC error(s)");
+        checkEnd();
         return true;
     }
 
@@ -161,8 +174,10 @@ public final class LogTool implements AutoCloseable {
             }
         }
         if (!found) {
+            checkEnd();
             throw new IOException(file + " has no transaction 0x" + Long.toHexString(last));
         }
+        DurableFiles.sync(chopped);
         out.println("Chopping at " + last + " new log has " + count + " records");
     }
 
