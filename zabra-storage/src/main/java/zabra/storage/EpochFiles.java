@@ -81,6 +81,11 @@ public final class EpochFiles {
         return new Epochs(files.read(ACCEPTED).orElse(0), files.read(CURRENT).orElse(0));
     }
 
+    /** Whether the directory has an epoch file. A single server writes none. */
+    public static boolean exist(Disk snapshots) throws IOException {
+        return snapshots.exists(CURRENT) || snapshots.exists(ACCEPTED);
+    }
+
     /** What is durable; {@link #load} comes first. */
     public Epochs epochs() {
         if (epochs == null) {

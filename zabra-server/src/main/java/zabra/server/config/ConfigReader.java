@@ -1,6 +1,7 @@
 package zabra.server.config;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,9 +65,13 @@ public final class ConfigReader {
         gather(file, overrides, settings, families);
         ServerConfig config = new ConfigAssembly(settings, families).assemble();
         announce(settings);
-        refuseProblems(settings);
+        refuseProblems(file, settings);
+        if (config.ensemble().isEmpty()) {
+            checkAlone(file, config.dirs().data(), settings);
+        }
+        boolean updated = config.ensemble().isPresent() && isUpdated(file, settings, families);
         return new LoadedConfig(
-                isUpdated(file, settings, families) ? updating(config, file) : config,
+                updated ? updating(config, file) : config,
                 settings.warnings(),
                 settings.describe(),
                 shown(file),
@@ -84,7 +89,7 @@ public final class ConfigReader {
         IndexedKeys families = new IndexedKeys(settings);
         gather(file, List.of(), settings, families);
         DataDirs dirs = new ConfigAssembly(settings, families).dirs();
-        refuseProblems(settings);
+        refuseProblems(file, settings);
         return dirs;
     }
 
@@ -109,19 +114,66 @@ public final class ConfigReader {
         }
     }
 
-    private static void refuseProblems(Settings settings) throws ConfigException {
+    private static void refuseProblems(Path file, Settings settings) throws ConfigException {
         if (!settings.problems().isEmpty()) {
+            if (isEmpty(file)) {
+                settings.problem(
+                        file
+                                + " is empty, as a power cut may leave it. Copy it from another"
+                                + " server, or from "
+                                + file.getFileName()
+                                + ".bak if that has text");
+            }
             throw new ConfigException(settings.problems(), settings.advice());
         }
     }
 
+    /**
+     * Without server lines a server runs alone, as ZooKeeper does. But an empty file is no
+     * decision.
+     */
+    private static void checkAlone(Path file, Path dataDir, Settings settings)
+            throws ConfigException {
+        Optional<MemberData> data = MemberData.in(dataDir);
+        if (data.isEmpty()) {
+            return;
+        }
+        if (isEmpty(file)) {
+            throw new ConfigException(
+                    List.of(
+                            file
+                                    + " is empty. "
+                                    + data.get().refusal()
+                                    + ". To run alone on purpose, write any line into the file"));
+        }
+        settings.warn(data.get().warning());
+    }
+
+    private static boolean isEmpty(Path file) {
+        return file != null && Files.isRegularFile(file) && file.toFile().length() == 0;
+    }
+
     /** Server lines from other sources would contradict an updated file. */
     private static boolean isUpdated(Path file, Settings settings, IndexedKeys families) {
-        return file != null
-                && settings.get(OwnKeys.CONFIG_UPDATE)
-                && settings.get(AppliedKeys.RECONFIG)
-                && families.membership().stream()
-                        .allMatch(line -> line.origin().startsWith(file + ":"));
+        if (file == null
+                || !settings.get(OwnKeys.CONFIG_UPDATE)
+                || !settings.get(AppliedKeys.RECONFIG)) {
+            return false;
+        }
+        Optional<RawSetting> outside =
+                families.membership().stream()
+                        .filter(line -> !line.origin().startsWith(file + ":"))
+                        .findFirst();
+        outside.ifPresent(line ->
+                settings.warn(
+                        file
+                                + " is not updated when the members change, because "
+                                + line.name()
+                                + " comes from "
+                                + line.origin()
+                                + ". ZooKeeper would start with the old members. Move the line into"
+                                + " the file, or set config.update=false"));
+        return outside.isEmpty();
     }
 
     private static ServerConfig updating(ServerConfig config, Path file) {

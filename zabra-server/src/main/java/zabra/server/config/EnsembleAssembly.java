@@ -39,7 +39,7 @@ final class EnsembleAssembly {
         // A standalone server reports invalid values, too.
         EnsembleKeys.all().forEach(settings::get);
         QuorumSaslKeys.all().forEach(settings::get);
-        DynamicFile file = file();
+        DynamicFile file = file(dataDir);
         ServerLines servers = ServerLines.read(file.lines(), settings);
         if (!servers.hasServers()) {
             return withoutServers(servers);
@@ -58,7 +58,7 @@ final class EnsembleAssembly {
     }
 
     /** The membership lines, from either {@code zoo.cfg} or the dynamic file. */
-    private DynamicFile file() {
+    private DynamicFile file(Path dataDir) {
         List<RawSetting> here = families.membership();
         Path path = settings.get(EnsembleKeys.DYNAMIC_FILE);
         if (path == null) {
@@ -74,7 +74,18 @@ final class EnsembleAssembly {
                             + ", or remove dynamicConfigFile");
         }
         DynamicFile file = DynamicFile.read(path, settings);
-        if (file.lines().isEmpty()) {
+        if (!file.lines().isEmpty()) {
+            return file;
+        }
+        Optional<MemberData> data = MemberData.in(dataDir);
+        if (data.isPresent()) {
+            settings.problem(
+                    settings.say(
+                            EnsembleKeys.DYNAMIC_FILE,
+                            "this file gives no server lines. "
+                                    + data.get().refusal()
+                                    + ". To run alone on purpose, remove this key"));
+        } else {
             settings.warnOfRisk(
                     ConfigRisk.NO_MEMBERS,
                     settings.say(

@@ -35,6 +35,10 @@ public record TextFile(String text, boolean hasMark) {
         } catch (AccessDeniedException e) {
             throw new IOException("permission denied", e);
         }
+        if (!text.isEmpty() && text.chars().allMatch(letter -> letter == 0)) {
+            throw new IOException(
+                    "it has only zero bytes, as a power cut may leave it; write it again");
+        }
         if (text.indexOf('\0') >= 0) {
             throw new IOException("it is saved as UTF-16; save it as UTF-8");
         }

@@ -43,8 +43,17 @@ final class ZooCfg {
 
     private static List<RawSetting> entries(Path file) throws ConfigException {
         if (Files.notExists(file)) {
+            // Earlier releases deleted the file before they renamed the new one.
+            Path left = Path.of(file + ".tmp");
             throw new ConfigException(
-                    List.of(file + " file is missing; give the path of a zoo.cfg"));
+                    List.of(
+                            file
+                                    + " file is missing; give the path of a zoo.cfg"
+                                    + (Files.exists(left)
+                                            ? ". An interrupted update has left "
+                                                    + left
+                                                    + ": rename it"
+                                            : "")));
         }
         try {
             return ConfigFile.read(file);
