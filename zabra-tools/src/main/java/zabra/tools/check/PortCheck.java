@@ -14,6 +14,7 @@ import zabra.server.config.EnsembleConfig;
 import zabra.server.config.HttpConfig;
 import zabra.server.config.ServerConfig;
 import zabra.server.data.OwnerProcess;
+import zabra.tools.connect.ServerAddress;
 
 /**
  * Checks that a server can open its ports. It binds them without listening, so it disturbs no
@@ -37,7 +38,7 @@ final class PortCheck {
 
         @Override
         public String toString() {
-            return name + " " + address.getHostString() + ":" + address.getPort();
+            return name + " " + ServerAddress.text(address);
         }
     }
 

@@ -26,34 +26,28 @@ public record ServerAddress(OptionalLong sid, InetSocketAddress address, boolean
             if (!known) {
                 return List.of();
             }
-            String host =
-                    (config.clientPort().isListening()
-                                    ? config.clientPort()
-                                    : config.tls().securePort())
-                            .host();
-            boolean any = host.isEmpty() || new PeerAddress(host, 0).isWildcard();
             return List.of(
                     new ServerAddress(
                             OptionalLong.empty(),
-                            InetSocketAddress.createUnresolved(
-                                    any ? "localhost" : host, port(config)),
+                            listening(config)
+                                    .orElse(
+                                            InetSocketAddress.createUnresolved(
+                                                    "localhost", port(config))),
                             true));
         }
         EnsembleConfig ensemble = config.ensemble().get();
         List<ServerAddress> targets = new ArrayList<>();
         for (Member member : ensemble.membership().members().values()) {
-            boolean located =
-                    member.sid() == ensemble.sid()
-                            || !isUnknown(
-                                    member,
-                                    ensemble.membership(),
-                                    !config.clientPort().isListening());
+            boolean own = member.sid() == ensemble.sid();
+            boolean tls = !config.clientPort().isListening();
+            boolean located = own || !isUnknown(member, ensemble.membership(), tls);
             if (located && (known || member.hasClientAddress())) {
+                InetSocketAddress named = address(member, port(config), tls);
                 targets.add(
                         new ServerAddress(
                                 OptionalLong.of(member.sid()),
-                                address(member, port(config), !config.clientPort().isListening()),
-                                member.sid() == ensemble.sid()));
+                                own ? listening(config).orElse(named) : named,
+                                own));
             }
         }
         return targets;
@@ -76,6 +70,25 @@ public record ServerAddress(OptionalLong sid, InetSocketAddress address, boolean
     public static boolean isUnknown(Member member, Membership all, boolean tls) {
         return lacksHost(member, all)
                 && new PeerAddress(address(member, 0, tls).getHostString(), 0).isWildcard();
+    }
+
+    /** The address on which the server listens; empty if it listens on all or on none. */
+    private static Optional<InetSocketAddress> listening(ServerConfig config) {
+        ClientPortOptions port =
+                config.clientPort().isListening() ? config.clientPort() : config.tls().securePort();
+        return !port.isListening()
+                        || port.host().isEmpty()
+                        || new PeerAddress(port.host(), 0).isWildcard()
+                ? Optional.empty()
+                : Optional.of(InetSocketAddress.createUnresolved(port.host(), port.port()));
+    }
+
+    /** {@code HOST:PORT}, with brackets around an IPv6 address. */
+    public static String text(InetSocketAddress address) {
+        String host = address.getHostString();
+        return (host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host)
+                + ":"
+                + address.getPort();
     }
 
     private static int port(ServerConfig config) {
@@ -105,7 +118,7 @@ public record ServerAddress(OptionalLong sid, InetSocketAddress address, boolean
 
     @Override
     public String toString() {
-        String place = address.getHostString() + ":" + address.getPort();
+        String place = text(address);
         return sid.isPresent() ? "server " + sid.getAsLong() + " (" + place + ")" : place;
     }
 }
