@@ -13,30 +13,26 @@ public final class FileAccess {
     private static final String MODE = "unix:mode";
 
     private static final int ALL_BITS = 07777;
-    private static final int READ_AND_WRITE_BITS = 0666;
+
     private static final int GROUP_BITS = 0070;
     private static final int OTHER_BITS = 0007;
 
     private FileAccess() {}
 
     /**
-     * Copies owner, group and mode. A file whose model is a directory only gets the bits for
-     * reading and writing. If the group cannot be kept, the new group gets no more than everybody.
+     * Copies owner, group and mode. If the group cannot be kept, the new group gets no more than
+     * everybody.
      */
     public static void copy(Path model, Path file) throws IOException {
         if (!hasModes(file)) {
             return;
         }
         int mode = (int) Files.getAttribute(model, MODE) & ALL_BITS;
-        if (Files.isDirectory(model) && !Files.isDirectory(file)) {
-            mode &= READ_AND_WRITE_BITS;
-        }
+
         if (!copyId(GROUP, model, file)) {
             mode &= ~GROUP_BITS | (mode & OTHER_BITS) << 3;
         }
-        if (mode != ((int) Files.getAttribute(file, MODE) & ALL_BITS)) {
-            Files.setAttribute(file, MODE, mode, LinkOption.NOFOLLOW_LINKS);
-        }
+        setMode(file, mode);
         copyId(OWNER, model, file);
     }
 
@@ -45,6 +41,21 @@ public final class FileAccess {
         if (hasModes(file)) {
             copyId(GROUP, model, file);
             copyId(OWNER, model, file);
+        }
+    }
+
+    /** Lets only the owner use a directory. */
+    public static void makePrivate(Path directory) throws IOException {
+        if (hasModes(directory)) {
+            // The bit that passes the group on to new files stays.
+            int mode = (int) Files.getAttribute(directory, MODE) & ALL_BITS;
+            setMode(directory, mode & ~(GROUP_BITS | OTHER_BITS));
+        }
+    }
+
+    private static void setMode(Path file, int mode) throws IOException {
+        if (mode != ((int) Files.getAttribute(file, MODE) & ALL_BITS)) {
+            Files.setAttribute(file, MODE, mode, LinkOption.NOFOLLOW_LINKS);
         }
     }
 

@@ -25,7 +25,7 @@ public final class LogCursor implements Closeable {
     /** The last transaction of a copy, and its time. */
     public record Copied(Bookmark last, long timeMillis) {}
 
-    private static final int TIME_IN_PAYLOAD = 20;
+    static final int TIME_IN_PAYLOAD = 20;
 
     private final StoredHistory files;
     private final LogHistory history;

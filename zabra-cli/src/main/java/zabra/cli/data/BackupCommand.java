@@ -13,6 +13,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import zabra.cli.client.TlsOption;
 import zabra.cli.terminal.ProgressLine;
+import zabra.cli.terminal.StandardOutput;
 import zabra.json.JsonObject;
 import zabra.protocol.Zxid;
 import zabra.storage.Backup;
@@ -61,7 +62,7 @@ public final class BackupCommand implements Callable<Integer> {
 
     /** To standard output. */
     public BackupCommand() {
-        this(System.out);
+        this(new StandardOutput());
     }
 
     BackupCommand(OutputStream out) {
@@ -86,9 +87,11 @@ public final class BackupCommand implements Callable<Integer> {
                             directories.location(),
                             progress.watch(guarded, "Wrote"),
                             warning -> err.println("warning: " + warning));
+            out.close();
             progress.clear();
             err.println(json ? json(summary) : "Backed up: " + describe(summary));
-            return 0;
+            // With --json, the result is on standard error.
+            return json && err.checkError() ? 1 : 0;
         } finally {
             progress.clear();
         }
@@ -110,11 +113,10 @@ public final class BackupCommand implements Callable<Integer> {
                 + Zxid.toString(summary.lastZxid());
     }
 
-    static String json(Backup.Summary summary) {
+    static JsonObject json(Backup.Summary summary) {
         return new JsonObject()
                 .put("snapshotZxid", Zxid.toString(summary.snapshotZxid()))
                 .put("lastZxid", Zxid.toString(summary.lastZxid()))
-                .put("transactions", summary.txnCount())
-                .toString();
+                .put("transactions", summary.txnCount());
     }
 }

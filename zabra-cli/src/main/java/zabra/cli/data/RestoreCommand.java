@@ -3,7 +3,6 @@ package zabra.cli.data;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -24,11 +23,14 @@ import zabra.cli.terminal.TerminalWriter;
 import zabra.json.JsonObject;
 import zabra.protocol.Zxid;
 import zabra.storage.Backup;
-import zabra.tools.data.BackupTool;
+import zabra.storage.LastWrite;
 import zabra.tools.data.DataLocation;
 import zabra.tools.data.RestoreTool;
+import zabra.tools.data.RestoreTool.Archive;
+import zabra.tools.data.RestoreTool.Installed;
 import zabra.tools.history.FileKind;
 import zabra.tools.history.Moment;
+import zabra.tools.history.Point;
 import zabra.tools.history.Replay;
 import zabra.tools.history.Source;
 import zabra.tools.recovery.NewStart;
@@ -45,8 +47,10 @@ import zabra.tools.recovery.Rewind;
                 + " stays. In an ensemble, restore the same backup on every server before you start"
                 + " any of them.",
             "",
-            "With --until or --from, or with a snapshot of the admin server, the old files are"
-                    + " saved and all sessions expire. Running clients then recover by themselves."
+            "The old files stay in DATADIR/saved-N until you delete them.",
+            "",
+            "With --until or --from, or with a snapshot of the admin server, all sessions expire."
+                    + " Running clients then recover by themselves."
         },
         mixinStandardHelpOptions = true,
         footer = {
@@ -59,7 +63,7 @@ import zabra.tools.recovery.Rewind;
 public final class RestoreCommand implements Callable<Integer> {
     @Mixin private DataOptions directories;
 
-    @Option(names = "--replace", description = "Replace the state that is there.")
+    @Option(names = "--replace", description = "Save and replace the state that is there.")
     private boolean replace;
 
     @Option(names = "--create", description = "Create missing directories.")
@@ -121,27 +125,77 @@ public final class RestoreCommand implements Callable<Integer> {
                             + " files, give its zoo.cfg to --from");
         }
         try (Report _ = report) {
+            if (!dryRun) {
+                tool.putBack();
+            }
             if (from != null || until != null || epoch != null || isSnapshot(input)) {
                 rewind(tool, input);
-            } else if (dryRun) {
-                tool.check();
-                Backup.Summary summary = BackupTool.verify(input, scratch());
-                progress.clear();
-                spec.commandLine()
-                        .getOut()
-                        .println(
-                                report.isJson()
-                                        ? BackupCommand.json(summary)
-                                        : "Would restore: " + BackupCommand.describe(summary));
             } else {
-                Backup.Summary summary = tool.restore(input);
-                progress.clear();
-                say(summary);
+                unpack(tool, input, progress);
             }
         } finally {
             progress.clear();
         }
         return 0;
+    }
+
+    private void unpack(RestoreTool tool, InputStream input, ProgressLine progress)
+            throws IOException {
+        if (dryRun) {
+            tool.check();
+        }
+        Optional<LastWrite> present = tool.present();
+        Installed<Archive> done =
+                dryRun
+                        ? new Installed<>(RestoreTool.inspect(input, scratch()), Optional.empty())
+                        : tool.restore(input);
+        progress.clear();
+        Backup.Summary summary = done.result().summary();
+        LastWrite end = done.result().end().orElse(new LastWrite(summary.lastZxid(), 0));
+        if (report.isJson()) {
+            JsonObject json =
+                    BackupCommand.json(summary)
+                            .put("end", point(end).json())
+                            .put("saved", done.saved().orElse(null));
+            present.ifPresent(old -> json.put("replaced", point(old).json()));
+            spec.commandLine().getOut().println(json);
+            return;
+        }
+        report.say((dryRun ? "Would restore: " : "Restored: ") + BackupCommand.describe(summary));
+        report.say("The backup ends at " + point(end) + ".");
+        present.ifPresent(old -> compare(old, end.timeMillis()));
+        done.saved().ifPresent(this::saySaved);
+        if (!dryRun) {
+            report.say(
+                    "Restore this backup on every server of the ensemble before you start any of"
+                            + " them.");
+            report.say(
+                    "Then restart the clients that ran after the backup was made: servers refuse a"
+                            + " client that has seen later transactions than they have.");
+        }
+    }
+
+    private static Point point(LastWrite write) {
+        return new Point(
+                write.zxid(),
+                write.timeMillis() == 0
+                        ? OptionalLong.empty()
+                        : OptionalLong.of(write.timeMillis()));
+    }
+
+    /**
+     * @param restoredMillis 0 if it is unknown
+     */
+    private void compare(LastWrite old, long restoredMillis) {
+        boolean newer = restoredMillis > 0 && old.timeMillis() > restoredMillis;
+        report.say(
+                "The data that it replaces ends at "
+                        + point(old)
+                        + (newer ? ", which is newer." : "."));
+    }
+
+    private void saySaved(Path directory) {
+        report.say("The old files are in " + directory + ".");
     }
 
     private static boolean isSnapshot(InputStream input) throws IOException {
@@ -163,30 +217,29 @@ public final class RestoreCommand implements Callable<Integer> {
         }
         Moment moment = until == null ? Moment.END : until;
         Rewind rewind = new Rewind(tool);
-        NewStart start;
-        DataLocation own = directories.location();
-        try (Source source =
-                from == null
-                        ? Source.read(input, scratch())
-                        : Source.open(
-                                from,
-                                from.equals(own.place().toString()) ? own.log() : null,
-                                scratch())) {
-            start =
-                    rewind.prepare(
-                            source,
-                            moment,
-                            epoch == null ? OptionalLong.empty() : OptionalLong.of(epoch),
-                            new Replay(unverified, report::progress, report::warn));
+        OptionalLong wanted = epoch == null ? OptionalLong.empty() : OptionalLong.of(epoch);
+        Replay replay = new Replay(unverified, report::progress, report::warn);
+        Optional<NewStart> done =
+                from == null ? Optional.empty() : rewind.findDone(from, moment, wanted, replay);
+        NewStart start = done.orElse(null);
+        if (start == null) {
+            try (Source source = open(input)) {
+                start = rewind.prepare(source, moment, wanted, replay);
+            }
         }
+        JsonObject json = start.json().put("applied", !dryRun);
         report.say("The moment " + moment + " is " + start.past() + ".");
+        Optional<LastWrite> present = done.isPresent() ? Optional.empty() : tool.present();
+        if (present.isPresent()) {
+            compare(present.get(), start.past().point().timeMillis().orElse(0));
+            json.put("replaced", point(present.get()).json());
+        }
         report.say(start.text());
         String same =
                 "--until "
                         + Zxid.toString(start.past().point().zxid())
                         + " --epoch "
                         + Zxid.epoch(start.zxid());
-        JsonObject json = start.json().put("applied", !dryRun);
         if (dryRun) {
             try {
                 tool.check();
@@ -208,25 +261,18 @@ public final class RestoreCommand implements Callable<Integer> {
                             + same);
         }
         report.progress("Writing the snapshot");
-        Optional<Path> saved = rewind.apply(start);
-        saved.ifPresent(directory -> report.say("The old files are in " + directory + "."));
+        Optional<Path> saved = done.isPresent() ? rewind.finish() : rewind.apply(start);
+        saved.ifPresent(this::saySaved);
         report.result(
                 () -> json.put("saved", saved.orElse(null)),
                 () -> "Restored. Before you start any server, restore all others with " + same);
     }
 
-    private void say(Backup.Summary summary) {
-        PrintWriter out = spec.commandLine().getOut();
-        if (report.isJson()) {
-            out.println(BackupCommand.json(summary));
-            return;
-        }
-        out.println("Restored: " + BackupCommand.describe(summary));
-        out.println(
-                "Restore this backup on every server of the ensemble before you start any of"
-                        + " them.");
-        out.println(
-                "Then restart the clients that ran after the backup was made: servers refuse a"
-                        + " client that has seen later transactions than they have.");
+    private Source open(InputStream input) throws IOException {
+        DataLocation own = directories.location();
+        return from == null
+                ? Source.read(input, scratch())
+                : Source.open(
+                        from, from.equals(own.place().toString()) ? own.log() : null, scratch());
     }
 }

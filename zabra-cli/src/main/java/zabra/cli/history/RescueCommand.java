@@ -9,6 +9,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import zabra.cli.terminal.Report;
 import zabra.json.JsonObject;
+import zabra.tools.data.DataLocation;
+import zabra.tools.data.RestoreTool;
 import zabra.tools.history.Replay;
 import zabra.tools.recovery.Rescue;
 
@@ -43,6 +45,9 @@ public final class RescueCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         try (Report out = report) {
+            if (!dryRun) {
+                new RestoreTool(new DataLocation(file, null), true, false).putBack();
+            }
             Rescue rescue = new Rescue(file, new Replay(unverified, out::progress, out::warn));
             rescue.plan().forEach(out::say);
             rescue.check();

@@ -114,9 +114,19 @@ class BackupAndRestoreTest {
             assertThat(client(server, new SetCommand(), "/a", "2")).isZero();
         }
         assertThat(restore(backup, data)).isEqualTo(1);
-        assertThat(err.toString()).contains("it already holds a state; --replace deletes it");
+        assertThat(err.toString())
+                .contains("it already holds a state; --replace saves and replaces it");
         assertThat(restore(backup, "--replace", data)).isZero();
-        assertThat(names(data)).containsExactly("version-2");
+        assertThat(names(data)).containsExactly("saved-1", "version-2");
+        assertThat(out.toString())
+                .containsPattern("The backup ends at 0x\\w+ \\(\\d{4}-")
+                .containsPattern("replaces ends at 0x\\w+ \\(\\d{4}-.*, which is newer")
+                .contains("The old files are in " + data.resolve("saved-1"));
+        try (ZabraServer server = server(data.resolve("saved-1"))) {
+            out.getBuffer().setLength(0);
+            assertThat(client(server, new GetCommand(), "/a")).isZero();
+            assertThat(out.toString()).isEqualTo("2\n");
+        }
         try (ZabraServer server = server(data)) {
             out.getBuffer().setLength(0);
             assertThat(client(server, new GetCommand(), "/a")).isZero();
@@ -141,7 +151,7 @@ class BackupAndRestoreTest {
         assertThat(names(data.resolve("version-2"))).isEqualTo(before);
         assertThat(names(data)).containsExactly("version-2");
         assertThat(restore(backup, "--replace", data)).isZero();
-        assertThat(names(data)).containsExactly("version-2");
+        assertThat(names(data)).containsExactly("saved-1", "version-2");
     }
 
     @Test
@@ -179,9 +189,9 @@ class BackupAndRestoreTest {
         assertThat(refused(data)).contains("version-2 holds no transaction log. Give the server's");
 
         assertThat(restore(backup, config)).isEqualTo(1);
-        assertThat(err.toString()).contains("--replace deletes it");
+        assertThat(err.toString()).contains("--replace saves and replaces it");
         assertThat(restore(backup, "--replace", config)).as(err.toString()).isZero();
-        assertThat(names(data)).containsExactly("version-2");
+        assertThat(names(data)).containsExactly("saved-1", "version-2");
         assertThat(names(log)).containsExactly("version-2");
         try (ZabraServer server = server(data, log)) {
             out.getBuffer().setLength(0);
@@ -210,7 +220,7 @@ class BackupAndRestoreTest {
         assertThat(restore(new byte[] {'P', 'K'}, "--replace", data)).isEqualTo(1);
         assertThat(names(version)).isEqualTo(before);
         assertThat(restore(backup, "--replace", data)).isZero();
-        assertThat(names(data)).containsExactly("version-2");
+        assertThat(names(data)).containsExactly("saved-1", "version-2");
     }
 
     @Test

@@ -64,8 +64,8 @@ public record DataDirs(Path data, Path log, boolean autocreate) {
             if (Files.exists(dir.resolveSibling(dir.getFileName() + REPLACED))) {
                 throw new DataDirException(
                         dir
-                                + " is missing, because zabra restore was interrupted: run it"
-                                + " again. To go back to the state before, rename "
+                                + " is missing, because zabra restore was interrupted, or zabra"
+                                + " rescue: run it again. To go back to the state before, rename "
                                 + dir.getFileName()
                                 + REPLACED
                                 + " to "

@@ -11,8 +11,6 @@ import java.util.function.Consumer;
 import zabra.server.config.DataDirs;
 import zabra.storage.Backup;
 import zabra.storage.DirectoryLock;
-import zabra.storage.Disk;
-import zabra.storage.FileSystemDisk;
 import zabra.storage.StoredHistory;
 
 /** Writes and verifies backups of a server's data directories. The server may be running. */
@@ -49,18 +47,7 @@ public final class BackupTool {
     /** Restores a backup into a temporary directory, and deletes that again. */
     public static Backup.Summary verify(Path file) throws IOException {
         try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
-            return verify(in, Path.of(System.getProperty("java.io.tmpdir")));
-        }
-    }
-
-    /** The same for a stream, with the temporary directory in {@code scratch}. */
-    public static Backup.Summary verify(InputStream in, Path scratch) throws IOException {
-        Path temporary = Files.createTempDirectory(scratch, "zabra-check");
-        try {
-            Disk disk = new FileSystemDisk(temporary, false);
-            return Backup.restore(in, disk, disk);
-        } finally {
-            DirectorySwap.delete(temporary);
+            return RestoreTool.inspect(in, Path.of(System.getProperty("java.io.tmpdir"))).summary();
         }
     }
 }

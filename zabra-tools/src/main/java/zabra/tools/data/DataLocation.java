@@ -66,14 +66,19 @@ public record DataLocation(Path place, Path log) {
      * @return whether the server has recorded a log directory
      */
     static boolean refuseOtherLog(DataDirs dirs) throws IOException {
-        if (!Files.isDirectory(dirs.snapshotFiles())) {
+        return refuseOtherLog(dirs, dirs.snapshotFiles());
+    }
+
+    /** The same with the snapshots in another place. Logs that were beside them have moved, too. */
+    static boolean refuseOtherLog(DataDirs dirs, Path snapshots) throws IOException {
+        if (!Files.isDirectory(snapshots)) {
             return false;
         }
-        Optional<Path> noted = DirectoryLock.logs(dirs.snapshotFiles());
+        Optional<Path> noted = DirectoryLock.logs(snapshots);
         if (noted.isEmpty()) {
             return false;
         }
-        Path given = dirs.logFiles();
+        Path given = dirs.logFiles().equals(dirs.snapshotFiles()) ? snapshots : dirs.logFiles();
         if (!Files.isDirectory(given) || !given.toRealPath().equals(noted.get())) {
             throw new IOException(
                     "the server of "
@@ -81,7 +86,7 @@ public record DataLocation(Path place, Path log) {
                             + " keeps its transaction log in "
                             + noted.get()
                             + ", not in "
-                            + given
+                            + dirs.logFiles()
                             + ": give --log="
                             + noted.get().getParent()
                             + ", or the server's zoo.cfg instead of the directory");
@@ -118,6 +123,13 @@ public record DataLocation(Path place, Path log) {
     /** The snapshots and the log. */
     public StoredHistory history() throws IOException {
         DataDirs dirs = dirs();
+        Optional<Path> old = new DirectorySwap(dirs).interrupted();
+        if (old.isPresent()) {
+            throw new IOException(
+                    "zabra restore or zabra rescue was interrupted, and the old files are in "
+                            + old.get()
+                            + ". Run that command again, without --dry-run");
+        }
         if (!holds(dirs.logFiles(), "log.")) {
             checkNothingLogged(dirs);
         }

@@ -3,10 +3,13 @@ package zabra.tools.data;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import zabra.server.config.DataDirs;
 import zabra.storage.DurableFiles;
+import zabra.storage.FileAccess;
 import zabra.storage.FileSystemDisk;
 
 /**
@@ -14,7 +17,7 @@ import zabra.storage.FileSystemDisk;
  *
  * <p>After a crash there is the old state, or the new one, or a directory with {@code
  * version-2.replaced} but without {@code version-2}. In the last case no server starts ({@link
- * DataDirs#create}), and the next {@link #begin} restores the old state.
+ * DataDirs#create}), and {@link #putBack} restores the old state.
  */
 public final class DirectorySwap {
     private static final String INCOMING = ".restoring";
@@ -33,28 +36,54 @@ public final class DirectorySwap {
         return versions;
     }
 
-    /** Removes what an earlier attempt left. */
-    void begin() throws IOException {
-        boolean interrupted =
-                !Files.exists(dirs.snapshotFiles()) && Files.exists(old(dirs.snapshotFiles()));
-        for (Path version : versions) {
-            delete(incoming(version));
-            if (interrupted && Files.exists(old(version))) {
+    /** A directory of old files that has no new one in its place, because an attempt was killed. */
+    Optional<Path> interrupted() {
+        return versions.stream()
+                .filter(version -> !Files.exists(version))
+                .map(DirectorySwap::old)
+                .filter(Files::exists)
+                .findFirst();
+    }
+
+    /**
+     * Undoes an {@link #interrupted} attempt. The snapshots come last, because their place shows
+     * that all is back.
+     */
+    void putBack() throws IOException {
+        boolean all = !Files.exists(dirs.snapshotFiles());
+        for (Path version : versions.reversed()) {
+            if (Files.exists(old(version)) && (all || !Files.exists(version))) {
                 delete(version);
                 DurableFiles.rename(old(version), version);
             }
+        }
+    }
+
+    /** Removes what an earlier attempt left. It must not be {@link #interrupted}. */
+    void removeLeftovers() throws IOException {
+        for (Path version : versions) {
+            delete(incoming(version));
             delete(old(version));
         }
     }
 
     /** Where the new snapshot is to be written. */
     FileSystemDisk snapshots() throws IOException {
-        return new FileSystemDisk(incoming(dirs.snapshotFiles()), true);
+        return create(dirs.snapshotFiles());
     }
 
     /** Where the new log is to be written. */
     FileSystemDisk logs() throws IOException {
-        return new FileSystemDisk(incoming(dirs.logFiles()), true);
+        return create(dirs.logFiles());
+    }
+
+    /** The new files stay private until they get the modes of the old ones. */
+    private static FileSystemDisk create(Path version) throws IOException {
+        FileSystemDisk disk = new FileSystemDisk(incoming(version), true);
+        if (Files.exists(version)) {
+            FileAccess.makePrivate(incoming(version));
+        }
+        return disk;
     }
 
     /** Deletes the new files. */
@@ -67,12 +96,14 @@ public final class DirectorySwap {
     /** Replaces the old files. The new files must be complete and durable. */
     void finish() throws IOException {
         for (Path version : versions) {
-            keepOwner(version);
+            if (!Files.exists(version)) {
+                // An empty directory is an old state, too, to which a later attempt can go back.
+                FileAccess.copyOwner(version.getParent(), Files.createDirectory(version));
+            }
+            keepAccess(version);
         }
         for (Path version : versions) {
-            if (Files.exists(version)) {
-                DurableFiles.rename(version, old(version));
-            }
+            DurableFiles.rename(version, old(version));
         }
         // Move the snapshots last, because no server starts without them.
         for (Path version : versions.reversed()) {
@@ -83,12 +114,29 @@ public final class DirectorySwap {
         }
     }
 
-    private static void keepOwner(Path version) throws IOException {
-        Path model = Files.exists(version) ? version : version.getParent();
-        try (Stream<Path> files = Files.walk(incoming(version))) {
-            for (Path file : files.toList().reversed()) {
-                FileOwner.copy(model, file);
+    /** New files get the owner of the old directory, and the mode of its newest snapshot or log. */
+    private static void keepAccess(Path version) throws IOException {
+        Optional<Path> model =
+                list(version).stream()
+                        .filter(file ->
+                                Files.isRegularFile(file)
+                                        && file.getFileName()
+                                                .toString()
+                                                .matches("(snapshot|log)\\..*"))
+                        .max(Comparator.comparingLong(file -> file.toFile().lastModified()));
+        for (Path file : list(incoming(version))) {
+            if (model.isPresent()) {
+                FileAccess.copy(model.get(), file);
             }
+            FileAccess.copyOwner(version, file);
+            DurableFiles.sync(file);
+        }
+        FileAccess.copy(version, incoming(version));
+    }
+
+    private static List<Path> list(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.toList();
         }
     }
 
@@ -104,11 +152,7 @@ public final class DirectorySwap {
         if (!Files.exists(directory)) {
             return;
         }
-        List<Path> files;
-        try (Stream<Path> listed = Files.list(directory)) {
-            files = listed.toList();
-        }
-        for (Path file : files) {
+        for (Path file : list(directory)) {
             Files.delete(file);
         }
         Files.delete(directory);

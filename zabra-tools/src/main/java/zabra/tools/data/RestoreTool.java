@@ -14,6 +14,9 @@ import zabra.server.data.OwnerProcess;
 import zabra.storage.Backup;
 import zabra.storage.DirectoryLock;
 import zabra.storage.Disk;
+import zabra.storage.FileAccess;
+import zabra.storage.FileSystemDisk;
+import zabra.storage.LastWrite;
 
 /**
  * Restores a backup into the directories of a stopped server.
@@ -27,9 +30,73 @@ public record RestoreTool(DataLocation location, boolean replace, boolean create
         T write(Disk snapshots, Disk logs) throws IOException;
     }
 
+    /** Runs when the old files are saved, and before they are replaced. */
+    public interface Saved {
+        void accept(Path directory) throws IOException;
+    }
+
+    /**
+     * The result of a restore.
+     *
+     * @param saved the directory that has the old files; empty if there were none
+     */
+    public record Installed<T>(T result, Optional<Path> saved) {}
+
+    /** What an archive holds. */
+    public record Archive(Backup.Summary summary, Optional<LastWrite> end) {}
+
     /** Keeps the old data if the backup is damaged. */
-    public Backup.Summary restore(InputStream in) throws IOException {
-        return install((snapshots, logs) -> receive(in, snapshots, logs));
+    public Installed<Archive> restore(InputStream in) throws IOException {
+        return install((snapshots, logs) -> receive(in, snapshots, logs), _ -> {});
+    }
+
+    /** Unpacks a backup into a temporary directory in {@code scratch}, and deletes that again. */
+    public static Archive inspect(InputStream in, Path scratch) throws IOException {
+        Path temporary = Files.createTempDirectory(scratch, "zabra-check");
+        try {
+            Disk disk = new FileSystemDisk(temporary, false);
+            return receive(in, disk, disk);
+        } finally {
+            DirectorySwap.delete(temporary);
+        }
+    }
+
+    /** The end of the server's present data; empty if it has none that can be read. */
+    public Optional<LastWrite> present() throws IOException {
+        DataDirs dirs = location.dirs();
+        if (!Files.isDirectory(dirs.snapshotFiles())) {
+            return Optional.empty();
+        }
+        Disk snapshots = FileSystemDisk.forReading(dirs.snapshotFiles());
+        return LastWrite.in(
+                snapshots,
+                Files.isDirectory(dirs.logFiles())
+                        ? FileSystemDisk.forReading(dirs.logFiles())
+                        : snapshots);
+    }
+
+    /**
+     * Puts the old files back if a restore or a rescue was killed between two renames. Call it
+     * before the server's files are read.
+     */
+    public void putBack() throws IOException {
+        DirectorySwap swap = new DirectorySwap(location.dirs());
+        Optional<Path> old = swap.interrupted();
+        if (old.isPresent()) {
+            if (!location.isLogGiven()) {
+                DataLocation.refuseOtherLog(location.dirs(), old.get());
+            }
+            // A restore that still runs has this lock.
+            try (DirectoryLock _ = DirectoryLock.take(old.get())) {
+                FileAccess.copyOwner(old.get(), old.get().resolve(DirectoryLock.NAME));
+                swap.putBack();
+            }
+        }
+    }
+
+    /** Removes what a restore has left that was killed after its last rename. */
+    public void cleanUp() throws IOException {
+        locked(swap -> null);
     }
 
     /** Fails if a restore would be refused. Changes nothing. */
@@ -58,8 +125,22 @@ public record RestoreTool(DataLocation location, boolean replace, boolean create
         }
     }
 
-    /** Replaces the server's files. Keeps the old ones if writing the new ones fails. */
-    public <T> T install(Content<T> content) throws IOException {
+    /** Saves and replaces the server's files. Keeps the old ones if writing the new ones fails. */
+    public <T> Installed<T> install(Content<T> content, Saved saved) throws IOException {
+        return locked(swap -> {
+            for (Path version : swap.directories()) {
+                refuseToReplace(version);
+            }
+            return fill(content, saved, swap);
+        });
+    }
+
+    private interface Work<T> {
+        T run(DirectorySwap swap) throws IOException;
+    }
+
+    private <T> T locked(Work<T> work) throws IOException {
+        putBack();
         DataDirs dirs = dirs();
         // ZooKeeper takes no lock.
         refuseOwner(dirs, OwnerProcess.of(dirs).filter(OwnerProcess::isZooKeeper));
@@ -73,15 +154,12 @@ public record RestoreTool(DataLocation location, boolean replace, boolean create
                 Files.createDirectories(version.getParent());
                 if (Files.isDirectory(version)) {
                     locks.add(DirectoryLock.take(version));
-                    FileOwner.copy(version, version.resolve(DirectoryLock.NAME));
+                    FileAccess.copyOwner(version, version.resolve(DirectoryLock.NAME));
                 }
             }
 
-            swap.begin();
-            for (Path version : versions) {
-                refuseToReplace(version);
-            }
-            return fill(content, swap);
+            swap.removeLeftovers();
+            return work.run(swap);
         } finally {
             for (DirectoryLock lock : locks) {
                 lock.close();
@@ -106,12 +184,12 @@ public record RestoreTool(DataLocation location, boolean replace, boolean create
         boolean state =
                 DataLocation.holds(version, "snapshot.") || DataLocation.holds(version, "log.");
         if (state && !replace) {
-            throw new IOException(version + ": it already holds a state; --replace deletes it");
+            throw new IOException(
+                    version + ": it already holds a state; --replace saves and replaces it");
         }
     }
 
-    private static Backup.Summary receive(InputStream in, Disk snapshots, Disk logs)
-            throws IOException {
+    private static Archive receive(InputStream in, Disk snapshots, Disk logs) throws IOException {
         PushbackInputStream bytes = new PushbackInputStream(in);
         int first = bytes.read();
         if (first < 0) {
@@ -122,16 +200,21 @@ public record RestoreTool(DataLocation location, boolean replace, boolean create
         Backup.Summary summary = Backup.restore(bytes, snapshots, logs);
         // Read the rest of the archive, so that the sender does not get a broken pipe.
         bytes.transferTo(OutputStream.nullOutputStream());
-        return summary;
+        return new Archive(summary, LastWrite.in(snapshots, logs));
     }
 
-    private static <T> T fill(Content<T> content, DirectorySwap swap) throws IOException {
+    private <T> Installed<T> fill(Content<T> content, Saved saved, DirectorySwap swap)
+            throws IOException {
         boolean done = false;
         try {
             T result = content.write(swap.snapshots(), swap.logs());
+            Optional<Path> old = SavedFiles.save(location.dirs());
+            if (old.isPresent()) {
+                saved.accept(old.get());
+            }
             swap.finish();
             done = true;
-            return result;
+            return new Installed<>(result, old);
         } finally {
 
             if (!done) {

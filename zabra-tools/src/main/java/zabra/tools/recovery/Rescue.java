@@ -151,19 +151,24 @@ public final class Rescue {
                 Membership.majority(
                         start.zxid(),
                         List.of(ensemble.present().withRole(Member.Role.PARTICIPANT)));
-        Path saved =
-                target.install((snapshots, logs) -> {
+        ConfigUpdate update = new ConfigUpdate(file, ensemble.sid(), ensemble.advertised());
+        RestoreTool.Content<Void> content =
+                (snapshots, logs) -> {
                     checkUnchanged();
                     start.write(snapshots, logs);
                     new MembershipFiles(snapshots)
                             .write(alone.version(), alone.lines(), Optional.empty());
-                    Path directory = SavedFiles.save(target.location().dirs()).orElseThrow();
+                    return null;
+                };
+        // If zoo.cfg cannot be replaced, that shows before the data changes. The stored members
+        // override those in the file, so the server is rescued once the data has changed.
+        RestoreTool.Saved configure =
+                directory -> {
                     DurableFiles.replaceLike(
                             file, directory.resolve("zoo.cfg"), out -> Files.copy(file, out));
-                    return directory;
-                });
-        ConfigUpdate update = new ConfigUpdate(file, ensemble.sid(), ensemble.advertised());
-        update.allowSingleVoter();
+                    update.allowSingleVoter();
+                };
+        Path saved = target.install(content, configure).saved().orElseThrow();
         update.write(alone);
 
         return saved;

@@ -1,0 +1,78 @@
+package zabra.cli.terminal;
+
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.function.Consumer;
+
+/** Standard output that reports errors, such as a full disk. {@code System.out} hides them. */
+public final class StandardOutput extends OutputStream {
+    private final OutputStream out = new FileOutputStream(FileDescriptor.out);
+    private final Consumer<String> complaint;
+    private volatile IOException failure;
+
+    /** For a caller that reports the exceptions. */
+    public StandardOutput() {
+        this(_ -> {});
+    }
+
+    /**
+     * @param complaint is told once when output is lost, for a caller that hides exceptions
+     */
+    public StandardOutput(Consumer<String> complaint) {
+        this.complaint = complaint;
+    }
+
+    @Override
+    public void write(int value) throws IOException {
+        write(new byte[] {(byte) value}, 0, 1);
+    }
+
+    /** After a failure it writes no more, so that the output has no gap. */
+    @Override
+    public void write(byte[] bytes, int offset, int length) throws IOException {
+        if (failure != null) {
+            throw failure;
+        }
+        try {
+            out.write(bytes, offset, length);
+        } catch (IOException e) {
+            throw fail(e);
+        }
+    }
+
+    /**
+     * Syncs the output if it is a file: some file systems report a full disk only then. It stays
+     * open.
+     */
+    @Override
+    public void close() throws IOException {
+        if (Files.isRegularFile(Path.of("/dev/stdout"))) {
+            try {
+                FileDescriptor.out.sync();
+            } catch (IOException e) {
+                throw fail(e);
+            }
+        }
+    }
+
+    /**
+     * Whether a write has failed, unless the reader of a pipe wanted no more, as {@code head} does.
+     */
+    public boolean isLost() {
+        return failure != null
+                && !failure.getMessage().toLowerCase(Locale.ROOT).contains("broken pipe");
+    }
+
+    private IOException fail(IOException cause) {
+        failure = new IOException("standard output is incomplete: " + Failure.text(cause), cause);
+        if (isLost()) {
+            complaint.accept(failure.getMessage());
+        }
+        return failure;
+    }
+}

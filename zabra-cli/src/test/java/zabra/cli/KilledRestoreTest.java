@@ -1,0 +1,162 @@
+package zabra.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import zabra.server.ZabraServer;
+
+/** The directories are as a kill leaves them after each rename, and the command runs again. */
+final class KilledRestoreTest {
+    @TempDir Path home;
+    private Path data;
+    private Path log;
+    private String config;
+
+    @BeforeEach
+    void runAServer() throws Exception {
+        data = home.resolve("data");
+        log = home.resolve("log");
+        try (ZabraServer server =
+                TestServer.start(data, "dataLogDir=" + log, "preAllocSize=1024")) {
+            assertThat(
+                            Run.of(
+                                            "create",
+                                            "/a",
+                                            "1",
+                                            "--server",
+                                            "127.0.0.1:" + server.clientPort())
+                                    .code())
+                    .isZero();
+        }
+        Files.writeString(data.resolve("myid"), "1");
+        config =
+                Files.writeString(
+                                home.resolve("zoo.cfg"),
+                                "initLimit=5\n"
+                                        + "syncLimit=5\n"
+                                        + "standaloneEnabled=false\n"
+                                        + "server.1=127.0.0.1:1:2;3\n"
+                                        + "dataDir="
+                                        + data
+                                        + "\ndataLogDir="
+                                        + log
+                                        + "\n")
+                        .toString();
+    }
+
+    private Run restore() {
+        return Run.of(
+                "restore",
+                config,
+                "--replace",
+                "--from",
+                config,
+                "--until",
+                "0x2",
+                "--epoch",
+                "2000");
+    }
+
+    /** Does the first renames of a restore, whose new files are of no use. */
+    private void killAfter(int renames) throws IOException {
+        for (Path directory : List.of(data, log)) {
+            Files.createFile(
+                    Files.createDirectory(directory.resolve("version-2.restoring"))
+                            .resolve("part"));
+        }
+        Files.createDirectories(data.resolve("saving.tmp/version-2"));
+        if (renames >= 1) {
+            Files.move(data.resolve("version-2"), data.resolve("version-2.replaced"));
+        }
+        if (renames >= 2) {
+            Files.move(log.resolve("version-2"), log.resolve("version-2.replaced"));
+        }
+        if (renames >= 3) {
+            Files.move(log.resolve("version-2.restoring"), log.resolve("version-2"));
+        }
+    }
+
+    private static List<String> names(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.map(file -> file.getFileName().toString()).toList();
+        }
+    }
+
+    private void assertFinished(Run run) throws IOException {
+        assertThat(run.code()).as(run.err()).isZero();
+        assertThat(names(data)).containsExactlyInAnyOrder("myid", "saved-1", "version-2");
+        assertThat(names(log)).containsExactly("version-2");
+        assertThat(names(data.resolve("saved-1/version-2"))).contains("snapshot.0", "log.1");
+        Path export = home.resolve("export");
+        assertThat(Run.of("export", "/a", "--from", config, "--output", export.toString()).code())
+                .isZero();
+        assertThat(export).content().contains("\"data\":\"1\"");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3})
+    void aRestoreFinishes(int renames) throws IOException {
+        killAfter(renames);
+        assertFinished(restore());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 3})
+    void aRescueFinishes(int renames) throws IOException {
+        killAfter(renames);
+        assertFinished(Run.of("rescue", config, "--yes"));
+    }
+
+    @Test
+    void aRestoreThatHasReplacedItsOwnSourceFinishes() throws IOException {
+        Run first = restore();
+        Files.createDirectory(data.resolve("version-2.replaced"));
+        Run second = restore();
+        assertFinished(second);
+        assertThat(second.out()).endsWith(first.out().lines().toList().getLast() + "\n");
+    }
+
+    /** An earlier release put the snapshots back first. */
+    @Test
+    void logsThatAreNotBackYetAreNotDeleted() throws IOException {
+        Files.move(log.resolve("version-2"), log.resolve("version-2.replaced"));
+
+        assertFinished(restore());
+    }
+
+    @Test
+    void aDryRunSaysWhatHappenedAndChangesNothing() throws IOException {
+        killAfter(1);
+        assertThat(Run.of("restore", config, "--from", config, "--dry-run").err())
+                .contains("was interrupted");
+        assertThat(data.resolve("version-2")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void modesStay(boolean rescue) throws IOException {
+        Path version = data.resolve("version-2");
+        Files.setPosixFilePermissions(version, PosixFilePermissions.fromString("rwxr-x---"));
+        Files.setPosixFilePermissions(
+                version.resolve("snapshot.0"), PosixFilePermissions.fromString("rw-------"));
+        assertFinished(rescue ? Run.of("rescue", config, "--yes") : restore());
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(version)))
+                .isEqualTo("rwxr-x---");
+        for (String name : names(version)) {
+            assertThat(
+                            PosixFilePermissions.toString(
+                                    Files.getPosixFilePermissions(version.resolve(name))))
+                    .isEqualTo("rw-------");
+        }
+    }
+}

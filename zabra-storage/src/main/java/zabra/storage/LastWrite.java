@@ -1,0 +1,67 @@
+package zabra.storage;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import zabra.protocol.snapshot.EmptyVisitor;
+import zabra.protocol.snapshot.ZnodeRecord;
+
+/**
+ * How far the files of a server reach, for people who compare two states. Damaged files count as
+ * far as they can be read.
+ *
+ * @param timeMillis of the last transaction. If only a snapshot has that, it is the time of its
+ *     newest znode. 0 if it is unknown
+ */
+public record LastWrite(long zxid, long timeMillis) {
+    /** Empty if the files have no transaction. */
+    public static Optional<LastWrite> in(Disk snapshots, Disk logs) throws IOException {
+        LastWrite last = new LastWrite(0, 0);
+        for (StorageNames.Named log : StorageNames.logs(logs).reversed()) {
+            last = ofLog(logs, log.name());
+            if (last.zxid > 0) {
+                break;
+            }
+        }
+        List<StorageNames.Named> all = StorageNames.snapshots(snapshots);
+        if (!all.isEmpty() && all.getFirst().zxid() > last.zxid) {
+            last = ofSnapshot(snapshots, all.getFirst());
+        }
+        return last.zxid > 0 ? Optional.of(last) : Optional.empty();
+    }
+
+    private static LastWrite ofLog(Disk logs, String name) {
+        long zxid = 0;
+        long time = 0;
+        try (TxnLogReader reader = new TxnLogReader(logs, name)) {
+            while (reader.next()) {
+                zxid = reader.zxid();
+                time =
+                        LogFormat.getLong(
+                                reader.array(), reader.offset() + LogCursor.TIME_IN_PAYLOAD);
+            }
+        } catch (IOException | StorageException e) {
+            // Damage must not prevent the restore that replaces it.
+        }
+        return new LastWrite(zxid, time);
+    }
+
+    private static LastWrite ofSnapshot(Disk snapshots, StorageNames.Named snapshot) {
+        NewestZnode newest = new NewestZnode();
+        try {
+            SnapshotReader.read(snapshots, snapshot.name(), newest);
+            return new LastWrite(snapshot.zxid(), newest.timeMillis);
+        } catch (IOException | StorageException e) {
+            return new LastWrite(snapshot.zxid(), 0);
+        }
+    }
+
+    private static final class NewestZnode extends EmptyVisitor {
+        private long timeMillis;
+
+        @Override
+        public void znode(ZnodeRecord record) {
+            timeMillis = Math.max(timeMillis, record.mtime);
+        }
+    }
+}
