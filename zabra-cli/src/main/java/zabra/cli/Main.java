@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine;
 import zabra.cli.launcher.ForegroundServer;
+import zabra.cli.terminal.StandardOutput;
 import zabra.cli.terminal.TerminalWriter;
 
 /** Where the process begins. */
@@ -14,14 +15,17 @@ public final class Main {
 
     private Main() {}
 
-    /** Ends the process with the subcommand's exit code. */
+    /**
+     * Ends the process with the subcommand's exit code, or with 1 if it succeeded and its output is
+     * lost.
+     */
     public static void main(String[] args) {
-        System.exit(
-                execute(
-                        new PrintWriter(System.out, true, System.out.charset()),
-                        new PrintWriter(System.err, true, System.err.charset()),
-                        TerminalWriter.isTerminal(1),
-                        args));
+        PrintWriter err = new PrintWriter(System.err, true, System.err.charset());
+        StandardOutput bytes = new StandardOutput(problem -> err.println("zabra: " + problem));
+        PrintWriter out = new PrintWriter(bytes, true, System.out.charset());
+        int code = execute(out, err, TerminalWriter.isTerminal(1), args);
+        out.flush();
+        System.exit(code == ExitCode.OK && bytes.isLost() ? ExitCode.FAILED : code);
     }
 
     /**

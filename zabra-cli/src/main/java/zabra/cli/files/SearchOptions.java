@@ -134,7 +134,7 @@ final class SearchOptions {
                 report.note("Following the log. Stop with Ctrl-C.");
             }
             Ticker ticker = Ticker.every(FOLLOW_PAUSE);
-            while (follow && search.poll()) {
+            while (follow && !spec.commandLine().getOut().checkError() && search.poll()) {
                 ticker.await();
                 clients = null;
             }

@@ -2,8 +2,6 @@ package zabra.cli.history;
 
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -17,6 +15,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import zabra.cli.client.EnsembleOptions;
 import zabra.cli.terminal.Report;
+import zabra.cli.terminal.StandardOutput;
 import zabra.cli.terminal.TerminalWriter;
 import zabra.json.JsonObject;
 import zabra.tools.history.Moment;
@@ -134,8 +133,8 @@ public final class ExportCommand implements Callable<Integer> {
                         }
                     });
         }
-        // System.out would hide a full disk.
-        return export.write(
-                new BufferedOutputStream(new FileOutputStream(FileDescriptor.out), 1 << 16));
+        try (StandardOutput out = new StandardOutput()) {
+            return export.write(new BufferedOutputStream(out, 1 << 16));
+        }
     }
 }
