@@ -65,11 +65,13 @@ final class MemberDataTest {
     void aZooCfgThatCannotFollowTheMembersIsNamed() {
         ReadConfig reading =
                 reading(
-                                "initLimit=5\n"
-                                        + "syncLimit=5\n"
-                                        + "reconfigEnabled=true\n"
-                                        + "server.1=a:1:2\n"
-                                        + "server.2=b:1:2")
+                                """
+                        initLimit=5
+                        syncLimit=5
+                        reconfigEnabled=true
+                        server.1=a:1:2
+                        server.2=b:1:2
+                        """)
                         .property("zookeeper.server.3", "c:1:2");
         assertThat(reading.warnings())
                 .anyMatch(line ->
