@@ -66,12 +66,12 @@ final class MemberDataTest {
         ReadConfig reading =
                 reading(
                                 """
-                        initLimit=5
-                        syncLimit=5
-                        reconfigEnabled=true
-                        server.1=a:1:2
-                        server.2=b:1:2
-                        """)
+                                initLimit=5
+                                syncLimit=5
+                                reconfigEnabled=true
+                                server.1=a:1:2
+                                server.2=b:1:2
+                                """)
                         .property("zookeeper.server.3", "c:1:2");
         assertThat(reading.warnings())
                 .anyMatch(line ->
