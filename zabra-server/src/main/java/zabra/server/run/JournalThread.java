@@ -252,6 +252,7 @@ public final class JournalThread implements Journal {
         }
         taken.clear();
         if (settle() && queue.isEmpty()) {
+            log.markSynced();
             log.zeroAhead();
         }
         return !stop;
