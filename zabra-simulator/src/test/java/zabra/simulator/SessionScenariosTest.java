@@ -140,6 +140,25 @@ final class SessionScenariosTest {
     }
 
     @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aLongerTimeoutIsGrantedOnlyWhenTheNextLeaderWouldKnowIt(boolean atLeader) {
+        Machine learner = ensemble.addLearner();
+        ScriptedClient client = ensemble.connect(low, 4_000);
+        for (Machine minority : List.of(leader, learner)) {
+            ensemble.cut(minority, low);
+            ensemble.cut(minority, high);
+        }
+        // The second attempt asks for the timeout that the leader already has.
+        for (int i = 0; i < 2; i++) {
+            client.moveTo((atLeader ? leader : learner).name(), SESSION_MILLIS);
+            ensemble.run(100);
+            assertThat(client.isConnected()).isFalse();
+        }
+        ensemble.network().mendAll();
+        ensemble.await("the client returns", client::isConnected);
+    }
+
+    @ParameterizedTest
     @EnumSource(Xids.class)
     void aWriteDoesNotGetTheReplyOfAnOlderConnection(Xids xids) {
         ScriptedClient client = ensemble.connect(low);

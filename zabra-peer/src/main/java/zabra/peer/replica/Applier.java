@@ -426,6 +426,7 @@ final class Applier {
         }
         if (txn.txn() instanceof Txn.CreateSession(int timeoutMillis)) {
             sessions.created(txn.sessionId(), timeoutMillis);
+            sessions.moveApplied(txn.sessionId(), txn.zxid());
         }
         if (txn.txn() instanceof Txn.CloseSession) {
             sessions.recordEnd(txn.timeMillis(), txn.sessionId(), txn.cxid() != 0);

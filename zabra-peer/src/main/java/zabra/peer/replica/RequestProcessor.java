@@ -156,7 +156,7 @@ final class RequestProcessor {
         applier.leaderFound();
         if (serving == ServingMode.PRIMARY) {
             preparer.reset();
-            sessions.becomeLeader();
+            sessions.becomeLeader(uplink != null);
             closeOrphans();
         }
         readOnlyAtMillis = Long.MAX_VALUE;
@@ -487,6 +487,7 @@ final class RequestProcessor {
     /** Returns the zxid of the transaction. */
     private long recordMove(long sessionId, int timeoutMillis) {
         long zxid = consensus.nextZxid();
+        sessions.moveProposed(sessionId, zxid);
         proposeOwn(sessionId, OpCode.CREATE_SESSION, createSessionBody(timeoutMillis));
         return zxid;
     }
@@ -495,34 +496,37 @@ final class RequestProcessor {
      * A client has connected to a learner with its session. A leader that is handing over does not
      * answer: the learner asks the next one.
      *
-     * @param namesZxid whether the learner wants to know the transaction of the move
+     * @param zabra whether the learner is told the transaction of the move
      */
-    void revalidate(Link learner, long sid, QuorumMessage.Revalidate ask, boolean namesZxid) {
-        Runnable answer =
-                () -> {
-                    if (!isPrimary()) {
-                        return;
-                    }
-                    boolean alive = sessions.renew(ask.sessionId());
-                    long zxid = QuorumMessage.Revalidated.NO_ZXID;
-                    if (alive) {
-                        sessions.movedTo(sessions.learner(sid), ask);
-                        long recorded = recordMove(ask.sessionId(), ask.timeoutMillis());
-                        zxid = namesZxid ? recorded : zxid;
-                    }
-                    learner.send(new QuorumMessage.Revalidated(ask.sessionId(), alive, zxid));
-                };
+    void revalidate(Link learner, long sid, QuorumMessage.Revalidate ask, boolean zabra) {
         if (mustWait()) {
             sessions.renew(ask.sessionId());
-            waiting.add(learner, ClientRequest.cost(0, 0), answer);
+            waiting.add(learner, ClientRequest.cost(0, 0), () -> moveTo(learner, sid, ask, zabra));
         } else {
-            answer.run();
+            moveTo(learner, sid, ask, zabra);
         }
+    }
+
+    private void moveTo(Link learner, long sid, QuorumMessage.Revalidate ask, boolean zabra) {
+        if (!isPrimary()) {
+            return;
+        }
+        long sessionId = ask.sessionId();
+        if (!sessions.renew(sessionId)) {
+            learner.send(new QuorumMessage.Revalidated(sessionId, false));
+            return;
+        }
+        boolean awaitsCommit = sessions.movedTo(sessions.learner(sid), ask);
+        long zxid = recordMove(sessionId, ask.timeoutMillis());
+        learner.send(
+                zabra
+                        ? new QuorumMessage.Revalidated(sessionId, true, zxid, awaitsCommit)
+                        : new QuorumMessage.Revalidated(sessionId, true));
     }
 
     /** The leader has answered for the oldest client that has returned to this learner. */
     void revalidated(QuorumMessage.Revalidated answer) {
-        ClientHandle connection = sessions.revalidated(answer.sessionId(), answer.valid());
+        ClientHandle connection = sessions.revalidated(answer);
         if (connection == null) {
             return;
         }

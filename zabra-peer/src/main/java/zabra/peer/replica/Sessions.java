@@ -62,6 +62,15 @@ public final class Sessions implements SessionCheck {
     /** Sessions whose clients are connected to this server. */
     private final LongMap<ClientHandle> attachedHere = new LongMap<>();
 
+    /** Attached clients that are answered when their moves are applied. */
+    private final LongMap<ReplicaMessage.OpenSession> unanswered = new LongMap<>();
+
+    /**
+     * On the leader: sessions whose timeout has grown, and the move that commits this. Until then,
+     * the next leader could expire a client that counts with the longer timeout.
+     */
+    private final LongMap<Long> timeoutRaised = new LongMap<>();
+
     /** Whether reports to the leader may have been lost with a link. */
     private boolean reportAgain;
 
@@ -78,6 +87,9 @@ public final class Sessions implements SessionCheck {
     private final SessionTracker local;
 
     private final MemberOptions options;
+
+    /** A single server does not: its clients reconnect after a restart. */
+    private boolean recordsMoves;
 
     Sessions(
             SharedState shared,
@@ -191,7 +203,7 @@ public final class Sessions implements SessionCheck {
             renewDuringLogin(known ? session : local.get(open.sessionId()), mode);
             answer(open, open.sessionId(), false);
         } else if (local.get(open.sessionId()) != null) {
-            move(local, local.get(open.sessionId()), open);
+            move(local, local.get(open.sessionId()), open, false);
             return Opening.MOVED;
         } else if (mode == ServingMode.LEARNER) {
             // Only the leader knows, because this server's state may be behind.
@@ -199,7 +211,11 @@ public final class Sessions implements SessionCheck {
             pending.revalidate(open);
             return Opening.VALIDATE;
         } else if (known) {
-            move(tracker, session, open);
+            move(
+                    tracker,
+                    session,
+                    open,
+                    recordsMoves && raisesTimeout(session.id(), open.timeoutMillis()));
             return Opening.MOVED;
         } else {
             refuse(open, UNKNOWN);
@@ -220,25 +236,62 @@ public final class Sessions implements SessionCheck {
      *
      * @return the connection, if it has got the session; otherwise null
      */
-    ClientHandle revalidated(long sessionId, boolean valid) {
+    ClientHandle revalidated(QuorumMessage.Revalidated answer) {
+        long sessionId = answer.sessionId();
         ReplicaMessage.OpenSession open = pending.revalidated(sessionId);
         if (open.connection().isAborted()) {
             return null;
         }
-        if (!valid) {
+        if (!answer.valid()) {
             refuse(open, UNKNOWN);
             return null;
         }
-        move(tracker, track(tracker, sessionId, open), open);
+        move(tracker, track(tracker, sessionId, open), open, answer.awaitsCommit());
         return open.connection();
     }
 
     private void move(
-            SessionTracker by, SessionTracker.Session session, ReplicaMessage.OpenSession open) {
+            SessionTracker by,
+            SessionTracker.Session session,
+            ReplicaMessage.OpenSession open,
+            boolean awaitsCommit) {
         disconnect(session.id());
         open.connection().setOwnerSince(ClientHandle.NOT_YET, false);
         attach(by, session, open);
-        answer(open, open.sessionId(), false);
+        if (awaitsCommit) {
+            unanswered.put(session.id(), open);
+        } else {
+            answer(open, open.sessionId(), false);
+        }
+    }
+
+    /** Whether a client that returns with this timeout gets more than is committed. */
+    private boolean raisesTimeout(long sessionId, int timeoutMillis) {
+        if (timeoutMillis > tracker.get(sessionId).timeoutMillis()) {
+            timeoutRaised.put(sessionId, ClientHandle.NOT_YET);
+        }
+        return timeoutRaised.containsKey(sessionId);
+    }
+
+    /** This leader has proposed a move. */
+    void moveProposed(long sessionId, long zxid) {
+        if (timeoutRaised.containsKey(sessionId)) {
+            timeoutRaised.put(sessionId, zxid);
+        }
+    }
+
+    /** A move was applied. */
+    void moveApplied(long sessionId, long zxid) {
+        if (Long.valueOf(zxid).equals(timeoutRaised.get(sessionId))) {
+            timeoutRaised.remove(sessionId);
+        }
+        ReplicaMessage.OpenSession open = unanswered.get(sessionId);
+        if (open != null && open.connection().ownerSince() <= zxid) {
+            unanswered.remove(sessionId);
+            if (!open.connection().isAborted()) {
+                answer(open, sessionId, false);
+            }
+        }
     }
 
     /** Closes the session's connection to this server, if it has one. */
@@ -381,6 +434,7 @@ public final class Sessions implements SessionCheck {
     void disconnectAll() {
         attachedHere.forEach(ClientHandle::abort);
         attachedHere.clear();
+        unanswered.clear();
         pending.takeAll().forEach(this::reject);
     }
 
@@ -395,10 +449,12 @@ public final class Sessions implements SessionCheck {
      * This server leads from now on. Every session gets its full timeout, as its last move has
      * recorded it. Only the connection of that move can still write, so it is the first that does.
      */
-    void becomeLeader() {
+    void becomeLeader(boolean ofEnsemble) {
+        recordsMoves = ofEnsemble;
         matchState();
         long now = clock.monotonicMillis();
         tree.sessions().forEach((id, timeoutMillis) -> tracker.disown(id, timeoutMillis, now));
+        timeoutRaised.clear();
         expired.clear();
         learners.clear();
         tracker.restart(clock.monotonicMillis());
@@ -456,9 +512,15 @@ public final class Sessions implements SessionCheck {
         return true;
     }
 
-    /** A client has connected to a learner with its session, which is alive. */
-    void movedTo(SessionReporter learner, QuorumMessage.Revalidate ask) {
+    /**
+     * A client has connected to a learner with its session, which is alive.
+     *
+     * @return whether it must wait for the commit of the move
+     */
+    boolean movedTo(SessionReporter learner, QuorumMessage.Revalidate ask) {
+        boolean raised = raisesTimeout(ask.sessionId(), ask.timeoutMillis());
         tracker.attach(ask.sessionId(), learner, ask.timeoutMillis(), clock.monotonicMillis());
+        return raised;
     }
 
     /** A learner has heard from these sessions. */
@@ -525,6 +587,8 @@ public final class Sessions implements SessionCheck {
         }
         tracker.remove(sessionId);
         attachedHere.remove(sessionId);
+        unanswered.remove(sessionId);
+        timeoutRaised.remove(sessionId);
     }
 
     void recordEnd(long wallMillis, long sessionId, boolean byClient) {

@@ -60,6 +60,9 @@ public final class QuorumCodec {
     /** Behind the first mark of LEADERINFO, where older releases ignore it: {@code ZABRAMOV}. */
     private static final long MOVES_MARK = 0x5a41_4252_414d_4f56L;
 
+    /** Instead of 1 in the answer to REVALIDATE. Older releases read it as true. */
+    private static final byte VALID_AFTER_COMMIT = 2;
+
     private QuorumCodec() {}
 
     /** Appends the packet. */
@@ -82,7 +85,7 @@ public final class QuorumCodec {
                             head(out, PacketType.REVALIDATE, m.zxid())
                                     .writeInt(REVALIDATED_LENGTH)
                                     .writeLong(m.sessionId())
-                                    .writeBoolean(m.valid()));
+                                    .writeByte(validity(m)));
             case Sync m -> writeEmpty(out, PacketType.SYNC, 0);
             case Inform m -> writeTxn(out, PacketType.INFORM, m.zxid(), m.txn());
             case CommitAndActivate m ->
@@ -124,6 +127,10 @@ public final class QuorumCodec {
             case Lease m -> writeInt(out, PacketType.LEASE, -1, m.ageMillis());
             case Checksum m -> writeInt(out, PacketType.CHECKSUM, m.zxid(), m.crc());
         }
+    }
+
+    private static byte validity(Revalidated answer) {
+        return answer.awaitsCommit() ? VALID_AFTER_COMMIT : (byte) (answer.valid() ? 1 : 0);
     }
 
     private static void writeTouches(JuteWriter out, PingReply reply) {
@@ -343,7 +350,12 @@ public final class QuorumCodec {
     private static QuorumMessage revalidate(JuteReader data, long zxid) {
         return switch (data.remaining()) {
             case REVALIDATE_LENGTH -> new Revalidate(data.readLong(), data.readInt());
-            case REVALIDATED_LENGTH -> new Revalidated(data.readLong(), data.readBoolean(), zxid);
+            case REVALIDATED_LENGTH -> {
+                long sessionId = data.readLong();
+                byte validity = data.readByte();
+                yield new Revalidated(
+                        sessionId, validity != 0, zxid, validity == VALID_AFTER_COMMIT);
+            }
             default ->
                     throw new MarshallingException(
                             "revalidation of " + data.remaining() + " bytes");

@@ -217,13 +217,16 @@ public sealed interface QuorumMessage {
      * The answer to a {@link Revalidate}.
      *
      * @param zxid the transaction that records the move, or {@link #NO_ZXID}
+     * @param awaitsCommit whether the client's timeout is longer than the committed one, so that it
+     *     may be answered only after that transaction
      */
-    record Revalidated(long sessionId, boolean valid, long zxid) implements QuorumMessage {
+    record Revalidated(long sessionId, boolean valid, long zxid, boolean awaitsCommit)
+            implements QuorumMessage {
         public static final long NO_ZXID = -1;
 
         /** As ZooKeeper sends it. */
         public Revalidated(long sessionId, boolean valid) {
-            this(sessionId, valid, NO_ZXID);
+            this(sessionId, valid, NO_ZXID, false);
         }
     }
 

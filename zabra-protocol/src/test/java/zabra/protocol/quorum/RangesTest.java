@@ -49,8 +49,16 @@ final class RangesTest {
     }
 
     @Test
+    void anAnswerThatAwaitsItsCommitIsValidForOlderReleases() {
+        QuorumMessage waits = new QuorumMessage.Revalidated(7, true, 0x2_0000_0003L, true);
+        byte[] bytes = bytes(waits);
+        assertThat(QuorumCodec.read(new JuteReader(bytes))).isEqualTo(waits);
+        assertThat(new JuteReader().wrap(bytes, 24, 1).readBoolean()).isTrue();
+    }
+
+    @Test
     void theZxidOfAMoveIsInTheHeaderOfRevalidate() {
-        QuorumMessage named = new QuorumMessage.Revalidated(7, true, 0x2_0000_0003L);
+        QuorumMessage named = new QuorumMessage.Revalidated(7, true, 0x2_0000_0003L, false);
         byte[] with = bytes(named);
         assertThat(QuorumCodec.read(new JuteReader(with))).isEqualTo(named);
         Arrays.fill(with, 4, 12, (byte) -1);
