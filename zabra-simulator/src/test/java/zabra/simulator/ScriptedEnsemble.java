@@ -60,6 +60,10 @@ class ScriptedEnsemble extends TamperedLinks {
     }
 
     ScriptedEnsemble(long seed, MemberOptions sessions) {
+        this(seed, sessions, false);
+    }
+
+    ScriptedEnsemble(long seed, MemberOptions sessions, boolean shortOfMemory) {
         Dice dice = new Dice(seed);
         Trace trace = new Trace(time, null);
         world = new World(time, trace, dice, new Network(time, dice, trace, 100, 500));
@@ -74,7 +78,7 @@ class ScriptedEnsemble extends TamperedLinks {
                         new MachineOptions.Window(2, 0),
                         sessions,
                         EPOCH_LENGTH,
-                        false,
+                        shortOfMemory,
                         FAILOVER_MILLIS);
         for (int i = 0; i < 3; i++) {
             add(VOTERS);

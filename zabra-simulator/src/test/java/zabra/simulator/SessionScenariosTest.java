@@ -3,6 +3,7 @@ package zabra.simulator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import zabra.peer.ensemble.MemberOptions;
 import zabra.protocol.ErrorCode;
 import zabra.simulator.check.Operation;
 import zabra.simulator.client.ScriptedClient;
@@ -189,6 +191,27 @@ final class SessionScenariosTest {
         ensemble.run(20);
 
         assertThat(ensemble.complete(client.set("/a")).stat().version()).isOne();
+    }
+
+    @Test
+    void aLeaderThatCannotProposeChangesTheOwnerOnlyWithTheMove() {
+        ensemble = new ScriptedEnsemble(seed, MemberOptions.DEFAULT, true).serving();
+        ensemble.machines().forEach(Machine::calm);
+        ScriptedClient client = ensemble.connect(ensemble.follower(0));
+        ensemble.complete(client.create("/a"));
+        List<ScriptedClient> writers =
+                Stream.generate(() -> ensemble.connect(ensemble.leader())).limit(10).toList();
+        ensemble.machines().forEach(each -> each.hangDisk(1_000_000));
+        for (int i = 0; i < 8; i++) {
+            writers.forEach(writer -> writer.set("/a"));
+        }
+        ensemble.run(20);
+        Operation old = client.create("/old");
+        ensemble.run(20);
+        ensemble.move(client, ensemble.leader(), 40_000);
+
+        // A refusal before the move would leave the old server waiting for its answer.
+        assertThat(ensemble.complete(client.get(old.path(), false)).stat()).isNotNull();
     }
 
     @Test

@@ -411,6 +411,16 @@ final class RequestProcessor {
     }
 
     void open(ReplicaMessage.OpenSession open) {
+        if (open.sessionId() != 0 && uplink != null && mustWait()) {
+            // The owner must change with the transaction that records it.
+            sessions.renew(open);
+            waiting.add(() -> admit(open));
+        } else {
+            admit(open);
+        }
+    }
+
+    private void admit(ReplicaMessage.OpenSession open) {
         if (mode == ServingMode.IDLE
                 || mode == ServingMode.LEAVING
                 || mode == ServingMode.HOLDING
@@ -470,17 +480,8 @@ final class RequestProcessor {
         } else if (uplink == null || connection.isLocal()) {
             connection.setOwnerSince(applier.appended(), false);
         } else {
-            int timeoutMillis = connection.session().timeoutMillis();
-            inOrder(() -> recordOwnMove(connection, timeoutMillis));
-        }
-    }
-
-    private void recordOwnMove(ClientHandle connection, int timeoutMillis) {
-        long sessionId = connection.sessionId();
-        if (isPrimary() && sessions.check(sessionId, connection) == ErrorCode.OK) {
-            connection.setOwnerSince(recordMove(sessionId, timeoutMillis), true);
-        } else {
-            connection.abort();
+            connection.setOwnerSince(
+                    recordMove(connection.sessionId(), connection.session().timeoutMillis()), true);
         }
     }
 

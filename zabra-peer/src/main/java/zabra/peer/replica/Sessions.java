@@ -502,6 +502,13 @@ public final class Sessions implements SessionCheck {
         tracker.attach(request.sessionId(), learner, timeoutMillis, now);
     }
 
+    /** A client that returns has to wait. Its session must not expire meanwhile. */
+    void renew(ReplicaMessage.OpenSession open) {
+        if (isPasswordRight(open)) {
+            renew(open.sessionId());
+        }
+    }
+
     /** Whether the session can get another connection. It then has its full timeout again. */
     boolean renew(long sessionId) {
         SessionTracker.Session session = tracker.get(sessionId);
