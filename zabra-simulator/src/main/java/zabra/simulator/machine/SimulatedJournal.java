@@ -159,6 +159,7 @@ final class SimulatedJournal implements Journal {
                     10,
                     () -> {
                         if (queue.isEmpty()) {
+                            log.markSynced();
                             log.zeroAhead();
                         }
                         next();
