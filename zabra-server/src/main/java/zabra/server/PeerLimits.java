@@ -15,11 +15,15 @@ import zabra.server.config.ReaperConfig;
 import zabra.server.config.RequestConfig;
 import zabra.server.config.ServerConfig;
 import zabra.server.config.SessionConfig;
+import zabra.tree.prepare.PrepareOptions;
 
 /** Derives the options of a peer and its memory budget from the configuration. */
 public final class PeerLimits {
     /** A server has many buffers that grow to the longest request. */
     private static final int FRAMES_IN_HEAP = 128;
+
+    /** Sums of a few such lengths fit into an int. */
+    private static final int TXN_BYTES_MAX = 1 << 29;
 
     private PeerLimits() {}
 
@@ -39,7 +43,15 @@ public final class PeerLimits {
                             + risk
                             + "A heap of "
                             + FRAMES_IN_HEAP
-                            + " times its value is safe");
+                            + " times its value is safe. With this heap no request may be longer"
+                            + " than "
+                            + frameBytesMax(
+                                    config,
+                                    memory(
+                                            config,
+                                            ServerEnvironment.system()
+                                                    .withMemory(heapBytes, heapBytes)))
+                            + " bytes");
         }
         return warnings;
     }
@@ -59,7 +71,7 @@ public final class PeerLimits {
                                 reaper.perMinuteMax(),
                                 reaper.neverUsedMillisMax())),
                 new RequestLimits(
-                        requests.frameBytesMax(),
+                        frameBytesMax(config, memory),
                         RequestLimits.DEFAULT.outstandingPerConnectionMax(),
                         outstandingMax(requests),
                         requests.largeBytes(),
@@ -74,6 +86,28 @@ public final class PeerLimits {
                 memory,
                 new Extensions.Options(
                         requests.extensions().keeper(), requests.extensions().linearizablePaths()));
+    }
+
+    static PrepareOptions prepare(ServerConfig config, MemoryLimits memory) {
+        return config.tree().prepare().limitedTo(txnBytesMax(config, memory));
+    }
+
+    /**
+     * Whatever {@code jute.maxbuffer} says, a transaction must fit into the heap a few times, and
+     * into the queue for another server.
+     */
+    private static long txnBytesMax(ServerConfig config, MemoryLimits memory) {
+        long fits =
+                config.ensemble().isPresent()
+                        ? memory.linkBytesMax()
+                        : Math.min(memory.budgetBytes() / 4, TXN_BYTES_MAX);
+        return Math.max(PrepareOptions.TXN_BYTES_MAX_DEFAULT, fits);
+    }
+
+    /** An eighth is left for what a server adds. */
+    private static int frameBytesMax(ServerConfig config, MemoryLimits memory) {
+        return (int)
+                Math.min(config.requests().frameBytesMax(), txnBytesMax(config, memory) / 8 * 7);
     }
 
     private static int outstandingMax(RequestConfig requests) {

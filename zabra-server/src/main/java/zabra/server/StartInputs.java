@@ -20,6 +20,8 @@ import zabra.storage.FileSystemDisk;
  * @param config with the stored members
  */
 public record StartInputs(ServerConfig config, ServerLogins logins) {
+    private static final int CONNECT_REQUEST_BYTES = 44;
+
     /**
      * Fails as the start would, but changes no file and opens no port. The caller verifies that the
      * directories are writable.
@@ -30,7 +32,11 @@ public record StartInputs(ServerConfig config, ServerLogins logins) {
             throws IOException {
 
         certificates(config).close();
-        return read(config, FileSystemDisk::new, warnings, warnings);
+        StartInputs inputs = read(config, FileSystemDisk::new, warnings, warnings);
+        if (inputs.config.ensemble().isPresent()) {
+            SharedPorts.check(inputs.config.ensemble().get());
+        }
+        return inputs;
     }
 
     /** A server needs these first, for its health port. */
@@ -48,6 +54,15 @@ public record StartInputs(ServerConfig config, ServerLogins logins) {
             Consumer<String> notes,
             Consumer<String> warnings)
             throws IOException {
+        if (config.requests().frameBytesMax() < CONNECT_REQUEST_BYTES) {
+            throw new StartException(
+                    ServerExit.INVALID,
+                    "jute.maxbuffer="
+                            + config.requests().frameBytesMax()
+                            + " is too small for a client to connect. The unit is bytes, and the"
+                            + " default is 1048575",
+                    null);
+        }
         ServerLogins logins = ServerLogins.read(config);
         config.storage().compression().load();
         DirectoryIdentity.verify(config.dirs(), config.identity());

@@ -241,7 +241,7 @@ public final class ZabraServer implements AutoCloseable {
                 lock,
                 acls,
                 PeerLimits.of(config, memory),
-                config.tree().prepare(),
+                PeerLimits.prepare(config, memory),
                 serverId,
                 member == null ? null : member.ensemble(),
                 new PeerPorts(

@@ -8,6 +8,7 @@ import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import zabra.peer.limits.MemoryLimits;
 import zabra.server.config.ConfigException;
 import zabra.server.config.ConfigReader;
 import zabra.server.config.ServerConfig;
@@ -39,6 +40,21 @@ final class PeerLimitsTest {
                                         ServerEnvironment.system())
                                 .identityBytesMax())
                 .isEqualTo(0xfffff);
+    }
+
+    @Test
+    void requestsAndTransactionsAreNoLongerThanTheHeapCanCarry() throws ConfigException {
+        ServerConfig config = config("jute.maxbuffer=0x7fffffff");
+        MemoryLimits memory = MemoryLimits.ofHeap(256L << 20);
+        int frame = PeerLimits.of(config, memory).requests().maxFrameBytes();
+        assertThat(frame).isBetween(16 << 20, 64 << 20);
+        assertThat(PeerLimits.prepare(config, memory).txnBytesMax())
+                .isBetween(frame + 1024, 64 << 20);
+
+        ServerConfig usual = config("tickTime=2000");
+        MemoryLimits tiny = MemoryLimits.ofHeap(4L << 20);
+        assertThat(PeerLimits.of(usual, tiny).requests().maxFrameBytes()).isEqualTo(0xfffff);
+        assertThat(PeerLimits.prepare(usual, tiny)).isEqualTo(usual.tree().prepare());
     }
 
     @ParameterizedTest

@@ -39,6 +39,9 @@ final class QuorumLoop implements Loop {
     private static final int SCRATCH_BYTES = 64 << 10;
     private static final int SILENT_PROBES = 3;
 
+    /** Linux refuses more. */
+    private static final int KEEP_ALIVE_SECONDS_MAX = 32_767;
+
     /** With so much to write a channel takes no more. */
     static final int WRITABLE_BYTES_MAX = 1 << 20;
 
@@ -151,7 +154,7 @@ final class QuorumLoop implements Loop {
      */
     void breakWhenSilent(Channel channel, int millis) {
         if (channel instanceof EpollSocketChannel) {
-            int seconds = Math.max(1, millis / 1000 / SILENT_PROBES);
+            int seconds = Math.clamp(millis / 1000 / SILENT_PROBES, 1, KEEP_ALIVE_SECONDS_MAX);
             channel.config().setOption(EpollChannelOption.TCP_USER_TIMEOUT, millis);
             channel.config().setOption(EpollChannelOption.TCP_KEEPIDLE, seconds);
             channel.config().setOption(EpollChannelOption.TCP_KEEPINTVL, seconds);

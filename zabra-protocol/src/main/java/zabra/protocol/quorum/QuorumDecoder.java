@@ -41,15 +41,15 @@ public final class QuorumDecoder extends StreamDecoder<QuorumMessage> {
     private int identitiesFrom;
 
     /**
-     * @param lengthMax {@code jute.maxbuffer} and its extra size, in bytes, 0 … 2^29
+     * @param lengthMax {@code jute.maxbuffer} and its extra size, in bytes; more than 2^29 counts
+     *     as that
      */
     public QuorumDecoder(int lengthMax) {
         super(HEAD);
-        if (lengthMax < 0 || lengthMax > LENGTH_MAX_MAX) {
-            throw new IllegalArgumentException(
-                    "length limit " + lengthMax + " outside 0.." + LENGTH_MAX_MAX);
+        if (lengthMax < 0) {
+            throw new IllegalArgumentException("negative length limit " + lengthMax);
         }
-        this.lengthMax = lengthMax;
+        this.lengthMax = Math.min(lengthMax, LENGTH_MAX_MAX);
     }
 
     @Override

@@ -23,6 +23,17 @@ public record PrepareOptions(
 
     public static final PrepareOptions DEFAULT = new PrepareOptions(false, false, true, true);
 
+    /** A copy whose transactions are not longer than that. */
+    public PrepareOptions limitedTo(long bytes) {
+        return new PrepareOptions(
+                extendedTypes,
+                enforceQuota,
+                digest,
+                closeSessionPaths,
+                reconfig,
+                (int) Math.min(txnBytesMax, bytes));
+    }
+
     /** Without reconfiguration, and with the default size limit. */
     public PrepareOptions(
             boolean extendedTypes,
