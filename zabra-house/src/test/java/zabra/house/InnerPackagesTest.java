@@ -55,7 +55,12 @@ final class InnerPackagesTest {
                             "image",
                             "load",
                             "unload"),
-                    Bans.calls(EXCHANGE + "TreeLock", ASK_REPLICA, "writeLock", "write"),
+                    Bans.calls(
+                            EXCHANGE + "TreeLock",
+                            ASK_REPLICA,
+                            "writeLock",
+                            "tryWriteLock",
+                            "write"),
                     Bans.calls(
                             EXCHANGE + "Mailbox", ASK_REPLICA, "post", "wake", "checkSlowClients"),
                     Bans.calls(

@@ -9,6 +9,7 @@ import static zabra.protocol.ErrorCode.NOTEMPTY;
 import static zabra.protocol.ErrorCode.OK;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -233,6 +234,37 @@ final class KeeperRequestsTest {
                                 create("/a/stays/x"),
                                 create(LimitText.PATH)))
                 .containsExactly(OK, OK, NOAUTH, NOAUTH, NOAUTH, NOAUTH, NOAUTH);
+    }
+
+    private static Part many(OpCode op, int count, Part part) {
+        return all(op, Collections.nCopies(count, part).toArray(Part[]::new));
+    }
+
+    /** ClickHouse does not split them. */
+    @Test
+    void onlyKeepersMultiReadsMayBeLongerThanOtherRequests() {
+        Part large = many(OpCode.MULTI_READ, 20_000, read(OpCode.GET_DATA, "/" + "k".repeat(100)));
+        flags(client);
+        client.create(1, "/first", "");
+        assertThat(errors(large)).containsExactly(OK, OK);
+
+        send(client, many(OpCode.MULTI, 20_000, absent("/" + "k".repeat(100), -1)));
+        assertThat(client.connection.isOpen()).isFalse();
+        Client other = server.connect();
+        send(other, large);
+        assertThat(other.connection.isOpen()).isFalse();
+    }
+
+    @Test
+    void theDefaultLimitOfAMultiReadsReplyIsNotForKeeper() {
+        Client other = server.connect();
+        other.create(1, "/a", "x".repeat(1_000_000));
+        server.pass(0);
+        Part large = many(OpCode.MULTI_READ, 68, read(OpCode.GET_DATA, "/a"));
+        send(other, large);
+        assertThat(other.errors()).containsExactly(OK, BADARGUMENTS);
+        flags(client);
+        assertThat(errors(large)).containsExactly(OK);
     }
 
     @Test

@@ -2,7 +2,9 @@ package zabra.peer;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.function.Consumer;
 import zabra.consensus.zab.Census;
@@ -13,6 +15,7 @@ import zabra.peer.exchange.TreeLock;
 import zabra.peer.limits.Limit;
 import zabra.peer.limits.MemoryKind;
 import zabra.peer.limits.MemoryLimits;
+import zabra.peer.limits.Wait;
 import zabra.peer.port.Clock;
 import zabra.peer.port.PeerEvents;
 import zabra.peer.port.PeerPorts;
@@ -48,6 +51,8 @@ public final class PeerHarness {
 
     final List<Limit> limits = new ArrayList<>();
     boolean snapshotting;
+    long snapshotIdleMillis;
+    final Map<Wait, Long> waits = new EnumMap<>(Wait.class);
 
     final Peer peer;
     final Lane lane;
@@ -99,53 +104,76 @@ public final class PeerHarness {
                     }
 
                     @Override
+                    public boolean giveUp(long idleMillis) {
+                        snapshotting = snapshotIdleMillis < idleMillis;
+                        return !snapshotting;
+                    }
+
+                    @Override
                     public void save(StateImage image) {
                         saved.add(image);
-                    }
-                };
-        PeerEvents events =
-                new PeerEvents() {
-                    @Override
-                    public void limitReached(Limit limit, String address) {
-                        limits.add(limit);
-                    }
-
-                    @Override
-                    public void digestMismatch(long zxid, long expected, long actual) {
-                        mismatches.add(zxid);
-                    }
-
-                    @Override
-                    public void connectionFailed(String address, Throwable cause) {
-                        failures.add(cause);
-                    }
-
-                    @Override
-                    public void clientAhead(String address, long clientZxid, long serverZxid) {
-                        told.add(address + " saw " + clientZxid + ", here is " + serverZxid);
-                    }
-
-                    @Override
-                    public void tick(Census census) {
-                        told.add("tick at " + millis);
-                    }
-
-                    @Override
-                    public void sessionExpired(long sessionId, int timeoutMillis) {
-                        told.add("session expired");
                     }
                 };
         peer =
                 new Peer(
                         tree,
                         new TreeLock(),
-                        new Acls(List.of(new IpAuthProvider(), new DigestAuthProvider()), false),
+                        new Acls(
+                                List.of(
+                                        new IpAuthProvider(),
+                                        new DigestAuthProvider(),
+                                        new SlowScheme(() -> millis++)),
+                                false),
                         options,
                         prepare,
                         serverId,
                         ensemble,
-                        new PeerPorts(clock, journal, snapshots, new Random(1), events));
+                        new PeerPorts(clock, journal, snapshots, new Random(1), events()));
         lane = peer.newLane(() -> laneWoken = true, this::schedule);
+    }
+
+    private PeerEvents events() {
+        return new PeerEvents() {
+            @Override
+            public void limitReached(Limit limit, String address) {
+                limits.add(limit);
+            }
+
+            @Override
+            public void waited(Wait wait, long millis, long totalMillis) {
+                waits.merge(wait, millis, Long::sum);
+            }
+
+            @Override
+            public void snapshotGivenUp(String learner) {
+                told.add("snapshot given up");
+            }
+
+            @Override
+            public void digestMismatch(long zxid, long expected, long actual) {
+                mismatches.add(zxid);
+            }
+
+            @Override
+            public void connectionFailed(String address, Throwable cause) {
+                failures.add(cause);
+            }
+
+            @Override
+            public void clientAhead(String address, long clientZxid, long serverZxid) {
+                told.add(address + " saw " + clientZxid + ", here is " + serverZxid);
+            }
+
+            @Override
+            public void tick(Census census) {
+                told.add("tick at " + millis);
+            }
+
+            @Override
+            public void sessionExpired(long sessionId, int timeoutMillis) {
+                told.add("session expired");
+            }
+        };
     }
 
     private void schedule(Runnable task, long delayMillis) {

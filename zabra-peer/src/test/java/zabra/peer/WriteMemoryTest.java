@@ -13,6 +13,8 @@ import zabra.peer.connection.SlowClients;
 import zabra.peer.limits.Limit;
 import zabra.peer.limits.MemoryKind;
 import zabra.peer.limits.MemoryLimits;
+import zabra.peer.limits.Wait;
+import zabra.peer.replica.ReplicaMemory;
 import zabra.protocol.Acl;
 import zabra.protocol.ConnectResponse;
 import zabra.protocol.ErrorCode;
@@ -72,8 +74,8 @@ final class WriteMemoryTest {
         assertThat(writer.errors()).containsExactly(ErrorCode.SYSTEMERROR, ErrorCode.OK);
     }
 
-    @Test
-    void writesWaitWhileASnapshotKeepsTooManyOldVersions() {
+    /** Returns the number of writes that wait. */
+    private int overwriteDuringASnapshot() {
         int count = fill(600_000);
         harness.saved.add(harness.peer.tree().image());
         harness.snapshotting = true;
@@ -83,9 +85,31 @@ final class WriteMemoryTest {
         }
         int answered = writer.frames().size();
         assertThat(answered).isBetween(1, count - 1);
+        return count - answered;
+    }
+
+    @Test
+    void writesWaitWhileASnapshotKeepsTooManyOldVersions() {
+        int waiting = overwriteDuringASnapshot();
         harness.snapshotting = false;
         harness.pass(2);
-        assertThat(writer.errors()).hasSize(count - answered).containsOnly(ErrorCode.OK);
+        assertThat(writer.errors()).hasSize(waiting).containsOnly(ErrorCode.OK);
+        assertThat(harness.told).doesNotContain("snapshot given up");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aSnapshotThatHangsOrTakesTooLongIsGivenUp(boolean hangs) {
+        int waiting = overwriteDuringASnapshot();
+        int bound = hangs ? ReplicaMemory.SNAPSHOT_IDLE_MILLIS : ReplicaMemory.SNAPSHOT_WAIT_MILLIS;
+        harness.pass(bound - 1000);
+        assertThat(writer.errors()).isEmpty();
+        harness.snapshotIdleMillis = hangs ? bound : 0;
+        harness.pass(1000);
+        harness.pass(2);
+        assertThat(writer.errors()).hasSize(waiting).containsOnly(ErrorCode.OK);
+        assertThat(harness.told).containsOnlyOnce("snapshot given up");
+        assertThat(harness.waits.get(Wait.SNAPSHOT)).isGreaterThanOrEqualTo(bound);
     }
 
     @Test

@@ -297,6 +297,12 @@ public final class ZabraServer implements AutoCloseable {
         RootAcl.warning(config, status.rootAcl()).ifPresent(LOG::warn);
         ServerBeans beans = new ServerBeans(status, config);
         parts.push(beans);
+        events.audit()
+                .whenStuck(() ->
+                        fatal.end(
+                                "The audit log takes no entries, and no change may be missing in"
+                                        + " it. Check its disk, or the program that reads it.",
+                                null));
         ReplicaThread replica = new ReplicaThread(peer.replica(), fatal);
         disks.start(peer.replica());
         parts.push(disks::stopJournal);

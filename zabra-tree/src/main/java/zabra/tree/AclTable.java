@@ -16,6 +16,7 @@ import zabra.protocol.HeapBytes;
 final class AclTable {
     static final int OPEN_KEY = -1;
     private static final int ENTRY_BYTES = 96;
+    private static final int LONG_ENTRIES = 64;
 
     private final Map<List<Acl>, Integer> keys = new HashMap<>();
 
@@ -25,6 +26,7 @@ final class AclTable {
 
     private final List<Integer> free = new ArrayList<>();
     private int count;
+    private int longLists;
     private long heapBytes;
 
     /** The key of a list; counts nothing, so it holds only until the next release. */
@@ -49,6 +51,7 @@ final class AclTable {
         }
         keys.put(list, key);
         count++;
+        longLists += list.size() > LONG_ENTRIES ? 1 : 0;
         heapBytes += ENTRY_BYTES + HeapBytes.ofAcl(list);
         return key;
     }
@@ -78,6 +81,7 @@ final class AclTable {
     }
 
     private void drop(int key) {
+        longLists -= list(key).size() > LONG_ENTRIES ? 1 : 0;
         heapBytes -= ENTRY_BYTES + HeapBytes.ofAcl(list(key));
         keys.remove(lists.set(key - 1, null));
         free.add(key);
@@ -100,6 +104,10 @@ final class AclTable {
 
     boolean contains(List<Acl> list) {
         return list.equals(Acl.OPEN) || keys.containsKey(list);
+    }
+
+    boolean hasLongLists() {
+        return longLists > 0;
     }
 
     long heapBytes() {

@@ -312,6 +312,11 @@ public final class DataTree {
         return state.owners.ephemerals(sessionId);
     }
 
+    /** Those that begin with the prefix. */
+    public List<String> ephemerals(long sessionId, String prefix) {
+        return state.owners.ephemerals(sessionId, prefix);
+    }
+
     /** The length of an encoded list of the session's ephemerals that begin with the prefix. */
     public long ephemeralPathBytes(long sessionId, String prefix) {
         return state.owners.pathBytes(sessionId, prefix);
@@ -413,6 +418,11 @@ public final class DataTree {
     /** Whether a znode can get this ACL without taking more memory. */
     public boolean hasAcl(List<Acl> acl) {
         return state.store.acls.contains(acl);
+    }
+
+    /** Whether a znode has an ACL with so many entries that a check can take long. */
+    public boolean hasLongAcls() {
+        return state.store.acls.hasLongLists();
     }
 
     /** Quota limits and usage: a view, also of states loaded later. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import zabra.protocol.EphemeralOwner;
 import zabra.protocol.HeapBytes;
 import zabra.protocol.JuteWriter;
@@ -90,9 +91,17 @@ final class OwnerIndex {
         return paths == null ? List.of() : sorted(paths);
     }
 
-    long pathBytes(long session, String prefix) {
+    List<String> ephemerals(long session, String prefix) {
+        return withPrefix(session, prefix).sorted().toList();
+    }
+
+    private Stream<String> withPrefix(long session, String prefix) {
         return ephemerals.getOrDefault(session, Set.of()).stream()
-                .filter(path -> path.startsWith(prefix))
+                .filter(path -> path.startsWith(prefix));
+    }
+
+    long pathBytes(long session, String prefix) {
+        return withPrefix(session, prefix)
                 .mapToLong(path -> Integer.BYTES + JuteWriter.utf8Length(path))
                 .sum();
     }

@@ -3,6 +3,7 @@ package zabra.tree;
 import java.util.List;
 import java.util.Map;
 import zabra.protocol.Acl;
+import zabra.protocol.snapshot.ImageReleasedException;
 import zabra.protocol.snapshot.StateImage;
 import zabra.protocol.snapshot.StateVisitor;
 import zabra.protocol.snapshot.ZnodeRecord;
@@ -20,7 +21,11 @@ final class TreeImage implements StateImage {
     private final int[] timeouts;
     private final List<List<Acl>> acls;
     private final int aclCount;
-    private final NamespaceImage names;
+    private final long znodeCount;
+
+    // No local variable keeps these while the visitor runs. Both are null after the release.
+    private volatile NamespaceImage names;
+    private volatile TreeWalk walk;
 
     TreeImage(long lastZxid, Map<Long, Integer> sessions, ZnodeStore store) {
         this.lastZxid = lastZxid;
@@ -34,7 +39,9 @@ final class TreeImage implements StateImage {
         }
         acls = store.acls.copy();
         aclCount = store.acls.count();
-        names = store.names.image();
+        NamespaceImage shown = store.names.image();
+        znodeCount = 1L + shown.znodes().descendants(shown.root());
+        names = shown;
     }
 
     @Override
@@ -49,7 +56,7 @@ final class TreeImage implements StateImage {
 
     @Override
     public long znodeCount() {
-        return 1L + names.znodes().descendants(names.root());
+        return znodeCount;
     }
 
     @Override
@@ -63,12 +70,39 @@ final class TreeImage implements StateImage {
                 visitor.acl(i + 1, acls.get(i));
             }
         }
-        TreeWalk walk = new TreeWalk(names.znodes(), names.root(), ROOT_PATH, 0);
+        beginWalk();
         ZnodeRecord record = new ZnodeRecord();
-        while (walk.next()) {
-            walk.read(record);
+        while (readNext(record)) {
             visitor.znode(record);
         }
         visitor.end();
+    }
+
+    private void beginWalk() {
+        NamespaceImage shown = names;
+        if (shown != null) {
+            walk = new TreeWalk(shown.znodes(), shown.root(), ROOT_PATH, 0);
+        }
+        if (names == null) {
+            walk = null;
+        }
+    }
+
+    private boolean readNext(ZnodeRecord record) {
+        TreeWalk current = walk;
+        if (current == null) {
+            throw new ImageReleasedException();
+        }
+        if (!current.next()) {
+            return false;
+        }
+        current.read(record);
+        return true;
+    }
+
+    @Override
+    public void release() {
+        names = null;
+        walk = null;
     }
 }

@@ -140,9 +140,16 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
     @Override
     public void userEventTriggered(ChannelHandlerContext ctx, Object event) {
         if (event instanceof ChannelInputShutdownEvent && !answering) {
-            // What its last bytes asked for is answered first.
-            connection.onInputEnded();
+            endInput(ctx);
+        }
+    }
+
+    /** What the client's last bytes asked for is answered first. */
+    private void endInput(ChannelHandlerContext ctx) {
+        if (connection.onInputEnded()) {
             ctx.close();
+        } else {
+            ctx.executor().schedule(() -> endInput(ctx), 0, TimeUnit.MILLISECONDS);
         }
     }
 

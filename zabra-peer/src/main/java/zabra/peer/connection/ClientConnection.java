@@ -36,9 +36,9 @@ import zabra.tree.session.SessionTracker;
  * the replica, and keeps the replies in the order of the requests.
  *
  * <p>Order: a read is answered here only if the replica has no earlier request of this connection.
- * Otherwise the read follows these requests through the replica, and sees their result. Replies of
- * the replica arrive in order in the lane's mailbox. Pings and authentication may be answered
- * earlier.
+ * Otherwise the read follows these requests through the replica, and sees their result; a read with
+ * much work waits here for their replies instead. Replies of the replica arrive in order in the
+ * lane's mailbox. Pings and authentication may be answered earlier.
  *
  * <p>Lane thread only, except for {@link #sessionId}, {@link #identities} and the counters, which
  * other threads read.
@@ -99,9 +99,14 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
         this.handle = new ClientHandle(this, scheduler.mailbox());
         this.transport = transport;
         this.login = new ClientLogin(context, lane, transport);
-        this.input = new FrameInput(this, lane, context.limits.maxFrameBytes());
+        this.input = new FrameInput(this, lane);
         this.output = new ConnectionOutput(lane, transport);
-        this.gate = new LeaseGate(context.shared.lease(), scheduler.mailbox(), this::markDirty);
+        this.gate =
+                new LeaseGate(
+                        context.shared.lease(),
+                        context.clock,
+                        scheduler.mailbox(),
+                        this::markDirty);
         this.flow =
                 new FlowControl(
                         lane,
@@ -112,7 +117,7 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
                         () -> scheduler.mailbox().execute(this::resumeSoon));
         this.stats = new ConnectionStats(context.clock.wallMillis(), transport.isSecure());
         this.admission = new Admission(this, handle, scheduler, input);
-        this.turn = new Turn(lane);
+        this.turn = new Turn(lane, context.clock);
     }
 
     @Override
@@ -237,11 +242,16 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
         scheduler.mailbox().execute(this::markDirty);
     }
 
-    /** The client will send no more. What it has sent does not wait for another turn. */
-    public void onInputEnded() {
-        turn.removeLimit();
+    /**
+     * The client will send no more. Processes what it has sent.
+     *
+     * @return false if that needs another turn: call again after the lane has read its sockets
+     */
+    public boolean onInputEnded() {
+        turn.removeFrameLimit();
         resumeSoon();
         scheduler.flush();
+        return !turn.wasInterrupted();
     }
 
     /** The socket is closed. */
@@ -274,6 +284,13 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
     @Override
     public boolean isOpen() {
         return state != State.CLOSED;
+    }
+
+    /** ClickHouse puts any number of paths into one multiRead, which is never logged. */
+    @Override
+    public long frameBytesMax() {
+        int usual = context.limits.maxFrameBytes();
+        return handle.hasKeeperForm() ? Math.max(usual, context.reads.replyBytesMax() / 4) : usual;
     }
 
     @Override
@@ -313,14 +330,18 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
             abort();
             return true;
         }
-        if (!turn.take()) {
+        int xid = in.readInt();
+        OpCode op = context.shared.extensions().operation(in.readInt());
+        if (length > context.limits.maxFrameBytes() && op != OpCode.MULTI_READ) {
+            badLength(length);
+            return true;
+        }
+        Route route = Route.of(op);
+        if (!turn.take(op, route, length)) {
             flow.pause();
             markDirty();
             return false;
         }
-        int xid = in.readInt();
-        OpCode op = context.shared.extensions().operation(in.readInt());
-        Route route = Route.of(op);
         if (route.isLimited() && login.isEnough()) {
             Admission.Verdict verdict = admission.check(xid, op, route);
             if (verdict == Admission.Verdict.ANSWERED) {
@@ -377,10 +398,16 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
             return flow.admitReply(bytes) ? bytes : WAIT;
         }
         lane.lockForRead();
+        ReplySizes sizes = context.reads.sizes();
         long bytes =
-                context.reads
-                        .sizes()
-                        .ofRead(sessionId(), op, in, admission.identities(), lane.scratch);
+                op == OpCode.MULTI_READ && handle.hasKeeperForm()
+                        ? sizes.ofKeeperMultiRead(in, admission.identities(), lane.scratch)
+                        : sizes.ofRead(sessionId(), op, in, admission.identities(), lane.scratch);
+        if (flow.inFlight() > 0 && ReplySizes.isMuchWork(lane.scratch)) {
+            // In the replica it would delay the writes of all clients.
+            flow.awaitReplies();
+            return WAIT;
+        }
         if (state == State.CLOSED || bytes > context.reads.replyBytesMax()) {
             return Math.max(bytes, ReplySizes.TOO_LARGE);
         }
@@ -656,7 +683,7 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
         if (state == State.CLOSED && !closing) {
             return;
         }
-        if (!gate.isOpen(handle, lane.nowMillis())) {
+        if (!gate.isOpen(handle)) {
             scheduler.slow.add(this);
             return;
         }

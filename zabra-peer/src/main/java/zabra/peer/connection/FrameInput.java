@@ -17,6 +17,9 @@ final class FrameInput {
         /** Whether the remaining bytes are still needed. */
         boolean isOpen();
 
+        /** The longest frame that may come now. */
+        long frameBytesMax();
+
         /** A frame of this length has begun. Returns false if it has to wait. */
         boolean admit(int length);
 
@@ -37,7 +40,6 @@ final class FrameInput {
 
     private final Owner owner;
     private final LaneState lane;
-    private final int frameBytesMax;
     private final InputBuffer kept = new InputBuffer();
     private boolean busy;
 
@@ -49,10 +51,9 @@ final class FrameInput {
     private long receivedBytes;
     private long consumedBytes;
 
-    FrameInput(Owner owner, LaneState lane, int frameBytesMax) {
+    FrameInput(Owner owner, LaneState lane) {
         this.owner = owner;
         this.lane = lane;
-        this.frameBytesMax = frameBytesMax;
     }
 
     /** Whether no bytes are left, not even a part of a frame. */
@@ -146,7 +147,7 @@ final class FrameInput {
             lane.beginBatch();
             while (owner.wantsFrame() && end - position >= 4) {
                 int length = lane.in.wrap(bytes, position, 4).readInt();
-                if (length < 0 || length > frameBytesMax) {
+                if (length < 0 || (expected == 0 && length > owner.frameBytesMax())) {
                     owner.badLength(length);
                     break;
                 }

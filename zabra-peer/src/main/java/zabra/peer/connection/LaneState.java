@@ -134,6 +134,7 @@ final class LaneState {
         unlock();
         stats.publish();
         request.shrink();
+        scratch.checks.forget();
         in.wrap(NOTHING, 0, 0);
         scratch.preview.wrap(NOTHING, 0, 0);
     }

@@ -3,6 +3,7 @@ package zabra.peer.connection;
 import zabra.peer.exchange.ClientHandle;
 import zabra.peer.exchange.ClientLease;
 import zabra.peer.exchange.Mailbox;
+import zabra.peer.port.Clock;
 
 /**
  * Keeps the output of one connection back while the {@link ClientLease} has run out. Lane thread
@@ -10,6 +11,7 @@ import zabra.peer.exchange.Mailbox;
  */
 final class LeaseGate {
     private final ClientLease lease;
+    private final Clock clock;
     private final Mailbox mailbox;
     private final Runnable retry;
     private int timeoutMillis;
@@ -18,8 +20,9 @@ final class LeaseGate {
     /**
      * @param retry called when output that was kept back may be sent
      */
-    LeaseGate(ClientLease lease, Mailbox mailbox, Runnable retry) {
+    LeaseGate(ClientLease lease, Clock clock, Mailbox mailbox, Runnable retry) {
         this.lease = lease;
+        this.clock = clock;
         this.mailbox = mailbox;
         this.retry = retry;
     }
@@ -32,8 +35,13 @@ final class LeaseGate {
         timeoutMillis = millis;
     }
 
-    boolean isOpen(ClientHandle connection, long nowMillis) {
-        if (lease.allows(timeoutMillis, nowMillis) || timeoutMillis == 0 || connection.isLocal()) {
+    boolean isOpen(ClientHandle connection) {
+        if (!lease.isLimited() || timeoutMillis == 0 || connection.isLocal()) {
+            return true;
+        }
+        // The lane's time is that of the batch's start. A long request or a pause may lie between.
+        long nowMillis = clock.monotonicMillis();
+        if (lease.allows(timeoutMillis, nowMillis)) {
             return true;
         }
         if (!waiting) {

@@ -1,6 +1,7 @@
 package zabra.peer.ensemble;
 
 import java.util.Optional;
+import java.util.function.Consumer;
 import zabra.consensus.quorum.Member;
 import zabra.protocol.quorum.Notification;
 
@@ -42,6 +43,13 @@ public interface EnsemblePort {
     default boolean isSendingState() {
         return false;
     }
+
+    /**
+     * Closes the links on which an image of the tree has made no progress for so long.
+     *
+     * @param closed gets the address of each
+     */
+    default void giveUpStates(long idleMillis, Consumer<String> closed) {}
 
     /**
      * Whether a leader should wait a moment for a learner, whose link it would soon have to close.

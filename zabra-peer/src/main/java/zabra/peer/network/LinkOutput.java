@@ -120,7 +120,22 @@ final class LinkOutput implements SyncThreads.Progress {
 
     /** The next transfer is an image of the tree. Any thread. */
     void expectState() {
+        progressAt = loop.nanos();
         sendingState = true;
+    }
+
+    /**
+     * Returns true once if the image has made no progress for so long. The caller must then close
+     * the link. Replica thread.
+     */
+    boolean giveUpState(long idleMillis) {
+        boolean idle =
+                sendingState
+                        && loop.nanos() - progressAt >= TimeUnit.MILLISECONDS.toNanos(idleMillis);
+        if (idle) {
+            sendingState = false;
+        }
+        return idle;
     }
 
     /** Any thread. */

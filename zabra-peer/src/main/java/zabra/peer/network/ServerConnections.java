@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -159,6 +160,16 @@ public final class ServerConnections implements EnsemblePort {
     @Override
     public boolean isSendingState() {
         return anyOutput(LinkOutput::isSendingState);
+    }
+
+    @Override
+    public void giveUpStates(long idleMillis, Consumer<String> closed) {
+        for (QueuedLink link : used) {
+            if (link.link().output().giveUpState(idleMillis)) {
+                closed.accept(link.remoteAddress());
+                link.link().closeSoon();
+            }
+        }
     }
 
     @Override

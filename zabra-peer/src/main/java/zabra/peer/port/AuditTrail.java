@@ -14,6 +14,11 @@ public interface AuditTrail {
     /** Whether anything is recorded. The answer never changes. */
     boolean isKept();
 
+    /** Whether so many entries wait that no more transactions should be applied. */
+    default boolean isBehind() {
+        return false;
+    }
+
     /**
      * A write of a client of this server was answered.
      *

@@ -8,6 +8,7 @@ import zabra.consensus.zab.LostLearner;
 import zabra.peer.ensemble.MemberView;
 import zabra.peer.ensemble.RareBranch;
 import zabra.peer.limits.Limit;
+import zabra.peer.limits.Wait;
 import zabra.protocol.Id;
 
 /** Receives the reports of a peer, for logs and counters. Any thread; must not block. */
@@ -31,6 +32,21 @@ public interface PeerEvents {
 
     /** A request from that address was refused, or its connection closed. */
     default void limitReached(Limit limit, String remoteAddress) {}
+
+    /**
+     * The replica has waited, and may still do so.
+     *
+     * @param millis since the last report
+     * @param totalMillis since this wait began
+     */
+    default void waited(Wait wait, long millis, long totalMillis) {}
+
+    /**
+     * A snapshot was given up, because writes needed its memory.
+     *
+     * @param learner the address that it was sent to; null for a file
+     */
+    default void snapshotGivenUp(String learner) {}
 
     /** Stored data has reached its memory limit, or has room again. */
     default void storeFull(boolean full, long bytes, long bytesMax) {}
@@ -111,7 +127,7 @@ public interface PeerEvents {
     /** Only the simulator counts these. */
     default void took(RareBranch branch) {}
 
-    /** The audit trail. Called once. */
+    /** The audit trail; always the same one. */
     default AuditTrail auditTrail() {
         return AuditTrail.NONE;
     }

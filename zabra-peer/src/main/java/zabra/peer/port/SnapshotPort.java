@@ -7,6 +7,21 @@ public interface SnapshotPort {
     /** Whether an earlier snapshot is still being written. */
     boolean isBusy();
 
+    /** Whether a snapshot still needs the old versions of znodes. */
+    default boolean holdsImage() {
+        return isBusy();
+    }
+
+    /**
+     * Releases the images of unfinished snapshots, if the writer has made no progress for so long.
+     * It may stay busy.
+     *
+     * @return whether any was released
+     */
+    default boolean giveUp(long idleMillis) {
+        return false;
+    }
+
     /**
      * Writes the image in the background. The writer pauses for half of the time, so that other
      * threads get the cores. Only while not busy.

@@ -68,7 +68,9 @@ record KeeperReads(DataTree tree, Acls acls, Extensions extensions) {
                 scratch.view,
                 scratch.child,
                 (_, _, _) -> {
-                    if (count[0] < 0 || !acls.allows(scratch.child.acl(), Acl.READ, identities)) {
+                    if (count[0] < 0
+                            || !scratch.checks.allows(
+                                    acls, scratch.child.acl(), Acl.READ, identities)) {
                         count[0] = -1;
                     } else if (matches(filter, scratch.child)) {
                         count[0]++;

@@ -5,6 +5,7 @@ import zabra.peer.output.SharedPieces;
 import zabra.peer.stats.NamespaceStats;
 import zabra.protocol.JuteReader;
 import zabra.tree.ZnodeView;
+import zabra.tree.acl.AclChecks;
 
 /** The private buffers of a thread that answers reads. */
 public final class ReadBuffers {
@@ -13,6 +14,13 @@ public final class ReadBuffers {
 
     /** Null if lists are requested too rarely to keep them. */
     final ChildListCache names;
+
+    public final AclChecks checks = new AclChecks();
+
+    /**
+     * About how many parts, ACL entries, children and ephemerals the last estimated read visits.
+     */
+    long steps;
 
     final NamespaceStats namespaces;
     public final ReplyPieces pieces;

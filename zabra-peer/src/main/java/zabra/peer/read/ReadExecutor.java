@@ -134,6 +134,7 @@ public final class ReadExecutor {
             out.truncate(mark);
             ReplyFrames.writeReply(out, xid, tree.lastZxid(), ErrorCode.MARSHALLINGERROR);
         }
+        scratch.checks.forget();
         scratch.namespaces.add(
                 op, in.array(), record, out.position() - mark + pieces.length(), tree);
         return true;
@@ -212,19 +213,23 @@ public final class ReadExecutor {
             JuteWriter out) {
         return switch (op) {
             case GET_DATA -> getData(connection, in, identities, scratch, out);
-            case EXISTS -> exists(connection, in, identities, scratch.view, out);
+            case EXISTS -> exists(connection, in, identities, scratch, out);
             case GET_CHILDREN, GET_CHILDREN2, FILTERED_LIST ->
                     getChildren(connection, in, identities, scratch, out, op);
-            case GET_ACL -> getAcl(in, identities, scratch.view, out);
+            case GET_ACL -> getAcl(in, identities, scratch, out);
             case MULTI_READ -> multiRead(connection.hasKeeperForm(), in, identities, scratch, out);
             case ADD_WATCH -> addWatch(connection, in, out);
             case CHECK_WATCHES -> matchWatches(connection, in, false);
             case REMOVE_WATCHES -> matchWatches(connection, in, true);
             case GET_EPHEMERALS -> getEphemerals(connection, in, scratch.pieces, out);
-            case GET_ALL_CHILDREN_NUMBER -> getAllChildrenNumber(in, identities, scratch.view, out);
+            case GET_ALL_CHILDREN_NUMBER -> getAllChildrenNumber(in, identities, scratch, out);
             case WHO_AM_I -> whoAmI(identities, out);
             default -> throw new IllegalArgumentException("not a read: " + op);
         };
+    }
+
+    private boolean mayRead(List<Acl> acl, List<Id> identities, ReadBuffers scratch) {
+        return scratch.checks.allows(acls, acl, Acl.READ, identities);
     }
 
     private static String string(JuteReader in, int offset, int length) {
@@ -249,7 +254,7 @@ public final class ReadExecutor {
         if (!tree.find(in.array(), offset, length, view)) {
             return ErrorCode.NONODE;
         }
-        if (!acls.allows(view.acl(), Acl.READ, identities)) {
+        if (!mayRead(view.acl(), identities, scratch)) {
             return ErrorCode.NOAUTH;
         }
         ErrorCode error =
@@ -276,8 +281,9 @@ public final class ReadExecutor {
             ClientHandle watcher,
             JuteReader in,
             List<Id> identities,
-            ZnodeView view,
+            ReadBuffers scratch,
             JuteWriter out) {
+        ZnodeView view = scratch.view;
         int length = ReplySizes.pathLength(in);
         int offset = in.position();
         in.skip(length);
@@ -288,7 +294,7 @@ public final class ReadExecutor {
             }
         }
         boolean found = tree.find(in.array(), offset, length, view);
-        if (found && !acls.allows(view.acl(), Acl.READ, identities)) {
+        if (found && !mayRead(view.acl(), identities, scratch)) {
             return ErrorCode.NOAUTH;
         }
         // Also if the znode does not exist: the watch waits for its creation.
@@ -322,7 +328,7 @@ public final class ReadExecutor {
         if (!tree.find(in.array(), offset, length, view)) {
             return ErrorCode.NONODE;
         }
-        if (!acls.allows(view.acl(), Acl.READ, identities)) {
+        if (!mayRead(view.acl(), identities, scratch)) {
             return ErrorCode.NOAUTH;
         }
         int matching = filter == KeeperReads.ALL ? 0 : keeper.count(filter, identities, scratch);
@@ -353,13 +359,15 @@ public final class ReadExecutor {
         return ErrorCode.OK;
     }
 
-    private ErrorCode getAcl(JuteReader in, List<Id> identities, ZnodeView view, JuteWriter out) {
+    private ErrorCode getAcl(
+            JuteReader in, List<Id> identities, ReadBuffers scratch, JuteWriter out) {
+        ZnodeView view = scratch.view;
         int length = ReplySizes.pathLength(in);
         if (!tree.find(in.array(), in.position(), length, view)) {
             return ErrorCode.NONODE;
         }
         List<Acl> acl = view.acl();
-        if (!acls.allows(acl, Acl.READ | Acl.ADMIN, identities)) {
+        if (!scratch.checks.allows(acls, acl, Acl.READ | Acl.ADMIN, identities)) {
             return ErrorCode.NOAUTH;
         }
         Acl.writeList(out, acls.allows(acl, Acl.ADMIN, identities) ? acl : acls.masked(acl));
@@ -432,7 +440,8 @@ public final class ReadExecutor {
             ReadBuffers scratch,
             JuteWriter out) {
         new WatchReplay(
-                        WatchReplay.Znodes.of(tree, scratch.view, acls, identities),
+                        WatchReplay.Znodes.of(
+                                tree, scratch.view, acl -> mayRead(acl, identities, scratch)),
                         watches,
                         watcher,
                         (type, path) -> {
@@ -462,17 +471,15 @@ public final class ReadExecutor {
     private ErrorCode getEphemerals(
             ClientHandle connection, JuteReader in, ReplyPieces pieces, JuteWriter out) {
         String prefix = ReplySizes.prefix(in);
-        List<String> paths =
-                tree.ephemerals(connection.sessionId()).stream()
-                        .filter(path -> path.startsWith(prefix))
-                        .toList();
+        List<String> paths = tree.ephemerals(connection.sessionId(), prefix);
         out.writeInt(paths.size());
         paths.forEach(path -> pieces.moveIfLong(out.writeString(path)));
         return ErrorCode.OK;
     }
 
     private ErrorCode getAllChildrenNumber(
-            JuteReader in, List<Id> identities, ZnodeView view, JuteWriter out) {
+            JuteReader in, List<Id> identities, ReadBuffers scratch, JuteWriter out) {
+        ZnodeView view = scratch.view;
         String path = in.readString();
         if (path == null) {
             throw new MarshallingException("null path");
@@ -480,7 +487,7 @@ public final class ReadExecutor {
         if (!tree.find(path, view)) {
             return ErrorCode.NONODE;
         }
-        if (!acls.allows(view.acl(), Acl.READ, identities)) {
+        if (!mayRead(view.acl(), identities, scratch)) {
             return ErrorCode.NOAUTH;
         }
         out.writeInt(tree.countDescendants(path));

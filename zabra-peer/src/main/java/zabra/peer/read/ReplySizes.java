@@ -12,6 +12,7 @@ import zabra.protocol.MultiHeader;
 import zabra.protocol.OpCode;
 import zabra.tree.DataTree;
 import zabra.tree.ZnodeView;
+import zabra.tree.acl.AclChecks;
 import zabra.tree.acl.Acls;
 
 /**
@@ -27,6 +28,9 @@ public final class ReplySizes {
 
     /** A header and a stat. */
     private static final int FIXED_BYTES = 96;
+
+    /** About a tenth of a millisecond of work. */
+    private static final int STEPS_MAX = 1_000;
 
     private final DataTree tree;
     private final Acls acls;
@@ -68,16 +72,30 @@ public final class ReplySizes {
             List<Id> identities,
             ReadBuffers scratch) {
         JuteReader in = preview(request, scratch);
-        ZnodeView view = scratch.view;
+        scratch.steps = 0;
         try {
             return switch (op) {
                 case GET_DATA, GET_CHILDREN, GET_CHILDREN2, FILTERED_LIST ->
-                        FIXED_BYTES + content(op, in, identities, view);
-                case MULTI_READ -> multiRead(in, identities, view);
-                case GET_ACL -> FIXED_BYTES + (find(in, view) ? HeapBytes.ofAcl(view.acl()) : 0);
-                case GET_EPHEMERALS -> FIXED_BYTES + tree.ephemeralPathBytes(sessionId, prefix(in));
+                        FIXED_BYTES + content(op, in, identities, scratch);
+                case MULTI_READ -> multiRead(in, identities, scratch, limits.multiReadBytesMax());
+                case GET_ACL ->
+                        FIXED_BYTES
+                                + (find(in, identities, scratch)
+                                        ? HeapBytes.ofAcl(scratch.view.acl())
+                                        : 0);
+                case EXISTS, GET_ALL_CHILDREN_NUMBER -> {
+                    find(in, identities, scratch);
+                    yield FIXED_BYTES;
+                }
+                case GET_EPHEMERALS -> {
+                    scratch.steps = tree.ephemeralCount(sessionId);
+                    yield FIXED_BYTES + tree.ephemeralPathBytes(sessionId, prefix(in));
+                }
                 case WHO_AM_I -> HeapBytes.ofIdentities(identities);
-                case SET_WATCHES, SET_WATCHES2 -> missedEvents(in);
+                case SET_WATCHES, SET_WATCHES2 -> {
+                    scratch.steps = Long.MAX_VALUE;
+                    yield missedEvents(in);
+                }
                 default -> FIXED_BYTES;
             };
         } catch (MarshallingException e) {
@@ -85,19 +103,51 @@ public final class ReplySizes {
         }
     }
 
-    private boolean find(JuteReader in, ZnodeView view) {
+    /**
+     * ClickHouse cannot split a multiRead, so the default of {@code multiRead.maxResponseBytes} is
+     * not for it. A reply beyond that counts as much work, so that only the lane estimates it.
+     */
+    public long ofKeeperMultiRead(JuteReader request, List<Id> identities, ReadBuffers scratch) {
+        long max = limits.multiReadBytesMax();
+        scratch.steps = 0;
+        long bytes =
+                multiRead(
+                        preview(request, scratch),
+                        identities,
+                        scratch,
+                        max == MemoryLimits.MULTI_READ_BYTES_DEFAULT ? 0 : max);
+        if (exceeds(bytes, max)) {
+            scratch.steps = Long.MAX_VALUE;
+        }
+        return bytes;
+    }
+
+    /** Whether the read that was just estimated may be much work. */
+    public static boolean isMuchWork(ReadBuffers scratch) {
+        return scratch.steps > STEPS_MAX;
+    }
+
+    private boolean find(JuteReader in, List<Id> identities, ReadBuffers scratch) {
         int length = pathLength(in);
         int offset = in.position();
         in.skip(length);
-        return tree.find(in.array(), offset, length, view);
+        boolean found = tree.find(in.array(), offset, length, scratch.view);
+        scratch.steps += found ? AclChecks.comparisons(scratch.view.acl(), identities) : 1;
+        return found;
     }
 
     /** The data, or the names of the children with their lengths. */
-    private long content(OpCode op, JuteReader in, List<Id> identities, ZnodeView view) {
-        boolean found = find(in, view);
+    private long content(OpCode op, JuteReader in, List<Id> identities, ReadBuffers scratch) {
+        ZnodeView view = scratch.view;
+        boolean found = find(in, identities, scratch);
         in.skip(op == OpCode.FILTERED_LIST ? 2 : 1);
-        if (op == OpCode.EXISTS || !found || !acls.allows(view.acl(), Acl.READ, identities)) {
+        if (op == OpCode.EXISTS
+                || !found
+                || !scratch.checks.allows(acls, view.acl(), Acl.READ, identities)) {
             return 0;
+        }
+        if (op == OpCode.FILTERED_LIST) {
+            scratch.steps += tree.hasLongAcls() ? STEPS_MAX : view.childCount();
         }
         return op == OpCode.GET_DATA ? Math.max(0, view.dataLength()) : ofChildren(view);
     }
@@ -106,17 +156,16 @@ public final class ReplySizes {
         return view.childNameBytes() + (long) Integer.BYTES * view.childCount();
     }
 
-    private long multiRead(JuteReader in, List<Id> identities, ZnodeView view) {
+    private long multiRead(JuteReader in, List<Id> identities, ReadBuffers scratch, long bytesMax) {
         long parts = 0;
         long bytes = 0;
         try {
             for (MultiHeader header = MultiHeader.read(in);
                     !header.done();
                     header = MultiHeader.read(in)) {
-                bytes += content(OpCode.of(header.type()), in, identities, view);
+                bytes += content(OpCode.of(header.type()), in, identities, scratch);
                 parts++;
-                if (exceeds(parts, limits.multiReadOpsMax())
-                        || exceeds(bytes, limits.multiReadBytesMax())) {
+                if (exceeds(parts, limits.multiReadOpsMax()) || exceeds(bytes, bytesMax)) {
                     return FORBIDDEN;
                 }
             }

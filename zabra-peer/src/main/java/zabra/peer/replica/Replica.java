@@ -1,5 +1,6 @@
 package zabra.peer.replica;
 
+import java.util.ArrayDeque;
 import java.util.Queue;
 import org.jctools.queues.MpscUnboundedArrayQueue;
 import zabra.consensus.Alone;
@@ -80,6 +81,10 @@ public final class Replica implements ReplicaInbox {
     private final ZabAdapter member;
 
     private final Queue<ReplicaMessage> inbox = new MpscUnboundedArrayQueue<>(4096);
+
+    /** Closed connections whose watches are not removed yet. */
+    private final Queue<ClientHandle> closed = new ArrayDeque<>();
+
     private final ReplicaLock turn = new ReplicaLock();
     private long nextTickMillis;
 
@@ -133,10 +138,15 @@ public final class Replica implements ReplicaInbox {
                         prepareOptions,
                         events::sequenceNearEnd,
                         alone ? MembershipChanges.NONE : this::changeMembership);
+        longWork = new LongWork(shared, ports);
         memory =
                 new ReplicaMemory(
-                        shared, preparer, sessions, ports, alone ? null : ensemble.port());
-        longWork = new LongWork(tree);
+                        shared,
+                        preparer,
+                        sessions,
+                        ports,
+                        longWork,
+                        alone ? null : ensemble.port());
         applier = new Applier(shared, ports, preparer, sessions, stats, memory, longWork);
         ReplicaParts parts =
                 new ReplicaParts(
@@ -216,6 +226,9 @@ public final class Replica implements ReplicaInbox {
                 longWork.setHelping(true);
                 for (int i = 0; more && i < HELP_TURNS; i++) {
                     more = work();
+                    if (longWork.hasDeferred()) {
+                        break;
+                    }
                 }
                 longWork.setHelping(false);
                 host.helped();
@@ -358,19 +371,10 @@ public final class Replica implements ReplicaInbox {
         if (member != null) {
             member.time(nowMillis);
         }
+        memory.setPrimary(requests.isPrimary());
         memory.measure(nowMillis);
-        if (!longWork.isHelping()) {
-            requests.processWaiting(INBOX_BATCH_MAX);
-        }
-        int taken = 0;
-        ReplicaMessage message;
-        while (taken < INBOX_BATCH_MAX && (message = inbox.poll()) != null) {
-            taken++;
-            handle(message);
-        }
-        if (taken > 0) {
-            stats.taken(taken);
-        }
+        int taken = takeMessages();
+        removeWatches();
         boolean primary = requests.isPrimary();
         if (tick) {
             accounting.expire(nowMillis);
@@ -381,7 +385,9 @@ public final class Replica implements ReplicaInbox {
         }
         if (primary) {
             sessions.expired().close(nowMillis, requests::closeSession);
-            reaper.run(nowMillis, clock.wallMillis(), requests::deleteContainer);
+            if (!longWork.isHelping()) {
+                reaper.run(nowMillis, clock.wallMillis(), requests::deleteContainer);
+            }
         } else {
             reaper.pass(nowMillis);
         }
@@ -390,13 +396,36 @@ public final class Replica implements ReplicaInbox {
             member.flush();
         }
         journal.flush();
+        longWork.beginSlice();
         settle(primary || requests.mode() == ServingMode.LEARNER);
         memory.reclaim(nowMillis, applier.lanes());
         if (member != null) {
             member.readOn();
         }
         boolean output = applier.postOutput();
-        return taken > 0 || output || requests.canContinue() || applier.hasDeferred();
+        return taken > 0
+                || output
+                || requests.canContinue()
+                || !closed.isEmpty()
+                || longWork.hasDeferred();
+    }
+
+    /** Requests for which there is no time left only join those that wait. */
+    private int takeMessages() {
+        longWork.beginSlice();
+        while (requests.canContinue() && !longWork.defersStep(true)) {
+            requests.processWaiting(1);
+        }
+        int taken = 0;
+        ReplicaMessage message;
+        while (taken < INBOX_BATCH_MAX && (message = inbox.poll()) != null) {
+            taken++;
+            handle(message);
+        }
+        if (taken > 0) {
+            stats.taken(taken);
+        }
+        return taken;
     }
 
     /** Applies and answers everything that is due. */
@@ -436,11 +465,18 @@ public final class Replica implements ReplicaInbox {
     private void onDisconnected(ClientHandle connection) {
         connection.setGone();
         sessions.detach(connection);
-        long stamp = treeLock.readLock();
-        try {
-            watches.removeAll(connection);
-        } finally {
-            treeLock.unlockRead(stamp);
+        closed.add(connection);
+    }
+
+    private void removeWatches() {
+        longWork.beginSlice();
+        while (!closed.isEmpty() && !longWork.defers(closed.peek())) {
+            long stamp = treeLock.readLock();
+            try {
+                watches.removeAll(closed.remove());
+            } finally {
+                treeLock.unlockRead(stamp);
+            }
         }
     }
 

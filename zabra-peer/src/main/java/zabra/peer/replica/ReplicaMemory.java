@@ -11,7 +11,9 @@ import zabra.peer.limits.Limit;
 import zabra.peer.limits.MemoryBudget;
 import zabra.peer.limits.MemoryKind;
 import zabra.peer.limits.MemoryLimits;
+import zabra.peer.limits.Wait;
 import zabra.peer.limits.WatchLimit;
+import zabra.peer.port.AuditTrail;
 import zabra.peer.port.PeerPorts;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.tree.DataTree;
@@ -24,7 +26,7 @@ import zabra.tree.watch.Watches;
  * <p>Waiting passes from stage to stage, back to the clients. If watch events or a snapshot take
  * too much, no transaction is applied. If too many transactions wait to be applied or written, a
  * leader proposes none, and a learner reads none. Requests then stay in flight, and the lanes stop
- * reading sockets.
+ * reading sockets. docs/limits.md has the bound of each wait.
  *
  * <p>Replica thread only, unless a method says otherwise.
  */
@@ -38,7 +40,13 @@ public final class ReplicaMemory {
     /** Watchers may delay all writes of the server for this long at a time. */
     public static final int EVENTS_WAIT_MILLIS = 1_000;
 
-    /** In that time they must read events that take this much memory. */
+    /** A snapshot that keeps writes waiting is given up if it stands still for this long. */
+    public static final int SNAPSHOT_IDLE_MILLIS = 2_000;
+
+    /** It is given up in any case when they have waited for this long. */
+    public static final int SNAPSHOT_WAIT_MILLIS = 10_000;
+
+    /** In their time watchers must read events that take this much memory. */
     private static final int CATCH_UP_BYTES = 2 << 20;
 
     /** The tree may grow again below this part of the limit. */
@@ -56,6 +64,9 @@ public final class ReplicaMemory {
     private final MemoryLimits limits;
     private final DataTree tree;
     private final TreeLock treeLock;
+    private final LongWork longWork;
+    private final WaitTimes waits;
+    private final AuditTrail audit;
     private final Watches watches;
     private final WatchLimit watchLimit;
     private final Preparer preparer;
@@ -70,7 +81,13 @@ public final class ReplicaMemory {
 
     private long unappliedBytes;
     private long windowBytes;
+    private boolean primary;
+    private boolean auditBehind;
     private boolean congested;
+
+    /** Whether the last turn had no time for all committed transactions. */
+    private boolean leftUnapplied;
+
     private boolean hasImage;
 
     /** {@link DataTree#retiredBytes} when no image was in use. */
@@ -96,6 +113,7 @@ public final class ReplicaMemory {
             Preparer preparer,
             Sessions sessions,
             PeerPorts ports,
+            LongWork longWork,
             EnsemblePort links) {
         this.budget = shared.budget();
         this.limits = budget.limits();
@@ -106,6 +124,9 @@ public final class ReplicaMemory {
         this.preparer = preparer;
         this.sessions = sessions;
         this.ports = ports;
+        this.longWork = longWork;
+        this.waits = new WaitTimes(ports.events());
+        this.audit = ports.events().auditTrail();
         this.links = links;
         this.log = budget.of(MemoryKind.LOG);
         this.events = budget.of(MemoryKind.EVENTS);
@@ -148,12 +169,18 @@ public final class ReplicaMemory {
         return tree.heapBytes() <= limits.workingBytes() / 2;
     }
 
+    /** Whether this server makes transactions. */
+    void setPrimary(boolean is) {
+        primary = is;
+    }
+
     boolean mayPropose() {
+        return !awaitsCommits() && !isDiskBehind() && !congested;
+    }
+
+    private boolean awaitsCommits() {
         long proposed = unappliedBytes + preparer.heapBytes();
-        return (proposed == 0 || proposed < proposedBytesMax)
-                && !isDiskBehind()
-                && !congested
-                && !preparer.isBlocked();
+        return (proposed > 0 && proposed >= proposedBytesMax) || preparer.isBlocked();
     }
 
     /** Whether too many logged transactions are not applied. */
@@ -170,11 +197,11 @@ public final class ReplicaMemory {
      * no reason to stop, because the commits have to be read.
      */
     boolean mayReceive() {
-        return !isDiskBehind() && (mayApply() || unappliedBytes < log.max());
+        return !isDiskBehind() && ((mayApply() && !leftUnapplied) || unappliedBytes < log.max());
     }
 
     boolean mayApply() {
-        return !snapshotTooLarge && eventsTarget == Long.MAX_VALUE;
+        return !snapshotTooLarge && !auditBehind && eventsTarget == Long.MAX_VALUE;
     }
 
     /** Whether so much was applied that {@link #measure} must come before more. */
@@ -202,7 +229,7 @@ public final class ReplicaMemory {
             budget.of(MemoryKind.LINKS).set(links.queuedBytes());
             congested = links.isCongested();
         }
-        hasImage = ports.snapshots().isBusy() || (links != null && links.isSendingState());
+        hasImage = ports.snapshots().holdsImage() || (links != null && links.isSendingState());
         if (!hasImage || tree.retiredBytes() < retiredBefore) {
             retiredBefore = tree.retiredBytes();
         }
@@ -214,8 +241,28 @@ public final class ReplicaMemory {
         boolean exceeded = budget.freeBytes() < limits.workingBytes() / 4;
         snapshotTooLarge = exceeded && snapshot.isFull();
         decideOnEvents(exceeded, nowMillis);
+        auditBehind = audit.isBehind();
+        boundWaits(nowMillis);
         if (!tree.isUnloaded()) {
             decideOnGrowth();
+        }
+    }
+
+    private void boundWaits(long nowMillis) {
+        waits.sample(Wait.EVENTS, eventsTarget != Long.MAX_VALUE, nowMillis);
+        waits.sample(Wait.AUDIT, auditBehind, nowMillis);
+        waits.sample(Wait.LOG, isDiskBehind(), nowMillis);
+        waits.sample(Wait.LEARNER, primary && congested, nowMillis);
+        waits.sample(Wait.COMMIT, primary && mayApply() && awaitsCommits(), nowMillis);
+        long millis = waits.sample(Wait.SNAPSHOT, snapshotTooLarge, nowMillis);
+        if (snapshotTooLarge) {
+            long idleMillis = millis < SNAPSHOT_WAIT_MILLIS ? SNAPSHOT_IDLE_MILLIS : 0;
+            if (ports.snapshots().giveUp(idleMillis)) {
+                ports.events().snapshotGivenUp(null);
+            }
+            if (links != null) {
+                links.giveUpStates(idleMillis, ports.events()::snapshotGivenUp);
+            }
         }
     }
 
@@ -247,7 +294,10 @@ public final class ReplicaMemory {
      * keep.
      */
     void reclaim(long nowMillis, List<Mailbox> lanes) {
-        compacting = storeFull && !hasImage && compact();
+        leftUnapplied = longWork.hasDeferred();
+        if (!longWork.isHelping()) {
+            compacting = storeFull && !hasImage && compact();
+        }
         if (nowMillis < nextCheckMillis) {
             return;
         }
@@ -264,7 +314,7 @@ public final class ReplicaMemory {
     }
 
     private boolean compact() {
-        long stamp = treeLock.writeLock();
+        long stamp = longWork.lockTree(false);
         try {
             boolean more = true;
             for (int i = 0; more && i < COMPACT_STEPS; i++) {

@@ -16,4 +16,10 @@ public interface StateImage {
 
     /** Hands over every piece in the order of {@link StateVisitor}. */
     void accept(StateVisitor visitor);
+
+    /**
+     * Frees the memory of the znodes, even while a visitor waits for a disk. {@link #accept} then
+     * throws an {@link ImageReleasedException}, unless it has handed over all znodes. Any thread.
+     */
+    default void release() {}
 }

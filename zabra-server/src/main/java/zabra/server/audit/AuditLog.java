@@ -6,17 +6,21 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import zabra.peer.port.AuditTrail;
+import zabra.peer.port.Clock;
 import zabra.protocol.HeapBytes;
 import zabra.protocol.Id;
 import zabra.tree.prepare.AskedChange;
 
 /**
  * Writes the audit log on its own thread, so that writes wait for the file only if the queue is
- * full. Any thread may add entries.
+ * half full. No entry is dropped: if the file then takes none for {@link #STUCK_MILLIS}, the server
+ * must end. Any thread may add entries.
  */
 public final class AuditLog implements AuditTrail, AutoCloseable {
     /** ZooKeeper's logger name, which existing logging configurations use. */
@@ -29,6 +33,11 @@ public final class AuditLog implements AuditTrail, AutoCloseable {
     /** The batching delay: waking the thread costs more than writing an entry. */
     private static final long GATHER_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
+    public static final long STUCK_MILLIS = 10_000;
+
+    /** A longer time between two checks counts as this, because the whole process may pause. */
+    private static final long CHECK_MILLIS = 100;
+
     private static final String SUCCESS = "success";
     private static final String FAILURE = "failure";
     private static final AuditEntry END =
@@ -39,6 +48,15 @@ public final class AuditLog implements AuditTrail, AutoCloseable {
     private final int bytesMax;
     private final Semaphore room;
     private final Thread thread = new Thread(this::run, "zabra-audit");
+    private final Clock clock;
+    private final Consumer<AuditEntry> file;
+    private final AtomicLong written = new AtomicLong();
+    private volatile Runnable whenStuck = () -> {};
+
+    // Guarded by this object.
+    private long checkedEntries;
+    private long checkedMillis;
+    private long idleMillis;
 
     /**
      * Begins to write.
@@ -46,7 +64,13 @@ public final class AuditLog implements AuditTrail, AutoCloseable {
      * @param kept false for no log: all that is added is dropped
      * @param waitingBytesMax the heap for entries that are not written yet
      */
-    public AuditLog(boolean kept, long waitingBytesMax) {
+    public AuditLog(boolean kept, long waitingBytesMax, Clock clock) {
+        this(kept, waitingBytesMax, clock, AuditLog::write);
+    }
+
+    AuditLog(boolean kept, long waitingBytesMax, Clock clock, Consumer<AuditEntry> file) {
+        this.clock = clock;
+        this.file = file;
         this.kept = kept;
         this.bytesMax = Math.clamp(waitingBytesMax, 1, Integer.MAX_VALUE);
         this.room = new Semaphore(bytesMax);
@@ -59,6 +83,33 @@ public final class AuditLog implements AuditTrail, AutoCloseable {
     @Override
     public boolean isKept() {
         return kept;
+    }
+
+    /** Sets the action that ends the server. */
+    public void whenStuck(Runnable action) {
+        whenStuck = action;
+    }
+
+    @Override
+    public boolean isBehind() {
+        boolean behind = room.availablePermits() < bytesMax / 2;
+        if (behind && isStuck()) {
+            whenStuck.run();
+        }
+        return behind;
+    }
+
+    /** Call it again and again while entries wait. */
+    private synchronized boolean isStuck() {
+        long now = clock.monotonicMillis();
+        long entries = written.get();
+        idleMillis =
+                entries == checkedEntries
+                        ? idleMillis + Math.clamp(now - checkedMillis, 0, CHECK_MILLIS)
+                        : 0;
+        checkedEntries = entries;
+        checkedMillis = now;
+        return idleMillis >= STUCK_MILLIS;
     }
 
     @Override
@@ -138,7 +189,13 @@ public final class AuditLog implements AuditTrail, AutoCloseable {
             return;
         }
         try {
-            room.acquire(heapBytes(entry));
+            while (!room.tryAcquire(heapBytes(entry), CHECK_MILLIS, TimeUnit.MILLISECONDS)) {
+                if (isStuck()) {
+                    whenStuck.run();
+                    // The change must not be answered.
+                    throw new IllegalStateException("the audit log takes no entry");
+                }
+            }
             waiting.put(entry);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -166,7 +223,10 @@ public final class AuditLog implements AuditTrail, AutoCloseable {
                 LockSupport.parkNanos(GATHER_NANOS);
                 waiting.drainTo(taken);
                 ended = taken.remove(END);
-                taken.forEach(AuditLog::write);
+                for (AuditEntry entry : taken) {
+                    file.accept(entry);
+                    written.incrementAndGet();
+                }
                 room.release(taken.stream().mapToInt(this::heapBytes).sum());
                 taken.clear();
             }
@@ -183,12 +243,14 @@ public final class AuditLog implements AuditTrail, AutoCloseable {
         }
     }
 
-    /** Returns when all that was added is written. */
+    /** Returns when all that was added is written, or the file takes no more. */
     @Override
     public void close() {
-        add(END);
+        waiting.add(END);
         try {
-            thread.join();
+            do {
+                thread.join(CHECK_MILLIS);
+            } while (thread.isAlive() && !isStuck());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -18,6 +18,7 @@ import zabra.peer.ensemble.LiveMembership;
 import zabra.peer.ensemble.MemberView;
 import zabra.peer.limits.Limit;
 import zabra.peer.limits.MemoryLimits;
+import zabra.peer.limits.Wait;
 import zabra.peer.port.AuditTrail;
 import zabra.peer.port.Clock;
 import zabra.peer.port.PeerEvents;
@@ -62,6 +63,7 @@ public final class ServerEvents implements PeerEvents {
     private final RareLine largeRequests;
     private final RareLine longFrames;
     private final LimitLog limits;
+    private final WaitLog waits;
     private final RareLine stalledDisk;
     private final RareLine leases;
     private final RareLine connectionFailures;
@@ -91,7 +93,7 @@ public final class ServerEvents implements PeerEvents {
     /** Starts the audit log and the pause monitor, if enabled. */
     public ServerEvents(Clock clock, MonitorConfig config, MemoryLimits memory) {
         sessionFile = new SessionFile(clock);
-        audit = new AuditLog(config.audits(), memory.auditBytesMax());
+        audit = new AuditLog(config.audits(), memory.auditBytesMax(), clock);
         pauses = new PauseMonitor(config.pauses(), StallDetector::collectionMillis);
         pauses.start();
         timeline = new Timeline(clock);
@@ -104,6 +106,7 @@ public final class ServerEvents implements PeerEvents {
         largeRequests = new RareLine(clock::monotonicMillis);
         longFrames = new RareLine(clock::monotonicMillis);
         limits = new LimitLog(clock);
+        waits = new WaitLog(clock);
         stalledDisk = new RareLine(clock::monotonicMillis);
         leases = new RareLine(clock::monotonicMillis);
         connectionFailures = new RareLine(clock::monotonicMillis);
@@ -413,6 +416,20 @@ public final class ServerEvents implements PeerEvents {
     @Override
     public void storeFull(boolean full, long bytes, long bytesMax) {
         limits.storeFull(full, bytes, bytesMax);
+    }
+
+    @Override
+    public void waited(Wait wait, long millis, long totalMillis) {
+        waits.waited(wait, millis, totalMillis);
+    }
+
+    @Override
+    public void snapshotGivenUp(String learner) {
+        waits.snapshotGivenUp(learner);
+    }
+
+    public WaitLog waits() {
+        return waits;
     }
 
     public LimitLog limits() {

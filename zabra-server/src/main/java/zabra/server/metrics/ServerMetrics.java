@@ -18,6 +18,7 @@ import zabra.peer.Peer;
 import zabra.peer.limits.Limit;
 import zabra.peer.limits.MemoryBudget;
 import zabra.peer.limits.MemoryKind;
+import zabra.peer.limits.Wait;
 import zabra.peer.stats.Distribution;
 import zabra.peer.stats.LaneStats;
 import zabra.peer.stats.ReplicaStats;
@@ -219,6 +220,13 @@ final class ServerMetrics {
                             name(limit),
                             new Metric.Count("limit_reached_count", events.limits().count(limit))));
         }
+        for (Wait wait : Wait.values()) {
+            all.add(
+                    new Metric.Keyed(
+                            name(wait),
+                            new Metric.Count("replica_wait_ms", events.waits().millis(wait))));
+        }
+        all.add(new Metric.Count("snapshots_given_up_count", events.waits().snapshotsGivenUp()));
         for (ActiveLimit limit : peer.limits().current().limits()) {
             long exceeded =
                     limit.rule().max().keySet().stream().mapToLong(limit.exceeded()::get).sum();

@@ -22,6 +22,9 @@ final class PacedImage implements StateImage {
     /** Znodes per clock reading, which costs as much as a znode. */
     static final int STEP = 64;
 
+    /** Large znodes count for more, so that a slow disk is seen to make progress. */
+    private static final int STEP_BYTES = 4 << 10;
+
     private final StateImage image;
     private final LongSupplier nanos;
     private final LongConsumer rest;
@@ -67,8 +70,9 @@ final class PacedImage implements StateImage {
         @Override
         public void znode(ZnodeRecord record) {
             super.znode(record);
-            znodes++;
-            if (znodes % STEP == 0) {
+            znodes += 1 + record.dataLength / STEP_BYTES;
+            if (znodes >= STEP) {
+                znodes = 0;
                 long worked = nanos.getAsLong() - since;
                 if (worked >= WORK_MIN_NANOS) {
                     rest.accept(Math.min(worked, REST_MAX_NANOS));

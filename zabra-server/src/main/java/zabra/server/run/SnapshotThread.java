@@ -1,8 +1,10 @@
 package zabra.server.run;
 
 import java.io.IOException;
+import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -11,6 +13,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import zabra.peer.port.SnapshotPort;
 import zabra.protocol.Zxid;
+import zabra.protocol.snapshot.ImageReleasedException;
 import zabra.protocol.snapshot.StateImage;
 import zabra.storage.PageCache;
 import zabra.storage.Snapshots;
@@ -51,6 +54,12 @@ public final class SnapshotThread implements SnapshotPort {
     /** Images that are to be written. */
     private final AtomicInteger waiting = new AtomicInteger();
 
+    /** Those that are neither written nor given up. */
+    private final Queue<StateImage> held = new ConcurrentLinkedQueue<>();
+
+    /** When the writer last made progress, or got its first image. */
+    private volatile long progressNanos;
+
     private volatile boolean stopping;
 
     /**
@@ -88,12 +97,33 @@ public final class SnapshotThread implements SnapshotPort {
     }
 
     @Override
+    public boolean holdsImage() {
+        return !held.isEmpty();
+    }
+
+    @Override
+    public boolean giveUp(long idleMillis) {
+        if (held.isEmpty()
+                || System.nanoTime() - progressNanos < TimeUnit.MILLISECONDS.toNanos(idleMillis)) {
+            return false;
+        }
+        StateImage image;
+        while ((image = held.poll()) != null) {
+            image.release();
+        }
+        return true;
+    }
+
+    @Override
     public void save(StateImage image) {
         add(image, null);
     }
 
     private void add(StateImage image, CompletableFuture<Long> asked) {
-        waiting.incrementAndGet();
+        if (waiting.getAndIncrement() == 0) {
+            progressNanos = System.nanoTime();
+        }
+        held.add(image);
         queue.add(new Job(image, snapshots.generation(), asked));
     }
 
@@ -120,6 +150,7 @@ public final class SnapshotThread implements SnapshotPort {
                     ThreadUrgency.link();
                 } else if (job.image != null) {
                     write(job);
+                    held.remove(job.image);
                     waiting.decrementAndGet();
                 }
                 if (nextPurge != Long.MAX_VALUE && System.nanoTime() - nextPurge >= 0) {
@@ -148,6 +179,12 @@ public final class SnapshotThread implements SnapshotPort {
         }
     }
 
+    private long noteProgress() {
+        long now = System.nanoTime();
+        progressNanos = now;
+        return now;
+    }
+
     /** Pauses, unless the server is stopping. */
     private void rest(long nanos) {
         if (!stopping) {
@@ -159,13 +196,19 @@ public final class SnapshotThread implements SnapshotPort {
         StateImage image = job.image;
         yieldToOthers();
         long start = System.nanoTime();
-        StateImage paced = new PacedImage(image, System::nanoTime, this::rest);
+        StateImage paced = new PacedImage(image, this::noteProgress, this::rest);
         long bytes;
         try {
             bytes = snapshots.write(paced, job.generation);
             if (job.asked != null) {
                 job.asked.complete(bytes);
             }
+        } catch (ImageReleasedException e) {
+            stats.snapshotFailed();
+            if (job.asked != null) {
+                job.asked.completeExceptionally(new IOException(e.getMessage(), e));
+            }
+            return;
         } catch (IOException e) {
             stats.snapshotFailed();
             if (job.asked != null) {

@@ -3,13 +3,16 @@ package zabra.server.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import zabra.protocol.snapshot.StateImage;
 import zabra.protocol.snapshot.StateVisitor;
 import zabra.storage.DelegatingDisk;
+import zabra.storage.DiskFile;
 import zabra.storage.SimulatedDisk;
 import zabra.storage.Snapshots;
 import zabra.tree.DataTree;
@@ -64,6 +67,36 @@ class SnapshotThreadTest {
         assertThat(thread.isBusy()).isFalse();
         assertThat(stats.failedSnapshots()).isEqualTo(1);
         assertThat(stats.snapshots().millis().count()).isEqualTo(1);
+    }
+
+    @Test
+    void aSnapshotOnAHangingDiskGivesUpItsImageAndLeavesNoFile() throws Exception {
+        Semaphore reached = new Semaphore(0);
+        Semaphore works = new Semaphore(0);
+        DelegatingDisk hanging =
+                new DelegatingDisk(disk) {
+                    @Override
+                    public DiskFile open(String name) throws IOException {
+                        reached.release();
+                        works.acquireUninterruptibly();
+                        return super.open(name);
+                    }
+                };
+        SnapshotThread thread = new SnapshotThread(snapshots(hanging), 3, 0, stats, fatal);
+        thread.start();
+        CompletableFuture<Long> asked = thread.saveAsked(new DataTree(TreeOptions.DEFAULT).image());
+        reached.acquire();
+        assertThat(thread.giveUp(Integer.MAX_VALUE)).isFalse();
+        assertThat(thread.holdsImage()).isTrue();
+        assertThat(thread.giveUp(0)).isTrue();
+        assertThat(thread.holdsImage()).isFalse();
+        assertThat(thread.isBusy()).isTrue();
+
+        works.release(2);
+        thread.save(new Empty(2));
+        thread.stop();
+        assertThat(asked).isCompletedExceptionally();
+        assertThat(disk.list()).containsExactly("snapshot.2");
     }
 
     @Test

@@ -12,6 +12,7 @@ import zabra.protocol.JuteWriter;
 import zabra.protocol.OpCode;
 import zabra.protocol.Paths;
 import zabra.protocol.txn.Txn;
+import zabra.tree.acl.AclChecks;
 import zabra.tree.acl.Acls;
 
 /**
@@ -34,6 +35,7 @@ final class RecursiveRemoval {
 
     private final PendingTree tree;
     private final Acls acls;
+    private final AclChecks checks = new AclChecks();
     private final List<Id> identities;
     private long heapBytesLeft = HEAP_BYTES_MAX;
     private long stepsLeft = STEPS_MAX;
@@ -79,7 +81,7 @@ final class RecursiveRemoval {
     }
 
     private boolean mayDelete(String path) {
-        return acls.allows(tree.find(path).acl, Acl.DELETE, identities);
+        return checks.allows(acls, tree.find(path).acl, Acl.DELETE, identities);
     }
 
     /** Returns false if a limit is exceeded. */

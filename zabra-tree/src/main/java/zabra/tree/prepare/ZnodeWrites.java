@@ -9,6 +9,7 @@ import zabra.protocol.Paths;
 import zabra.protocol.Slice;
 import zabra.protocol.txn.Txn;
 import zabra.tree.QuotaZnodes;
+import zabra.tree.acl.AclChecks;
 import zabra.tree.acl.Acls;
 
 /**
@@ -19,6 +20,7 @@ final class ZnodeWrites {
     private final PendingTree tree;
     private final SessionCheck sessions;
     private final Acls acls;
+    private final AclChecks checks = new AclChecks();
     private final QuotaCheck quotas;
     private final TxnSize sizes;
     private final boolean extendedTypes;
@@ -53,6 +55,7 @@ final class ZnodeWrites {
         this.request = request;
         this.timeMillis = timeMillis;
         this.removal = null;
+        checks.forget();
         this.inMulti = request.op() == OpCode.MULTI;
     }
 
@@ -100,7 +103,7 @@ final class ZnodeWrites {
         if (parent == null) {
             return Failures.of(ErrorCode.NONODE);
         }
-        if (!acls.allows(parent.acl, Acl.CREATE, request.identities())) {
+        if (!checks.allows(acls, parent.acl, Acl.CREATE, request.identities())) {
             return Failures.of(ErrorCode.NOAUTH);
         }
         boolean sequential = CreateMode.isSequential(op.flags());
@@ -191,7 +194,7 @@ final class ZnodeWrites {
         if (parent == null) {
             return Failures.of(ErrorCode.NONODE);
         }
-        if (!acls.allows(parent.acl, Acl.DELETE, request.identities())) {
+        if (!checks.allows(acls, parent.acl, Acl.DELETE, request.identities())) {
             return Failures.of(ErrorCode.NOAUTH);
         }
         PendingZnode znode = tree.find(op.path());
@@ -250,7 +253,7 @@ final class ZnodeWrites {
         if (znode == null) {
             return Failures.of(ErrorCode.NONODE);
         }
-        if (!acls.allows(znode.acl, Acl.WRITE, request.identities())) {
+        if (!checks.allows(acls, znode.acl, Acl.WRITE, request.identities())) {
             return Failures.of(ErrorCode.NOAUTH);
         }
         if (!QuotaZnodes.mayHave(op.path(), op.data())) {
@@ -286,7 +289,7 @@ final class ZnodeWrites {
         if (znode == null) {
             return Failures.of(ErrorCode.NONODE);
         }
-        if (!acls.allows(znode.acl, Acl.ADMIN, request.identities())) {
+        if (!checks.allows(acls, znode.acl, Acl.ADMIN, request.identities())) {
             return Failures.of(ErrorCode.NOAUTH);
         }
         if (isOtherVersion(op.version(), znode.row.aversion)) {
@@ -314,7 +317,7 @@ final class ZnodeWrites {
         if (znode == null) {
             return Failures.of(ErrorCode.NONODE);
         }
-        if (!acls.allows(znode.acl, Acl.READ, request.identities())) {
+        if (!checks.allows(acls, znode.acl, Acl.READ, request.identities())) {
             return Failures.of(ErrorCode.NOAUTH);
         }
         if (isOtherVersion(op.version(), znode.row.version)) {

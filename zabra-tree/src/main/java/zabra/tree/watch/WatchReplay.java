@@ -1,11 +1,10 @@
 package zabra.tree.watch;
 
 import java.util.List;
+import java.util.function.Predicate;
 import zabra.protocol.Acl;
-import zabra.protocol.Id;
 import zabra.tree.DataTree;
 import zabra.tree.ZnodeView;
-import zabra.tree.acl.Acls;
 
 /**
  * Brings back the watches of a client that lost its connection, and tells it what it missed: for
@@ -34,12 +33,12 @@ public final class WatchReplay {
         /** Whether the client may read the znode found. */
         boolean isReadable();
 
-        /** Reads {@code tree} through {@code view}, for a client with these identities. */
-        static Znodes of(DataTree tree, ZnodeView view, Acls acls, List<Id> identities) {
+        /** Reads {@code tree} through {@code view}, for a client that may read with these ACLs. */
+        static Znodes of(DataTree tree, ZnodeView view, Predicate<List<Acl>> readable) {
             return new Znodes() {
                 @Override
                 public boolean isReadable() {
-                    return acls.allows(view.acl(), Acl.READ, identities);
+                    return readable.test(view.acl());
                 }
 
                 @Override
