@@ -36,7 +36,7 @@ class ReleasedMemberDataTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"c3034e4, 0", "80b47c2, 1"})
+    @CsvSource({"c3034e4, 0", "80b47c2, 1", "18408dc, 3"})
     void itsDataDirectoryOpens(String release, int storedVoters) throws Exception {
         Path written = sample(release).resolve("data");
         try (Stream<Path> files = Files.walk(written)) {
@@ -56,7 +56,7 @@ class ReleasedMemberDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"c3034e4", "80b47c2"})
+    @ValueSource(strings = {"c3034e4", "80b47c2", "18408dc"})
     void itsBackupIsRestored(String release) throws Exception {
         FileSystemDisk disk = new FileSystemDisk(data.resolve("version-2"), true);
         try (InputStream in = Files.newInputStream(sample(release).resolve("backup.zip"))) {
