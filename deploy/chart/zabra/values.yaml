@@ -113,7 +113,7 @@ backup:
   secret: ""
   # -- How far back a restore must be possible.
   keep: 7d
-  # -- The memory of each backup container. It holds the list of its objects, so a longer "keep" needs more.
+  # -- The memory of each backup container. It does not depend on "keep". Less than 320Mi is raised to that.
   memory: 384Mi
 
 networkPolicy:

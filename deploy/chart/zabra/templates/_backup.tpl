@@ -22,9 +22,24 @@
 envFrom:
   - secretRef:
       name: {{ include "zabra.backupSecret" . }}
+      optional: true
 {{- end -}}
 
-{{/* It has no probes, because an absent store must not make the server's pod unready. */}}
+{{/* With less than 320Mi the kernel could end the container, and the pod would be unready. */}}
+{{- define "zabra.backupMemory" -}}
+{{- $memory := .Values.backup.memory | default "384Mi" -}}
+{{- if and (hasSuffix "Mi" $memory) (lt (trimSuffix "Mi" $memory | atoi) 320) -}}
+320Mi
+{{- else -}}
+{{- $memory -}}
+{{- end -}}
+{{- end -}}
+
+{{/*
+A pod is ready only while all its containers run. So this one has no probes, starts without its secret,
+and supervises a second JVM that does the work. Both get these flags.
+The young generation of the image's flags is meant for G1: here it would take most of the heap.
+*/}}
 {{- define "zabra.backupContainer" -}}
 {{- $tls := include "zabra.tlsSecret" . -}}
 - name: backup
@@ -34,6 +49,9 @@ envFrom:
     - /jre/bin/java
     - "@/app/java.args"
     - -XX:+UseSerialGC
+    - -XX:MaxRAMPercentage=35
+    - -XX:MaxNewSize=16m
+    - -XX:TieredStopAtLevel=1
     - zabra.cli.Main
   args:
     - backup
@@ -50,6 +68,8 @@ envFrom:
     - --tls=/tls
     {{- end }}
   env:
+    - name: ZABRA_BACKUP_SUPERVISE
+      value: "true"
     - name: POD_NAME
       valueFrom:
         fieldRef:
@@ -64,9 +84,9 @@ envFrom:
   resources:
     requests:
       cpu: 50m
-      memory: {{ .Values.backup.memory | default "384Mi" }}
+      memory: {{ include "zabra.backupMemory" . }}
     limits:
-      memory: {{ .Values.backup.memory | default "384Mi" }}
+      memory: {{ include "zabra.backupMemory" . }}
   securityContext:
     {{- include "zabra.containerSecurity" . | nindent 4 }}
   volumeMounts:

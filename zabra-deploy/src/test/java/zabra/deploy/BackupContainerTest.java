@@ -8,6 +8,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class BackupContainerTest {
     private static final String BACKUP = "backup: {to: 's3://backups/zabra'}\n";
@@ -28,6 +30,23 @@ final class BackupContainerTest {
                     .isEqualTo("zabra-backup");
             assertThat(container.at("/volumeMounts/0/readOnly").asBoolean()).isTrue();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"384Mi, 384Mi", "128Mi, 320Mi", "1Gi, 1Gi"})
+    void nothingEndsTheContainerAlsoWithReleasedValues(
+            String memory, String limit, @TempDir Path copy) throws IOException {
+        String values = "backup: {to: 's3://backups/zabra', memory: " + memory + "}";
+        JsonNode container =
+                Deploy.find(Chart.upgraded(copy, "18408dc", values), "StatefulSet", "zabra")
+                        .at("/spec/template/spec/containers/1");
+        assertThat(container.path("env").toString())
+                .contains("{\"name\":\"ZABRA_BACKUP_SUPERVISE\",\"value\":\"true\"}");
+        assertThat(container.at("/envFrom/0/secretRef/optional").asBoolean()).isTrue();
+        assertThat(container.at("/resources/limits/memory").asText()).isEqualTo(limit);
+        assertThat(container.toString()).doesNotContain("Probe");
+        assertThat(container.path("command").toString())
+                .containsSubsequence("@/app/java.args", "MaxRAMPercentage=35", "MaxNewSize=16m");
     }
 
     @Test

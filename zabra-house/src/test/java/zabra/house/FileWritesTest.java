@@ -44,10 +44,7 @@ final class FileWritesTest {
 
     /** The function itself, and the disk of the log and the snapshots, which have own steps. */
     private static final Set<String> MAY_RENAME =
-            Set.of(
-                    "zabra.storage.DurableFiles",
-                    "zabra.storage.FileSystemDisk",
-                    "zabra.tools.backup.DirectoryStore");
+            Set.of("zabra.storage.DurableFiles", "zabra.storage.FileSystemDisk");
 
     /** These classes replace nothing that a server or a later command needs. */
     private static final Set<String> MAY_WRITE =

@@ -1,9 +1,12 @@
 package zabra.cli.data;
 
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -16,9 +19,11 @@ import zabra.json.JsonObject;
 import zabra.network.http.HttpPortOptions;
 import zabra.protocol.Zxid;
 import zabra.tools.backup.BackupLoop;
+import zabra.tools.backup.BackupMetrics;
 import zabra.tools.backup.ContinuousBackup;
 import zabra.tools.backup.LocalServer;
 import zabra.tools.backup.ObjectStore;
+import zabra.tools.backup.Supervisor;
 import zabra.tools.data.DataLocation;
 import zabra.tools.data.Ticker;
 import zabra.tools.text.Dates;
@@ -73,6 +78,21 @@ final class ContinuousOptions {
 
     void run(DataLocation location, TlsOption tls, boolean json, CommandLine command)
             throws IOException, InterruptedException {
+        Consumer<String> notes = notes(json, command);
+        String supervise = once || dryRun ? null : System.getenv(Supervisor.VARIABLE);
+        if ("true".equals(supervise)) {
+            new Supervisor(
+                            sameCommand(command),
+                            InstantSource.system(),
+                            command.getOut()::println,
+                            notes)
+                    .run(metricsPort, Thread::sleep);
+            return;
+        }
+        boolean supervised = Supervisor.CHILD.equals(supervise);
+        if (supervised) {
+            Supervisor.endWithSupervisor();
+        }
         Optional<Duration> period = period(command);
         if (name != null && !name.matches("\\w[\\w.-]*")) {
             throw new ParameterException(command, "--name may have only letters, digits and . _ -");
@@ -91,21 +111,9 @@ final class ContinuousOptions {
                         ObjectStore.open(place, System.getenv()),
                         name == null ? server.name() : name,
                         period);
-        Consumer<String> notes =
-                note -> {
-                    String time = Dates.ISO.text(System.currentTimeMillis());
-                    command.getOut()
-                            .println(
-                                    json
-                                            ? new JsonObject()
-                                                    .put("time", time)
-                                                    .put("message", note)
-                                                    .toString()
-                                            : time + " " + note);
-                };
         if (dryRun) {
             server.files().snapshots();
-            settings.store().list(settings.server());
+            settings.store().scan(settings.server(), _ -> {});
             notes.accept(
                     "The backup would copy up to "
                             + Zxid.toString(server.committed())
@@ -122,18 +130,45 @@ final class ContinuousOptions {
                         once
                                 ? Runnable::run
                                 : Thread.ofPlatform().name("zabra-upkeep").daemon()::start,
-                        notes);
+                        notes,
+                        new BackupMetrics(
+                                InstantSource.system(),
+                                supervised ? command.getOut()::println : _ -> {}));
         Ticker ticker = Ticker.every(BackupLoop.INTERVAL);
         if (once) {
             notes.accept("The backup has everything up to " + Zxid.toString(loop.copyAll(ticker)));
             return;
         }
         try (var _ =
-                metricsPort == 0
+                metricsPort == 0 || supervised
                         ? null
                         : loop.metrics().serve(new HttpPortOptions(metricsPort, ""))) {
             loop.run(ticker);
         }
+    }
+
+    private static Consumer<String> notes(boolean json, CommandLine command) {
+        return note -> {
+            String time = Dates.ISO.text(System.currentTimeMillis());
+            command.getOut()
+                    .println(
+                            json
+                                    ? new JsonObject()
+                                            .put("time", time)
+                                            .put("message", note)
+                                            .toString()
+                                    : time + " " + note);
+        };
+    }
+
+    /** The command line of this process. */
+    private static List<String> sameCommand(CommandLine command) {
+        List<String> words = new ArrayList<>();
+        words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        words.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+        words.addAll(List.of("-cp", System.getProperty("java.class.path"), "zabra.cli.Main"));
+        words.addAll(command.getParent().getParseResult().originalArgs());
+        return words;
     }
 
     /** A single run must not delete what a running backup keeps for longer. */

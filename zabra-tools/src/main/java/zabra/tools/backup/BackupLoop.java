@@ -21,6 +21,9 @@ public final class BackupLoop {
         long committed() throws IOException;
 
         StoredHistory files() throws IOException;
+
+        /** Its {@code cluster.name}; empty if it has none. */
+        String cluster() throws IOException;
     }
 
     /** The time between two copies. */
@@ -42,13 +45,14 @@ public final class BackupLoop {
             ContinuousBackup.Settings settings,
             InstantSource clock,
             Executor background,
-            Consumer<String> notes) {
+            Consumer<String> notes,
+            BackupMetrics metrics) {
         this.server = server;
         this.settings = settings;
         this.clock = clock;
         this.background = background;
         this.notes = notes;
-        metrics = new BackupMetrics(clock);
+        this.metrics = metrics;
     }
 
     public BackupMetrics metrics() {
@@ -62,7 +66,7 @@ public final class BackupLoop {
         if (backup == null) {
             backup = new ContinuousBackup(server.files(), settings, background, notes, metrics);
         }
-        long stored = backup.copy(committed, now);
+        long stored = backup.copy(committed, server.cluster(), now);
         // Another backup of this server may have copied more in the meantime.
         if (stored > committed && Zxid.counter(stored) != 0 && stored > server.committed()) {
             throw new IOException(

@@ -7,6 +7,7 @@ import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import zabra.network.http.HttpAnswer;
 import zabra.network.http.HttpLimits;
 import zabra.network.http.HttpPortOptions;
@@ -15,21 +16,41 @@ import zabra.server.prometheus.PrometheusReport;
 
 /** Says how old a continuous backup is. Thread-safe. */
 public final class BackupMetrics {
+    private static final String COMPLETE = "#complete ";
+    private static final String FAILED = "#failed";
+
     private final InstantSource clock;
+    private final Consumer<String> changes;
     private final AtomicLong failures = new AtomicLong();
     private volatile Instant complete = Instant.EPOCH;
 
-    public BackupMetrics(InstantSource clock) {
+    /** {@code changes} gets a line for each change, which a {@link Supervisor} can apply. */
+    public BackupMetrics(InstantSource clock, Consumer<String> changes) {
         this.clock = clock;
+        this.changes = changes;
+    }
+
+    /** Applies a change of another process. Returns false if the line is none. */
+    boolean apply(String line) {
+        if (line.equals(FAILED)) {
+            failed();
+        } else if (line.matches(COMPLETE + "\\d{1,18}")) {
+            completeAt(Instant.ofEpochMilli(Long.parseLong(line.substring(COMPLETE.length()))));
+        } else {
+            return false;
+        }
+        return true;
     }
 
     /** The store has everything that the server had applied at this time. */
     void completeAt(Instant time) {
         complete = time;
+        changes.accept(COMPLETE + time.toEpochMilli());
     }
 
     void failed() {
         failures.incrementAndGet();
+        changes.accept(FAILED);
     }
 
     /** In the text format of Prometheus. Before the first success, the age is infinite. */

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -38,8 +39,15 @@ public final class ContinuousBackup {
     private final Executor background;
     private final Consumer<String> notes;
     private final BackupMetrics metrics;
+    private final Retention retention;
     private final PieceBuffer buffer = new PieceBuffer();
     private SeriesWriter writer;
+
+    /** The server's {@code cluster.name} at the last copy. */
+    private String cluster = "";
+
+    /** The last series that the server's files continued; null if there was none yet. */
+    private String series;
 
     /** Completes with false if the store has lost a part of the series. */
     private CompletableFuture<Boolean> upkeep = CompletableFuture.completedFuture(true);
@@ -66,15 +74,21 @@ public final class ContinuousBackup {
         this.notes = notes;
         store = settings.store();
         snapshots = new SnapshotUpload(files, store);
+        retention = new Retention(settings, notes, metrics);
     }
 
     /**
      * Copies what is new. It may be called again after a failure.
      *
      * @param committed the last transaction that the server had applied before this call
+     * @param clusterName the server's {@code cluster.name}; empty if it has none
      * @return the last transaction in the store
      */
-    public long copy(long committed, Instant now) throws IOException {
+    public long copy(long committed, String clusterName, Instant now) throws IOException {
+        if (!clusterName.equals(cluster)) {
+            cluster = clusterName;
+            writer = null;
+        }
         if (!upkeep.getNow(true)) {
             upkeep = CompletableFuture.completedFuture(true);
             writer = null;
@@ -91,6 +105,7 @@ public final class ContinuousBackup {
                         now,
                         "the store has no series that the server's files continue");
             }
+            series = writer.series();
             try {
                 writer.append(committed, buffer);
             } catch (StorageException gap) {
@@ -120,7 +135,7 @@ public final class ContinuousBackup {
     private void resume() throws IOException {
         List<Series> own = Series.ofServer(store, settings.server());
         writer =
-                own.isEmpty()
+                own.isEmpty() || new Origins(store).recorded(own.getLast()).isOtherCluster(cluster)
                         ? null
                         : SeriesWriter.resume(files, store, own.getLast()).orElse(null);
         bytesAtSnapshot = 0;
@@ -130,14 +145,17 @@ public final class ContinuousBackup {
         String name = Series.nameOf(settings.server(), now);
         Piece snapshot =
                 snapshots
-                        .newest(name, after, committed, now)
+                        .newest(name, cluster, after, committed, now)
                         .orElseThrow(() ->
                                 new StorageException(
                                         why
                                                 + ", and the server has no snapshot to begin a new"
                                                 + " series with"));
         writer = new SeriesWriter(files, store, snapshot);
+        series = name;
         bytesAtSnapshot = 0;
+        // The upkeep reports at once if this series is another history.
+        nextUpkeep = Instant.MIN;
         notes.accept("Began " + store.describe(name) + " with " + snapshot.file() + ": " + why);
     }
 
@@ -150,22 +168,14 @@ public final class ContinuousBackup {
         if (muchLog) {
             bytesAtSnapshot = writer.bytes();
         }
-        String name = writer.series();
-        long zxid = writer.zxid();
-        upkeep =
-                CompletableFuture.supplyAsync(
-                        () -> {
-                            try {
-                                return upkeep(name, zxid, muchLog, now);
-                            } catch (IOException | RuntimeException e) {
-                                metrics.failed();
-                                notes.accept(
-                                        "Cannot copy a snapshot or delete old objects: "
-                                                + e.getMessage());
-                                return false;
-                            }
-                        },
-                        background);
+        SeriesWriter end = writer.copy();
+        String clusterName = cluster;
+        inBackground(
+                reason -> {
+                    metrics.failed();
+                    notes.accept("Cannot copy a snapshot or delete old objects: " + reason);
+                },
+                () -> upkeep(end, clusterName, muchLog, now));
     }
 
     /** A full store accepts uploads again only after old objects are deleted. */
@@ -174,56 +184,74 @@ public final class ContinuousBackup {
             return;
         }
         nextDeletion = now.plus(CHECK_INTERVAL);
-        upkeep =
-                CompletableFuture.supplyAsync(
-                        () -> {
-                            try {
-                                List<Series> own = Series.ofServer(store, settings.server());
-                                List<Series> whole = own.stream().filter(Series::isWhole).toList();
-                                if (!whole.isEmpty()) {
-                                    deleteExpired(own, whole.getLast(), now);
-                                }
-                            } catch (IOException | RuntimeException e) {
-                                notes.accept("Cannot delete old objects: " + e.getMessage());
-                            }
-                            return true;
-                        },
-                        background);
+        String name = series;
+        String clusterName = cluster;
+        inBackground(
+                reason -> notes.accept("Cannot delete old objects: " + reason),
+                () -> {
+                    List<Series> all = retention.list();
+                    for (Series own : all.reversed()) {
+                        if (own.isOf(settings.server())
+                                && own.isWhole()
+                                && (name == null || name.equals(own.name()))
+                                && !new Origins(store).recorded(own).isOtherCluster(clusterName)) {
+                            retention.run(all, own, now);
+                            break;
+                        }
+                    }
+                    return true;
+                });
     }
 
-    private boolean upkeep(String name, long zxid, boolean muchLog, Instant now)
+    private void inBackground(Consumer<String> failure, Callable<Boolean> task) {
+        CompletableFuture<Boolean> result = new CompletableFuture<>();
+        upkeep = result;
+        background.execute(() -> {
+            try {
+                result.complete(task.call());
+            } catch (Exception e) {
+                failure.accept(e.getMessage());
+            } finally {
+                result.complete(false);
+            }
+        });
+    }
+
+    private boolean upkeep(SeriesWriter end, String clusterName, boolean muchLog, Instant now)
             throws IOException {
-        List<Series> own = Series.ofServer(store, settings.server());
+        List<Series> all = retention.list();
+        String name = end.series();
         Series current =
-                own.stream().filter(series -> series.name().equals(name)).findFirst().orElse(null);
-        if (current == null || !current.isWhole() || current.lastZxid() < zxid) {
+                all.stream().filter(other -> other.name().equals(name)).findFirst().orElse(null);
+        if (current == null || !current.isWhole() || current.lastZxid() < end.zxid()) {
             return false;
         }
-        Piece newest = current.snapshots().getLast().getFirst();
-        if (muchLog || newest.timeMillis() <= now.minus(SNAPSHOT_INTERVAL).toEpochMilli()) {
+        Piece newest = current.snapshots().getLast();
+        recordOrigin(current, clusterName, now);
+        // A restore may have replaced the server's files during the listing.
+        if ((muchLog || newest.timeMillis() <= now.minus(SNAPSHOT_INTERVAL).toEpochMilli())
+                && end.matchesServer()) {
             snapshots
-                    .newest(name, newest.zxid(), zxid, now)
+                    .newest(name, clusterName, newest.zxid(), end.zxid(), now)
                     .ifPresent(piece -> notes.accept("Copied " + piece.file()));
         }
-        if (settings.keep().isPresent()) {
-            deleteExpired(own, current, now);
-        }
+        retention.run(all, current, now);
         return true;
     }
 
-    private void deleteExpired(List<Series> own, Series current, Instant now) throws IOException {
-        if (Series.areDifferentHistories(own, store)) {
-            metrics.failed();
-            notes.accept(
-                    "Nothing is deleted, because "
-                            + store.describe("")
-                            + " holds different histories of this server. One may be the only copy"
-                            + " of lost data. Move the wrong series away");
+    /** A series of Zabra 0.2.0 has no record, and a server can get a cluster name later. */
+    private void recordOrigin(Series current, String clusterName, Instant now) throws IOException {
+        Origins origins = new Origins(store);
+        if (!current.origins().isEmpty()
+                && (clusterName.isEmpty()
+                        || origins.recorded(current).cluster().equals(clusterName))) {
             return;
         }
-        Instant cutoff = now.minus(settings.keep().orElseThrow());
-        for (Piece piece : Retention.expired(own, current, settings.server(), cutoff)) {
-            store.delete(piece.key());
+        Piece newest = current.snapshots().getLast();
+        Optional<Origin> origin = origins.of(current, List.of(newest));
+        if (origin.isPresent()) {
+            new Origin(clusterName, origin.get().created())
+                    .write(store, current.name(), newest.zxid(), now);
         }
     }
 }

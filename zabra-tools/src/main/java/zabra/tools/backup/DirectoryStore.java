@@ -2,45 +2,88 @@ package zabra.tools.backup;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
+import java.nio.channels.Channels;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.stream.Stream;
-import zabra.storage.FileSystemDisk;
+import java.util.TreeSet;
+import zabra.storage.DurableFiles;
 import zabra.tools.data.DataLocation;
 
 /**
  * Keeps objects as files that only their owner can read. It never creates its root, which may be an
  * absent mount.
+ *
+ * @param pageNames a directory has no order, so a listing reads it once for each so many names
  */
-record DirectoryStore(Path root) implements ObjectStore {
+record DirectoryStore(Path root, int pageNames) implements ObjectStore {
+    DirectoryStore(Path root) {
+        this(root, 50_000);
+    }
+
     @Override
-    public List<String> list(String prefix) throws IOException {
+    public void scan(String prefix, Visitor<String> visitor) throws IOException {
         if (Files.notExists(root)) {
             throw new IOException(root + ": no such directory. Create or mount it");
         }
-        List<String> keys = new ArrayList<>();
-        for (String name : names(root)) {
-            if (!name.startsWith(prefix)) {
-                continue;
-            }
-            if (Series.NAME.matcher(name).matches()) {
-                names(root.resolve(name)).forEach(file -> keys.add(name + "/" + file));
-            } else {
-                keys.add(name);
-            }
+        int slash = prefix.indexOf('/');
+        if (slash >= 0) {
+            scanSeries(prefix.substring(0, slash), prefix.substring(slash + 1), visitor);
+            return;
         }
-        return keys;
+        scan(
+                root,
+                prefix,
+                name -> {
+                    if (Series.NAME.matcher(name).matches()) {
+                        scanSeries(name, "", visitor);
+                    } else {
+                        visitor.visit(name);
+                    }
+                });
     }
 
-    private static List<String> names(Path directory) throws IOException {
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.map(file -> file.getFileName().toString()).toList();
+    private void scanSeries(String series, String prefix, Visitor<String> visitor)
+            throws IOException {
+        scan(root.resolve(series), prefix, file -> visitor.visit(series + "/" + file));
+    }
+
+    private void scan(Path directory, String prefix, Visitor<String> visitor) throws IOException {
+        String after = "";
+        while (true) {
+            TreeSet<String> page = page(directory, prefix, after);
+            for (String name : page) {
+                visitor.visit(name);
+            }
+            if (page.size() < pageNames) {
+                return;
+            }
+            after = page.last();
         }
+    }
+
+    private TreeSet<String> page(Path directory, String prefix, String after) throws IOException {
+        TreeSet<String> page = new TreeSet<>();
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
+            for (Path file : files) {
+                String name = file.getFileName().toString();
+                if (name.startsWith(prefix)
+                        && name.compareTo(after) > 0
+                        && (page.size() < pageNames || name.compareTo(page.last()) < 0)) {
+                    page.add(name);
+                    if (page.size() > pageNames) {
+                        page.pollLast();
+                    }
+                }
+            }
+        } catch (NoSuchFileException e) {
+            // The last object of a series has just been deleted, and its directory with it.
+        } catch (DirectoryIteratorException e) {
+            throw e.getCause();
+        }
+        return page;
     }
 
     @Override
@@ -53,22 +96,9 @@ record DirectoryStore(Path root) implements ObjectStore {
                 throw new IOException(directory + " has disappeared");
             }
             Files.createDirectory(directory);
-            new FileSystemDisk(root, false).syncDirectory();
+            DurableFiles.sync(root);
         }
-        Path temporary = Files.createTempFile(directory, "upload", ".tmp");
-        try {
-
-            try (FileChannel channel = FileChannel.open(temporary, StandardOpenOption.WRITE)) {
-                while (bytes.hasRemaining()) {
-                    channel.write(bytes);
-                }
-                channel.force(false);
-            }
-            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
-        } finally {
-            Files.deleteIfExists(temporary);
-        }
-        new FileSystemDisk(directory, false).syncDirectory();
+        DurableFiles.replacePrivately(file, out -> Channels.newChannel(out).write(bytes));
     }
 
     @Override

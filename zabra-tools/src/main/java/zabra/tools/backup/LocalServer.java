@@ -65,6 +65,12 @@ public record LocalServer(DataLocation location, InetSocketAddress address, Conn
     }
 
     @Override
+    public String cluster() throws IOException {
+        Path file = location.dirs().data().resolve("cluster");
+        return Files.isRegularFile(file) ? Files.readString(file).strip() : "";
+    }
+
+    @Override
     public long committed() throws IOException {
         try {
             return ServerProbe.committedZxid(address, connection.sockets());

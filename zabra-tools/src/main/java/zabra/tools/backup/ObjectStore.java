@@ -3,6 +3,7 @@ package zabra.tools.backup;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -19,8 +20,23 @@ public interface ObjectStore {
                 : new DirectoryStore(Path.of(place));
     }
 
-    /** The keys that begin with the prefix. */
-    List<String> list(String prefix) throws IOException;
+    /** Takes the entries of a listing. */
+    interface Visitor<T> {
+        void visit(T entry) throws IOException;
+    }
+
+    /**
+     * Visits the keys that begin with the prefix, those of each series in ascending order. It holds
+     * only one page of them at a time. The visitor may delete the object.
+     */
+    void scan(String prefix, Visitor<String> visitor) throws IOException;
+
+    /** The same keys, for a prefix that has few. */
+    default List<String> list(String prefix) throws IOException {
+        List<String> keys = new ArrayList<>();
+        scan(prefix, keys::add);
+        return keys;
+    }
 
     /** The object is durable when this returns. */
     void put(String key, ByteBuffer bytes) throws IOException;

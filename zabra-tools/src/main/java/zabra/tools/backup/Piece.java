@@ -2,6 +2,7 @@ package zabra.tools.backup;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.HexFormat;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -12,7 +13,7 @@ import zabra.storage.StorageException;
 /**
  * One object of a continuous backup. Its key has all these values, so a listing is the whole index.
  *
- * @param file {@code log}, or the name of a snapshot file
+ * @param file {@code log}, the name of a snapshot file, or {@code history} and a snapshot's zxid
  * @param from the zxid before the first transaction, or the offset in the snapshot
  * @param to the last zxid, or the length of the snapshot
  * @param timeMillis the time of the last transaction, or when the upload of the snapshot began
@@ -20,6 +21,8 @@ import zabra.storage.StorageException;
  */
 record Piece(String series, String file, long from, long to, long timeMillis, long checksum) {
     static final String LOG = "log";
+    static final String SNAPSHOT = "snapshot";
+    static final String ORIGIN = "history";
 
     /**
      * The length of each piece of a snapshot but the last. A piece of the log ends soon after it.
@@ -30,7 +33,7 @@ record Piece(String series, String file, long from, long to, long timeMillis, lo
             Pattern.compile(
                     "(?:("
                             + Series.NAME
-                            + ")/)?v1_(log|snapshot\\.[0-9a-f]{1,16}(?:\\.gz|\\.snappy)?)_([0-9a-f]{16})_([0-9a-f]{16})_(\\d{1,18})_([0-9a-f]{8})");
+                            + ")/)?v1_(log|history\\.[0-9a-f]{1,16}|snapshot\\.[0-9a-f]{1,16}(?:\\.gz|\\.snappy)?)_([0-9a-f]{16})_([0-9a-f]{16})_(\\d{1,18})_([0-9a-f]{8})");
 
     /** Empty for an object that is not part of a backup. */
     static Optional<Piece> parse(String key) {
@@ -61,13 +64,34 @@ record Piece(String series, String file, long from, long to, long timeMillis, lo
         return crc.getValue();
     }
 
+    /** The series has no name if the user has named its directory as the store. */
+    static String keyPrefix(String series) {
+        return (series.isEmpty() ? "" : series + "/") + "v1_";
+    }
+
     String key() {
-        return (series.isEmpty() ? "" : series + "/")
-                + "v1_%s_%016x_%016x_%s_%08x".formatted(file, from, to, timeMillis, checksum);
+        HexFormat hex = HexFormat.of();
+        return keyPrefix(series)
+                + String.join(
+                        "_",
+                        file,
+                        hex.toHexDigits(from),
+                        hex.toHexDigits(to),
+                        Long.toString(timeMillis),
+                        hex.toHexDigits((int) checksum));
     }
 
     boolean isLog() {
         return file.equals(LOG);
+    }
+
+    boolean isOrigin() {
+        return file.startsWith(ORIGIN);
+    }
+
+    /** Whether this piece of the log reaches over a zxid. */
+    boolean holds(long zxid) {
+        return from < zxid && zxid <= to;
     }
 
     /** The last transaction of a log, or the zxid of a snapshot. */

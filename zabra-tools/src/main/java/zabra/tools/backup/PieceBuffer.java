@@ -3,10 +3,7 @@ package zabra.tools.backup;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 
-/**
- * Collects one piece of the log outside the heap, so that a file can take it without another copy.
- * One thread.
- */
+/** Collects one piece of the log outside the heap. One thread. */
 final class PieceBuffer extends OutputStream {
     private ByteBuffer bytes = ByteBuffer.allocateDirect(0);
 

@@ -1,51 +1,220 @@
 package zabra.tools.backup;
 
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import zabra.protocol.Zxid;
+import zabra.protocol.snapshot.EmptyVisitor;
+import zabra.protocol.snapshot.ZnodeRecord;
+import zabra.protocol.txn.LoggedTxn;
+import zabra.storage.SnapshotReader;
+import zabra.storage.StorageException;
 
-/** Chooses the objects of one server that no moment after a cutoff needs. */
+/**
+ * Deletes the objects of one server that no moment after a cutoff needs. It deletes a whole series
+ * only with a proof that the present one continues it, and touches no other history. One thread at
+ * a time.
+ */
 final class Retention {
-    private Retention() {}
+    private final ContinuousBackup.Settings settings;
+    private final ObjectStore store;
+    private final Consumer<String> notes;
+    private final BackupMetrics metrics;
+    private final Origins origins;
+
+    /** Old series for which the search for a proof has failed. It downloads a snapshot. */
+    private final Set<String> unproven = new HashSet<>();
+
+    Retention(ContinuousBackup.Settings settings, Consumer<String> notes, BackupMetrics metrics) {
+        this.settings = settings;
+        this.notes = notes;
+        this.metrics = metrics;
+        store = settings.store();
+        origins = new Origins(store);
+    }
+
+    /** The series of all servers, because those of others can bridge a gap. */
+    List<Series> list() throws IOException {
+        try {
+            return Series.list(store, "");
+        } catch (AccessDeniedException e) {
+            return Series.ofServer(store, settings.server());
+        }
+    }
 
     /**
-     * Snapshots come before the logs that they need, so an interrupted deletion leaves no gap.
+     * Reports other histories, and deletes what has expired.
      *
      * @param current the series that is being written; it must be whole
      */
-    static List<Piece> expired(List<Series> all, Series current, String server, Instant cutoff) {
-        long time = cutoff.toEpochMilli();
-        List<Piece> expired = new ArrayList<>();
-        for (int i = 0; i + 1 < all.size(); i++) {
-            Series old = all.get(i);
+    void run(List<Series> all, Series current, Instant now) throws IOException {
+        origins.keepOnly(all);
+        List<Series> own = all.stream().filter(series -> series.isOf(settings.server())).toList();
+        try {
+            run(new Histories(store, origins, all), own, current, now);
+        } catch (AccessDeniedException e) {
+            // The backups of other servers may run as other users.
+            run(new Histories(store, origins, own), own, current, now);
+        }
+    }
+
+    private void run(Histories histories, List<Series> own, Series current, Instant now)
+            throws IOException {
+        reportOthers(histories, current);
+        if (settings.keep().isEmpty()) {
+            return;
+        }
+        Instant cutoff = now.minus(settings.keep().get());
+        List<Series> history = histories.with(current);
+        List<Series> continued = histories.leadingTo(current);
+        for (Series old : own.subList(0, own.indexOf(current))) {
             boolean replacedLongAgo =
-                    all.subList(i + 1, all.size()).stream()
+                    own.subList(own.indexOf(old) + 1, own.size()).stream()
+                            .filter(next -> history.contains(next) && next.isWhole())
                             .anyMatch(next ->
-                                    next.name().compareTo(Series.nameOf(server, cutoff)) < 0
-                                            && next.isWhole()
-                                            && next.lastZxid() >= old.lastZxid());
-            // Higher zxids may be the only copy of data that the ensemble has lost.
-            if (!old.equals(current)
-                    && replacedLongAgo
-                    && old.lastTimeMillis() < time
-                    && old.lastZxid() <= current.lastZxid()) {
-                expired.addAll(old.pieces());
+                                    next.name().compareTo(Series.nameOf(settings.server(), cutoff))
+                                            < 0);
+            if (!replacedLongAgo || old.lastTimeMillis() >= cutoff.toEpochMilli()) {
+                continue;
+            }
+            if (histories.empty().contains(old) || !(old.hasData() || old.hasUploads())) {
+                deleteAll(old, "it holds no data");
+            } else if (continued.contains(old)
+                    || (history.contains(old) && hasLastChange(current, old))) {
+                deleteAll(old, current.name() + " continues it");
+            } else if (history.contains(old) && old.isWhole()) {
+                trim(old, cutoff);
             }
         }
+        trim(current, cutoff);
+    }
+
+    private void reportOthers(Histories histories, Series current) throws IOException {
+        List<Series> history = histories.with(current);
+        List<String> others = new ArrayList<>();
+        for (Series series : histories.all().stream().flatMap(List::stream).toList()) {
+            if (history.contains(series)) {
+                continue;
+            }
+            others.add(series.name());
+            // The log that shows the contradiction will expire.
+            if (!current.differsFrom().contains(series.name())
+                    && histories.contradicts(series, history)) {
+                store.put(current.differsKey(series.name()), new byte[0]);
+            }
+        }
+        if (!others.isEmpty()) {
+            metrics.failed();
+            notes.accept(
+                    store.describe("")
+                            + " holds different histories. This server's data does not continue "
+                            + String.join(", ", others)
+                            + ". These series are not deleted, because they may be the only copy"
+                            + " of lost data. 'zabra verify' lists the histories. Move the wrong"
+                            + " ones away");
+        }
+    }
+
+    /** Whether the first snapshot after a gap shows the last change before it. */
+    private boolean hasLastChange(Series current, Series old) throws IOException {
+        if (unproven.contains(old.name())) {
+            return false;
+        }
+        try {
+            Optional<LoggedTxn> change = new SeriesLog(store, old).lastChange();
+            if (change.isPresent() && shows(current, change.get())) {
+                return true;
+            }
+        } catch (StorageException e) {
+            // A damaged object proves nothing.
+        }
+        unproven.add(old.name());
+        notes.accept(
+                "Keeping the end of "
+                        + store.describe(old.name())
+                        + ": nothing proves that "
+                        + current.name()
+                        + " has its last changes. If you do not need them, delete that series");
+        return false;
+    }
+
+    private boolean shows(Series series, LoggedTxn change) throws IOException {
+        AtomicBoolean found = new AtomicBoolean();
+        SnapshotReader.read(
+                series.history(store, List.of()).snapshotDisk(),
+                series.snapshots().getFirst().file(),
+                new EmptyVisitor() {
+                    @Override
+                    public void znode(ZnodeRecord znode) {
+                        if ((znode.czxid == change.zxid() && znode.ctime == change.timeMillis())
+                                || (znode.mzxid == change.zxid()
+                                        && znode.mtime == change.timeMillis())) {
+                            found.set(true);
+                        }
+                    }
+                });
+        return found.get();
+    }
+
+    private void trim(Series series, Instant cutoff) throws IOException {
         List<Long> before =
-                current.snapshots().stream()
-                        .map(List::getFirst)
-                        .filter(piece -> piece.timeMillis() < time)
+                series.snapshots().stream()
+                        .filter(piece -> piece.timeMillis() < cutoff.toEpochMilli())
                         .map(Piece::zxid)
                         .distinct()
                         .toList();
         // The second snapshot stays in case the first is damaged.
         if (before.size() >= 2) {
             long kept = before.get(before.size() - 2);
-            current.pieces().stream().filter(piece -> piece.zxid() < kept).forEach(expired::add);
+            delete(
+                    series,
+                    kept,
+                    "they are before "
+                            + Zxid.toString(kept)
+                            + ", and no moment within --keep needs them");
         }
-        expired.sort(Comparator.comparing(Piece::isLog).thenComparingLong(Piece::zxid));
-        return expired;
+    }
+
+    private void deleteAll(Series series, String why) throws IOException {
+        delete(series, Long.MAX_VALUE, "the series has expired, and " + why);
+        for (String other : series.differsFrom()) {
+            store.delete(series.differsKey(other));
+        }
+    }
+
+    /** Snapshots go before the logs that they need, so an interrupted deletion leaves no gap. */
+    private void delete(Series series, long before, String why) throws IOException {
+        AtomicLong count = new AtomicLong();
+        try {
+            for (String kind : List.of(Piece.SNAPSHOT, Piece.LOG, Piece.ORIGIN)) {
+                series.scan(
+                        store,
+                        kind,
+                        piece -> {
+                            if (piece.zxid() < before) {
+                                store.delete(piece.key());
+                                count.incrementAndGet();
+                            }
+                        });
+            }
+        } finally {
+            if (count.get() > 0) {
+                notes.accept(
+                        "Deleted "
+                                + count
+                                + (count.get() == 1 ? " object of " : " objects of ")
+                                + store.describe(series.name())
+                                + ": "
+                                + why);
+            }
+        }
     }
 }

@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -88,32 +87,39 @@ final class S3Store implements ObjectStore {
     }
 
     @Override
-    public List<String> list(String prefix) throws IOException {
+    public void scan(String prefix, Visitor<String> visitor) throws IOException {
+        Optional<String> token = Optional.empty();
+        do {
+            Page page = page(prefix, token);
+            for (String key : page.keys()) {
+                visitor.visit(key);
+            }
+            token = page.next();
+        } while (token.isPresent());
+    }
+
+    private record Page(List<String> keys, Optional<String> next) {}
+
+    private Page page(String prefix, Optional<String> token) throws IOException {
         return call(
                 "",
                 () -> {
-                    List<String> keys = new ArrayList<>();
-                    String token = null;
-                    do {
-                        Request request =
-                                client.path(bucket)
-                                        .query("list-type", "2")
-                                        .query("max-keys", "1000")
-                                        .query("prefix", folder + prefix);
-                        XmlElement page =
-                                (token == null
-                                                ? request
-                                                : request.query("continuation-token", token))
-                                        .responseAsXml();
-                        page.childrenWithName("Contents")
-                                .forEach(object ->
-                                        keys.add(object.content("Key").substring(folder.length())));
-                        token =
-                                page.content("IsTruncated").equals("true")
-                                        ? page.content("NextContinuationToken")
-                                        : null;
-                    } while (token != null);
-                    return keys;
+                    Request request =
+                            client.path(bucket)
+                                    .query("list-type", "2")
+                                    .query("max-keys", "1000")
+                                    .query("prefix", folder + prefix);
+                    XmlElement page =
+                            token.map(value -> request.query("continuation-token", value))
+                                    .orElse(request)
+                                    .responseAsXml();
+                    return new Page(
+                            page.childrenWithName("Contents").stream()
+                                    .map(object -> object.content("Key").substring(folder.length()))
+                                    .toList(),
+                            page.content("IsTruncated").equals("true")
+                                    ? Optional.of(page.content("NextContinuationToken"))
+                                    : Optional.empty());
                 });
     }
 

@@ -4,9 +4,12 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import zabra.protocol.JuteReader;
 import zabra.protocol.Zxid;
 import zabra.protocol.txn.LoggedTxn;
@@ -29,24 +32,20 @@ final class SeriesDisk implements Disk {
     private final Series series;
     private final Map<String, Opener> files = new TreeMap<>();
 
-    SeriesDisk(ObjectStore store, Series series) {
+    /** The log is sorted by its last zxids. */
+    SeriesDisk(ObjectStore store, Series series, List<Piece> log) {
         this.store = store;
         this.series = series;
-        for (List<Piece> parts : series.snapshots()) {
-            files.put(
-                    parts.getFirst().file(),
-                    () ->
-                            new Content(
-                                    parts.getFirst().to(),
-                                    Piece.BYTES,
-                                    index -> parts.get(index).read(store)));
+        for (Piece last : series.snapshots()) {
+            files.put(last.file(), () -> snapshot(last));
         }
         long reached =
-                series.pieces().stream()
-                        .mapToLong(piece -> piece.isLog() ? piece.from() : piece.zxid())
-                        .min()
-                        .orElseThrow();
-        for (Piece piece : series.log()) {
+                Stream.concat(
+                                series.snapshots().stream().map(Piece::zxid),
+                                log.stream().map(Piece::from))
+                        .min(Long::compare)
+                        .orElse(0L);
+        for (Piece piece : log) {
             if (piece.from() > reached) {
                 String text =
                         describe("")
@@ -66,6 +65,23 @@ final class SeriesDisk implements Disk {
             }
             reached = piece.to();
         }
+    }
+
+    private DiskFile snapshot(Piece last) throws IOException {
+        List<Piece> parts = new ArrayList<>();
+        series.scan(
+                store,
+                last.file() + "_",
+                piece -> {
+                    if (piece.timeMillis() == last.timeMillis()) {
+                        parts.add(piece);
+                    }
+                });
+        if (parts.size() != Math.ceilDiv(last.to(), Piece.BYTES)) {
+            throw new StorageException(describe(last.file()) + " has just been deleted");
+        }
+        parts.sort(Comparator.comparingLong(Piece::from));
+        return new Content(last.to(), Piece.BYTES, index -> parts.get(index).read(store));
     }
 
     private static String logAfter(long zxid) {

@@ -2,6 +2,7 @@ package zabra.tools.backup;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Optional;
 import zabra.protocol.Zxid;
 import zabra.storage.LogCursor;
@@ -32,10 +33,10 @@ final class SeriesWriter {
         if (!series.isWhole()) {
             return Optional.empty();
         }
-        SeriesWriter writer =
-                new SeriesWriter(files, store, series.snapshots().getLast().getLast());
-        if (!series.log().isEmpty()) {
-            try (LogCursor cursor = series.history(store).after(series.lastZxid() - 1)) {
+        SeriesWriter writer = new SeriesWriter(files, store, series.snapshots().getLast());
+        if (series.lastLog().isPresent()) {
+            StoredHistory end = series.history(store, List.of(series.lastLog().get()));
+            try (LogCursor cursor = end.after(series.lastZxid() - 1)) {
                 if (!cursor.next()) {
                     return Optional.empty();
                 }
@@ -45,6 +46,13 @@ final class SeriesWriter {
             }
         }
         return Optional.of(writer);
+    }
+
+    /** A writer at the same place, for another thread. */
+    SeriesWriter copy() {
+        SeriesWriter copy = new SeriesWriter(files, store, snapshot);
+        copy.last = last;
+        return copy;
     }
 
     String series() {

@@ -7,9 +7,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import zabra.protocol.snapshot.EmptyVisitor;
 import zabra.storage.DiskFile;
-import zabra.storage.SnapshotReader;
 import zabra.storage.StorageException;
 import zabra.storage.StoredHistory;
 import zabra.storage.StoredHistory.DataFile;
@@ -21,14 +19,17 @@ record SnapshotUpload(StoredHistory files, ObjectStore store) {
      *
      * @return one of its pieces; empty if there is no such snapshot
      */
-    Optional<Piece> newest(String series, long after, long upTo, Instant now) throws IOException {
+    Optional<Piece> newest(String series, String cluster, long after, long upTo, Instant now)
+            throws IOException {
         for (DataFile snapshot : files.snapshots()) {
             if (snapshot.zxid() > after && snapshot.zxid() <= upTo) {
                 try (DiskFile file = files.snapshotDisk().openForRead(snapshot.name())) {
                     long size = file.size();
+                    Optional<Origin> origin = originIfIntact(snapshot, cluster);
                     // ZooKeeper writes a snapshot under its final name.
-                    if (isIntact(snapshot) && file.size() == size) {
-                        return Optional.of(upload(series, snapshot.name(), file, size, now));
+                    if (origin.isPresent() && file.size() == size) {
+                        Piece record = origin.get().write(store, series, snapshot.zxid(), now);
+                        return Optional.of(upload(record, snapshot.name(), file, size));
                     }
                 }
             }
@@ -36,23 +37,28 @@ record SnapshotUpload(StoredHistory files, ObjectStore store) {
         return Optional.empty();
     }
 
-    private boolean isIntact(DataFile snapshot) throws IOException {
+    private Optional<Origin> originIfIntact(DataFile snapshot, String cluster) throws IOException {
         try {
-            SnapshotReader.read(files.snapshotDisk(), snapshot.name(), new EmptyVisitor());
-            return true;
+            return Optional.of(Origin.ofSnapshot(files.snapshotDisk(), snapshot.name(), cluster));
         } catch (StorageException e) {
-            return false;
+            return Optional.empty();
         }
     }
 
-    private Piece upload(String series, String name, DiskFile file, long size, Instant now)
-            throws IOException {
-        List<Piece> pieces = new ArrayList<>();
+    /** The origin is stored first, so that no snapshot is without it. */
+    private Piece upload(Piece origin, String name, DiskFile file, long size) throws IOException {
+        List<Piece> pieces = new ArrayList<>(List.of(origin));
         try {
             for (long from = 0; from < size; from += Piece.BYTES) {
                 byte[] bytes = read(file, from, size);
-                long time = now.toEpochMilli();
-                Piece piece = new Piece(series, name, from, size, time, Piece.checksumOf(bytes));
+                Piece piece =
+                        new Piece(
+                                origin.series(),
+                                name,
+                                from,
+                                size,
+                                origin.timeMillis(),
+                                Piece.checksumOf(bytes));
                 store.put(piece.key(), bytes);
                 pieces.add(piece);
             }

@@ -8,7 +8,9 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -20,6 +22,7 @@ import zabra.storage.FileSystemDisk;
 import zabra.storage.SnapshotReader;
 import zabra.storage.StorageException;
 import zabra.storage.StoredHistory;
+import zabra.tools.backup.Histories;
 import zabra.tools.backup.ObjectStore;
 import zabra.tools.backup.Series;
 import zabra.tools.data.DataLocation;
@@ -32,6 +35,7 @@ import zabra.tree.DataTree;
  */
 public final class Source implements Closeable {
     private final List<History> histories = new ArrayList<>();
+    private final Map<String, List<String>> damagedRecords = new HashMap<>();
     private final Path scratch;
     private Path unpacked;
     private Path directory;
@@ -135,8 +139,17 @@ public final class Source implements Closeable {
 
     private void addSeries(String place) throws IOException {
         ObjectStore store = ObjectStore.open(place, System.getenv());
-        for (Series series : Series.restorable(store)) {
-            histories.add(new History(store.describe(series.name()), series.history(store)));
+        Histories found = Histories.of(store);
+        if (found.all().size() > 1) {
+            throw new IOException(HistoryList.text(store, found));
+        }
+        List<Series> all = new ArrayList<>();
+        found.all().forEach(all::addAll);
+        all.addAll(found.empty());
+        for (Series series : all) {
+            String name = store.describe(series.name());
+            histories.add(new History(name, series.history(store)));
+            damagedRecords.put(name, found.damagedRecords(series));
         }
         if (histories.isEmpty()) {
             throw new IOException(place + " holds neither a server's data nor a continuous backup");
@@ -165,6 +178,11 @@ public final class Source implements Closeable {
     /** The one that reaches furthest comes first. Only a continuous backup has more than one. */
     List<History> histories() {
         return histories;
+    }
+
+    /** Damage beside the snapshots and the log, which does not prevent a restore. */
+    List<String> damagedRecords(History history) {
+        return damagedRecords.getOrDefault(history.name(), List.of());
     }
 
     /** The snapshot directory, if the source is a server's data. */

@@ -30,14 +30,14 @@ public record Verification(
             throws IOException {
         List<Verification> results = new ArrayList<>();
         for (History history : source.histories()) {
-            results.add(check(history, progress));
+            results.add(check(history, source.damagedRecords(history), progress));
         }
         return results;
     }
 
-    private static Verification check(History history, Consumer<String> progress)
-            throws IOException {
-        List<String> problems = new ArrayList<>();
+    private static Verification check(
+            History history, List<String> known, Consumer<String> progress) throws IOException {
+        List<String> problems = new ArrayList<>(known);
         for (StoredHistory.DataFile snapshot : history.files().snapshots()) {
             progress.accept("Reading " + snapshot.name());
             try {

@@ -53,6 +53,11 @@ final class ContinuousBackupTest implements BackupLoop.Server {
         return server.files();
     }
 
+    @Override
+    public String cluster() {
+        return "";
+    }
+
     private void restart() {
         loop =
                 new BackupLoop(
@@ -60,7 +65,8 @@ final class ContinuousBackupTest implements BackupLoop.Server {
                         new ContinuousBackup.Settings(store, "one", keep),
                         () -> now,
                         Runnable::run,
-                        _ -> {});
+                        _ -> {},
+                        new BackupMetrics(() -> now, _ -> {}));
     }
 
     private void copy(long zxid) {
@@ -139,7 +145,7 @@ final class ContinuousBackupTest implements BackupLoop.Server {
         }
         copy(6);
         assertGoodUpTo(6, 2);
-        assertThat(series().getLast().snapshots().getFirst()).hasSize(2);
+        assertThat(store.list(series().getLast().name() + "/v1_snapshot")).hasSize(2);
         now = now.plus(Duration.ofDays(2));
         copy(6);
         assertGoodUpTo(6, 1);
@@ -169,13 +175,17 @@ final class ContinuousBackupTest implements BackupLoop.Server {
     void everyDamagedObjectIsFound() throws IOException {
         server.commit(4, 5);
         copy(5);
-        assertThat(store.list("")).hasSize(3);
+        assertThat(store.list("")).hasSize(4);
         for (String key : store.list("")) {
             byte[] whole = store.get(key);
-            store.put(key, Arrays.copyOf(whole, 16));
+            store.put(key, Arrays.copyOf(whole, whole.length / 2));
             assertThat(verifies(place)).as(key).isFalse();
-            assertThatThrownBy(() -> treeAt(place, "end"))
-                    .hasMessageContaining("checksum is wrong");
+            if (key.contains(Piece.ORIGIN)) {
+                assertThat(treeAt(place, "end").verified()).isTrue();
+            } else {
+                assertThatThrownBy(() -> treeAt(place, "end"))
+                        .hasMessageContaining("checksum is wrong");
+            }
             store.put(key, whole);
         }
     }
@@ -184,7 +194,7 @@ final class ContinuousBackupTest implements BackupLoop.Server {
     void aLostObjectIsFoundAndANewSeriesBegins() throws IOException {
         server.commit(EPOCH_1 + 1, EPOCH_1 + 1);
         copy(EPOCH_1 + 1);
-        store.delete(series().getFirst().log().getFirst().key());
+        store.delete(store.list(series().getFirst().name() + "/v1_log").getFirst());
         assertThatThrownBy(() -> treeAt(place, "end")).hasMessageContaining("is missing");
         now = now.plus(Duration.ofHours(1));
         copy(committed);
@@ -261,8 +271,8 @@ final class ContinuousBackupTest implements BackupLoop.Server {
         server.snapshot();
         List<String> before = store.list("");
         SnapshotUpload upload =
-                new SnapshotUpload(server.files(), new SmallStore(store, before.size() + 1));
-        assertThatThrownBy(() -> upload.newest(Series.nameOf("one", now), 3, 4, now))
+                new SnapshotUpload(server.files(), new SmallStore(store, before.size() + 2));
+        assertThatThrownBy(() -> upload.newest(Series.nameOf("one", now), "", 3, 4, now))
                 .hasMessage("full");
         assertThat(store.list("")).containsExactlyInAnyOrderElementsOf(before);
     }

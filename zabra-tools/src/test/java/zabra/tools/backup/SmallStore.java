@@ -2,7 +2,6 @@ package zabra.tools.backup;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.List;
 
 /** A store with room for a number of objects. */
 record SmallStore(ObjectStore store, int objectsMax) implements ObjectStore {
@@ -15,8 +14,8 @@ record SmallStore(ObjectStore store, int objectsMax) implements ObjectStore {
     }
 
     @Override
-    public List<String> list(String prefix) throws IOException {
-        return store.list(prefix);
+    public void scan(String prefix, Visitor<String> visitor) throws IOException {
+        store.scan(prefix, visitor);
     }
 
     @Override

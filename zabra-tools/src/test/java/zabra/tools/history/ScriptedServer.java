@@ -48,6 +48,11 @@ public final class ScriptedServer {
         new Snapshots(disk, disk, Snapshots.Compression.NONE).write(tree.image());
     }
 
+    /** Lets time pass before the next transaction. */
+    public void sleep(long millis) {
+        time += millis;
+    }
+
     /** Applies transactions, and writes them into a new log file. */
     public void commit(long first, long last) throws IOException {
         log(first, last, tree, null);

@@ -1,0 +1,119 @@
+package zabra.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import zabra.client.ZabraClient;
+import zabra.server.ZabraServer;
+
+/**
+ * Files that release 18408dc wrote. A server with a limit and 30 znodes in /app was backed up,
+ * exported, restored and backed up again. In {@code mixed-store}, an empty server came instead of
+ * the restore.
+ */
+final class ReleasedFilesTest {
+    private static final String REAL_SERIES = "server-20261226T133845556Z";
+    private static final String SUPER_DIGEST = "super:lK75jTNcA+U9vtVEw5vB51mj/w4=";
+
+    @TempDir Path home;
+
+    @BeforeEach
+    void copyTheSample() throws Exception {
+        Path sample = Path.of(getClass().getResource("releases/18408dc").toURI());
+        try (Stream<Path> files = Files.walk(sample)) {
+            for (Path file : files.skip(1).toList()) {
+                Files.copy(file, home.resolve(sample.relativize(file).toString()));
+            }
+        }
+    }
+
+    /** {@code ~} is the test's directory. */
+    private Run run(int code, String line) {
+        Run run =
+                Run.of(
+                        Stream.of(line.split(" ", -1))
+                                .map(word -> word.replace("~", home.toString()))
+                                .toArray(String[]::new));
+        assertThat(run.code()).as("%s: %s", line, run).isEqualTo(code);
+        return run;
+    }
+
+    private ZabraServer start(String directory) throws Exception {
+        return TestServer.start(
+                home.resolve(directory),
+                "admin.enableServer=false",
+                "preAllocSize=64",
+                "DigestAuthenticationProvider.superDigest=" + SUPER_DIGEST);
+    }
+
+    private static ZabraClient connect(ZabraServer server) throws Exception {
+        return ZabraClient.to("127.0.0.1:" + server.clientPort()).connect();
+    }
+
+    private void assertRestores(String source, int below) throws Exception {
+        run(0, "restore ~/new --log ~/new --create --until end --from " + source);
+        try (ZabraServer server = start("new");
+                ZabraClient client = connect(server)) {
+            assertThat(client.countBelow("/app").await()).isEqualTo(below);
+        }
+    }
+
+    @Test
+    void itsStoreIsOneHistory() throws Exception {
+        assertThat(run(0, "verify ~/store").out()).contains("36 znodes", "35 znodes");
+        assertRestores("~/store", 30);
+    }
+
+    @Test
+    void itsSeriesIsContinued() throws Exception {
+        try (ZabraServer server = start("data");
+                ZabraClient client = connect(server)) {
+            client.create("/app/new", null).await();
+            String backup = "backup ~/data --once --to ~/store -s 127.0.0.1:" + server.clientPort();
+            assertThat(run(0, backup).out()).doesNotContain("Began", "different histories");
+        }
+        assertRestores("~/store", 31);
+    }
+
+    @Test
+    void theUserChoosesBetweenItsRealAndItsEmptyServer() throws Exception {
+        for (String line :
+                List.of(
+                        "verify ~/mixed-store",
+                        "restore ~/data --replace --until end --from ~/mixed-store")) {
+            assertThat(run(1, line).err())
+                    .containsSubsequence(
+                            "History 1", "35 znodes", REAL_SERIES, "History 2", "with 5 znodes");
+        }
+        assertRestores("~/mixed-store/" + REAL_SERIES, 29);
+    }
+
+    @Test
+    void itsSavedCopyIsRestored() throws Exception {
+        assertRestores("~/saved-1", 29);
+    }
+
+    @Test
+    void itsExportIsImported() throws Exception {
+        try (ZabraServer server = start("new");
+                ZabraClient client = connect(server)) {
+            run(0, "import ~/export.jsonl --yes --server 127.0.0.1:" + server.clientPort());
+            assertThat(client.countBelow("/app").await()).isEqualTo(29);
+            assertThat(client.get("/app/binary").await().data()).containsExactly(0, -1, 10, -128);
+        }
+    }
+
+    @Test
+    void itsLimitIsInForce() throws Exception {
+        try (ZabraServer server = start("data")) {
+            String list = "limit --auth digest:super:secret -s 127.0.0.1:" + server.clientPort();
+            assertThat(run(0, list).out()).contains("batch", "enforce", "/app", "500 requests/s");
+        }
+    }
+}

@@ -1,0 +1,152 @@
+package zabra.tools.backup;
+
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import zabra.protocol.txn.LoggedTxn;
+
+/** Finds out whether two series belong to one history. It serves one listing, on one thread. */
+final class Comparison {
+    /** What the store shows about two series. */
+    enum Result {
+        /** Both logs have the last transaction of the shorter one, so it lies within the other. */
+        SAME_LOG,
+        /** One begins after the other, with znodes of the other: after a gap, or a restore. */
+        SAME_ZNODES,
+        /** They contradict each other. */
+        DIFFERENT,
+        UNKNOWN
+    }
+
+    private static final long CLOCK_SKEW_MILLIS = 2000;
+
+    /** So many creations of a sample are searched in a log. Each costs a download. */
+    private static final int LOOKUPS = 4;
+
+    private record Place(Series series, long zxid) {}
+
+    private final ObjectStore store;
+    private final Origins origins;
+    private final Map<List<Series>, Result> results = new HashMap<>();
+    private final Map<Place, Optional<LoggedTxn>> headers = new HashMap<>();
+
+    Comparison(ObjectStore store, Origins origins) {
+        this.store = store;
+        this.origins = origins;
+    }
+
+    Result of(Series one, Series other) throws IOException {
+        List<Series> pair =
+                one.lastZxid() <= other.lastZxid() ? List.of(one, other) : List.of(other, one);
+        if (!results.containsKey(pair)) {
+            results.put(pair, compare(pair.getFirst(), pair.getLast()));
+        }
+        return results.get(pair);
+    }
+
+    private Result compare(Series shorter, Series longer) throws IOException {
+        if (shorter.differsFrom().contains(longer.name())
+                || longer.differsFrom().contains(shorter.name())
+                || origins.recorded(shorter).isOtherCluster(origins.recorded(longer).cluster())) {
+            return Result.DIFFERENT;
+        }
+        Result logs = compareLogs(shorter, longer);
+        if (logs != Result.UNKNOWN) {
+            return logs;
+        }
+        return wroteTooLate(shorter, longer) ? Result.DIFFERENT : compareZnodes(shorter, longer);
+    }
+
+    private Result compareLogs(Series shorter, Series longer) throws IOException {
+        long end = shorter.lastZxid();
+        if (!shorter.covers(end) || !longer.covers(end)) {
+            return Result.UNKNOWN;
+        }
+        Optional<LoggedTxn> one = header(shorter, end);
+        Optional<LoggedTxn> other = header(longer, end);
+        if (one.isEmpty() || other.isEmpty()) {
+            return Result.UNKNOWN;
+        }
+        return isSame(one.get(), other.get()) ? Result.SAME_LOG : Result.DIFFERENT;
+    }
+
+    /** A server may log a transaction without its digest. */
+    private static boolean isSame(LoggedTxn one, LoggedTxn other) {
+        return one.zxid() == other.zxid()
+                && one.timeMillis() == other.timeMillis()
+                && one.sessionId() == other.sessionId()
+                && one.cxid() == other.cxid()
+                && (!one.hasDigest() || !other.hasDigest() || one.digest() == other.digest());
+    }
+
+    /** A copy of an ensemble has its znodes. But the original still writes after the copy began. */
+    private static boolean wroteTooLate(Series shorter, Series longer) {
+        return shorter.lastZxid() <= longer.firstZxid()
+                && shorter.lastLog()
+                        .filter(end ->
+                                end.timeMillis() - CLOCK_SKEW_MILLIS > longer.firstTimeMillis())
+                        .isPresent();
+    }
+
+    private Result compareZnodes(Series shorter, Series longer) throws IOException {
+        Origin early = origins.of(shorter, shorter.snapshots().reversed()).orElse(Origin.UNKNOWN);
+        Origin late = origins.of(longer, longer.snapshots()).orElse(Origin.UNKNOWN);
+        Result result = Result.UNKNOWN;
+        for (Map.Entry<Long, Long> creation : early.created().entrySet()) {
+            Long time = late.created().get(creation.getKey());
+            if (time != null) {
+                result = with(result, time.equals(creation.getValue()));
+            }
+        }
+        return search(early, longer, search(late, shorter, result));
+    }
+
+    /** Adds what a log says about the newest creations that it covers. */
+    private Result search(Origin origin, Series series, Result before) throws IOException {
+        Result result = before;
+        List<Long> covered =
+                origin.created().descendingKeySet().stream()
+                        .filter(series::covers)
+                        .limit(LOOKUPS)
+                        .toList();
+        for (long zxid : covered) {
+            Optional<LoggedTxn> txn = header(series, zxid);
+            if (txn.isPresent()) {
+                result =
+                        with(
+                                result,
+                                txn.get().zxid() == zxid
+                                        && txn.get().timeMillis() == origin.created().get(zxid));
+            }
+        }
+        return result;
+    }
+
+    /** One contradiction outweighs all agreements. */
+    private static Result with(Result before, boolean agrees) {
+        return agrees && before != Result.DIFFERENT ? Result.SAME_ZNODES : Result.DIFFERENT;
+    }
+
+    /** The transaction without its content, which can be large. */
+    private Optional<LoggedTxn> header(Series series, long zxid) throws IOException {
+        Place place = new Place(series, zxid);
+        if (!headers.containsKey(place)) {
+            headers.put(
+                    place,
+                    new SeriesLog(store, series)
+                            .at(zxid)
+                            .map(txn ->
+                                    new LoggedTxn(
+                                            txn.sessionId(),
+                                            txn.cxid(),
+                                            txn.zxid(),
+                                            txn.timeMillis(),
+                                            null,
+                                            txn.hasDigest(),
+                                            txn.digest())));
+        }
+        return headers.get(place);
+    }
+}

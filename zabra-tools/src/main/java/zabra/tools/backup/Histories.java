@@ -1,0 +1,151 @@
+package zabra.tools.backup;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import zabra.storage.StorageException;
+import zabra.tools.backup.Comparison.Result;
+
+/**
+ * Sorts the series of a store into histories. A series joins a history only if it shares data with
+ * one of its series, and contradicts none. One thread.
+ */
+public final class Histories {
+    private static final Comparator<Series> FURTHEST_FIRST =
+            Comparator.comparingLong(Series::lastZxid)
+                    .thenComparing(Series::isWhole)
+                    .reversed()
+                    .thenComparing(Series::name);
+
+    private final ObjectStore store;
+    private final Origins origins;
+    private final Comparison comparison;
+    private final List<List<Series>> histories = new ArrayList<>();
+    private final List<Series> empty = new ArrayList<>();
+
+    /** Reads all series of a store. */
+    public static Histories of(ObjectStore store) throws IOException {
+        return new Histories(store, new Origins(store), Series.list(store, ""));
+    }
+
+    Histories(ObjectStore store, Origins origins, List<Series> all) throws IOException {
+        this.store = store;
+        this.origins = origins;
+        comparison = new Comparison(store, origins);
+        List<Series> furthestFirst =
+                all.stream().filter(Series::hasData).sorted(FURTHEST_FIRST).toList();
+        for (Series series : furthestFirst) {
+            if (furthestFirst.size() > 1 && holdsNothing(series)) {
+                empty.add(series);
+            } else {
+                add(series);
+            }
+        }
+    }
+
+    /** An empty server has made it, and no client has written since. */
+    private boolean holdsNothing(Series series) throws IOException {
+        if (series.lastLog().isPresent()) {
+            return false;
+        }
+        return origins.of(series, series.snapshots().reversed())
+                .filter(origin -> origin.created().isEmpty())
+                .isPresent();
+    }
+
+    /** A series can also be the link between two histories that seemed separate. */
+    private void add(Series series) throws IOException {
+        List<Series> own = new ArrayList<>(List.of(series));
+        for (List<Series> history : List.copyOf(histories)) {
+            if (belongTogether(history, own)) {
+                histories.remove(history);
+                own.addAll(history);
+            }
+        }
+        own.sort(FURTHEST_FIRST);
+        histories.add(own);
+    }
+
+    private boolean belongTogether(List<Series> some, List<Series> others) throws IOException {
+        boolean linked = false;
+        for (Series one : some) {
+            for (Series other : others) {
+                Result result = comparison.of(one, other);
+                if (result == Result.DIFFERENT) {
+                    return false;
+                }
+                linked |= result != Result.UNKNOWN;
+            }
+        }
+        return linked;
+    }
+
+    /** The series of each history. The one that reaches furthest comes first. */
+    public List<List<Series>> all() {
+        return histories;
+    }
+
+    /** The series without a transaction or a znode. They belong to no history. */
+    public List<Series> empty() {
+        return empty;
+    }
+
+    /** The {@code cluster.name} of a history; empty if no series has recorded one. */
+    public String cluster(List<Series> history) throws IOException {
+        for (Series series : history) {
+            String name = origins.recorded(series).cluster();
+            if (!name.isEmpty()) {
+                return name;
+            }
+        }
+        return "";
+    }
+
+    /** Says which records of the history of a series are damaged. */
+    public List<String> damagedRecords(Series series) throws IOException {
+        List<String> problems = new ArrayList<>();
+        for (Piece piece : series.origins()) {
+            try {
+                piece.read(store);
+            } catch (StorageException e) {
+                problems.add(e.getMessage());
+            }
+        }
+        return problems;
+    }
+
+    /** The history of a series; empty if it holds nothing. */
+    List<Series> with(Series series) {
+        return histories.stream().filter(all -> all.contains(series)).findFirst().orElse(List.of());
+    }
+
+    /** Whether a series contradicts one of a history. */
+    boolean contradicts(Series series, List<Series> history) throws IOException {
+        for (Series other : history) {
+            if (comparison.of(series, other) == Result.DIFFERENT) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** The series whose logs lead to that of this one, directly or through others. */
+    List<Series> leadingTo(Series current) throws IOException {
+        List<Series> chain = new ArrayList<>(List.of(current));
+        List<Series> rest = new ArrayList<>(with(current));
+        rest.remove(current);
+        for (int i = 0; i < chain.size(); i++) {
+            Series next = chain.get(i);
+            for (Series series : List.copyOf(rest)) {
+                // One that goes beyond an old series may have left the history after it.
+                if ((i == 0 || series.lastZxid() <= next.lastZxid())
+                        && comparison.of(series, next) == Result.SAME_LOG) {
+                    chain.add(series);
+                    rest.remove(series);
+                }
+            }
+        }
+        return chain.stream().filter(series -> series.lastZxid() <= current.lastZxid()).toList();
+    }
+}

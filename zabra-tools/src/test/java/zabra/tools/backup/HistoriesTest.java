@@ -1,0 +1,284 @@
+package zabra.tools.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static zabra.tools.history.ScriptedServer.treeAt;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import zabra.protocol.Zxid;
+import zabra.storage.StoredHistory.DataFile;
+import zabra.tools.history.ScriptedServer;
+
+/** Several servers, ensembles and incidents in one store. Equal scripts give equal histories. */
+final class HistoriesTest {
+    private static final long RESTORED = Zxid.of(2000, 77);
+    private static final long HOUR = 3_600_000;
+
+    @TempDir Path home;
+    private Path place;
+    private ObjectStore store;
+    private Instant now = Instant.ofEpochSecond(1000);
+    private final List<String> notes = new ArrayList<>();
+    private int servers;
+
+    @BeforeEach
+    void anEmptyStore() throws IOException {
+        place = Files.createDirectory(home.resolve("store"));
+        store = new DirectoryStore(place);
+    }
+
+    private ScriptedServer server(long startMillis, long first, long last) throws IOException {
+        ScriptedServer server = new ScriptedServer(home.resolve("s" + ++servers), startMillis);
+        server.commit(first, last);
+        return server;
+    }
+
+    /** Leaves the server with one snapshot, and no log. */
+    private static void purge(ScriptedServer server) throws IOException {
+        server.snapshot();
+        List<DataFile> files = new ArrayList<>(server.files().snapshots());
+        files.removeFirst();
+        files.addAll(server.files().logs());
+        for (DataFile file : files) {
+            Files.delete(server.file(file.name()));
+        }
+    }
+
+    private void copy(String name, ScriptedServer server, long zxid) throws IOException {
+        copy(name, "", server, zxid);
+    }
+
+    private void copy(String name, String cluster, ScriptedServer server, long zxid)
+            throws IOException {
+        now = now.plusSeconds(4);
+        new ContinuousBackup(
+                        server.files(),
+                        new ContinuousBackup.Settings(store, name, Optional.of(Duration.ofDays(1))),
+                        Runnable::run,
+                        notes::add,
+                        new BackupMetrics(() -> now, _ -> {}))
+                .copy(zxid, cluster, now);
+    }
+
+    private void twoDaysPass() {
+        now = now.plus(Duration.ofDays(2));
+    }
+
+    private List<Series> series(String server) throws IOException {
+        return Series.ofServer(store, server);
+    }
+
+    private void assertEnd(long zxid) throws IOException {
+        assertThat(treeAt(place, "end").point().zxid()).isEqualTo(zxid);
+        assertThat(notes).noneMatch(note -> note.contains("different histories"));
+    }
+
+    private void assertTwoHistories(String... parts) {
+        assertThatThrownBy(() -> treeAt(place, "end"))
+                .hasMessageContaining("holds 2 different histories")
+                .hasMessageContainingAll(parts);
+    }
+
+    /** As if Zabra 0.2.0 had written the store. */
+    private void removeRecords() throws IOException {
+        for (String key : store.list("")) {
+            if (!key.contains("v1_log") && !key.contains("v1_snapshot")) {
+                store.delete(key);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void emptyServersThatHavePassedTheOldZxidsAreAnotherHistory(boolean oldRelease)
+            throws IOException {
+        ScriptedServer real = server(0, 1, 20);
+        purge(real);
+        real.commit(21, 30);
+        copy("one", real, 30);
+        if (oldRelease) {
+            removeRecords();
+        }
+        List<String> before = store.list("");
+
+        ScriptedServer empty = server(500_000, Zxid.of(2, 1), Zxid.of(2, 4));
+        purge(empty);
+        empty.commit(Zxid.of(2, 5), Zxid.of(2, 5));
+        copy("one", empty, Zxid.of(2, 5));
+        assertThat(notes.getLast()).contains("different histories", series("one").get(0).name());
+        twoDaysPass();
+        copy("one", empty, Zxid.of(2, 5));
+
+        assertThat(store.list("")).containsAll(before);
+        assertThatThrownBy(() -> treeAt(place, "0x1e"))
+                .hasMessageMatching(
+                        "(?s).*History 1\n  begins: 0x15 .*ends:   0x1e .*with 34 znodes.*"
+                                + "History 2.*with 9 znodes.*");
+    }
+
+    @Test
+    void anEmptyServerWithoutClientsHidesNothing() throws IOException {
+        copy("one", server(0, 1, 3), 3);
+        ScriptedServer empty = new ScriptedServer(home.resolve("empty"), 500_000);
+        Files.move(empty.file("snapshot.0"), empty.file("snapshot.300000000"));
+        copy("one", empty, Zxid.of(3, 0));
+        twoDaysPass();
+        copy("one", empty, Zxid.of(3, 0));
+        assertThat(treeAt(place, "end").point().zxid()).isEqualTo(3);
+    }
+
+    @Test
+    void twoEnsemblesWithOneServerNameKeepEachOthersSeries() throws IOException {
+        ScriptedServer first = server(0, 1, 5);
+        ScriptedServer second = server(1, 1, 9);
+        purge(second);
+        copy("one", first, 5);
+        List<String> before = store.list("");
+        copy("one", second, 9);
+        twoDaysPass();
+        copy("one", second, 9);
+        assertThat(store.list("")).containsAll(before);
+        assertTwoHistories("with 9 znodes", "with 13 znodes");
+    }
+
+    @Test
+    void aCopyOfTheDataInAnotherClusterIsAnotherHistory() throws IOException {
+        copy("one", "prod", server(0, 1, 5), 5);
+        ScriptedServer staging = server(0, 1, 8);
+        copy("one", "staging", staging, 8);
+        twoDaysPass();
+        copy("one", "staging", staging, 8);
+        assertThat(series("one")).hasSize(2);
+        assertTwoHistories("of cluster prod", "of cluster staging");
+    }
+
+    @Test
+    void aSeriesOfAnOldReleaseGetsItsRecordAndTheClusterName() throws IOException {
+        ScriptedServer server = server(0, 1, 5);
+        copy("one", server, 5);
+        removeRecords();
+        copy("one", "prod", server, 5);
+        assertThat(series("one")).hasSize(1);
+        assertThat(new Origins(store).recorded(series("one").getFirst()).cluster())
+                .isEqualTo("prod");
+    }
+
+    @Test
+    void aRestoredCopyStaysApartFromItsOriginalAfterTheEvidenceHasExpired() throws IOException {
+        ScriptedServer staging = server(0, 1, 5);
+        staging.commit(RESTORED, RESTORED);
+        purge(staging);
+        copy("staging", staging, RESTORED);
+        ScriptedServer prod = server(0, 1, 5);
+        prod.sleep(HOUR);
+        prod.commit(6, 7);
+        copy("prod", prod, 7);
+        assertTwoHistories("prod-", "staging-");
+        for (long zxid = RESTORED + 1; zxid < RESTORED + 5; zxid++) {
+            twoDaysPass();
+            staging.sleep(48 * HOUR);
+            staging.commit(zxid, zxid);
+            staging.snapshot();
+            copy("staging", staging, zxid);
+        }
+        assertThat(series("staging").getFirst().firstZxid()).isGreaterThan(RESTORED);
+        assertTwoHistories("prod-", "staging-");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRestoreContinuesTheHistoryAndWhatItDiscardedIsKept(boolean oldRelease)
+            throws IOException {
+        copy("one", server(0, 1, 9), 9);
+        ScriptedServer restored = server(0, 1, 5);
+        restored.sleep(60_000);
+        restored.commit(RESTORED, RESTORED);
+        purge(restored);
+        copy("one", restored, RESTORED);
+        if (oldRelease) {
+            removeRecords();
+        }
+        twoDaysPass();
+        copy("one", restored, RESTORED);
+        assertEnd(RESTORED);
+        assertThat(treeAt(place, "0x9").verified()).isTrue();
+        assertThat(notes.getLast()).startsWith("Keeping the end of");
+    }
+
+    @Test
+    void aRestoredArchiveThatUsesZxidsAgainIsAnotherHistory() throws IOException {
+        copy("one", server(0, 1, 9), 9);
+        ScriptedServer restored = server(0, 1, 5);
+        purge(restored);
+        restored.sleep(60_000);
+        restored.commit(6, 12);
+        copy("one", restored, 12);
+        twoDaysPass();
+        copy("one", restored, 12);
+        assertThat(series("one")).hasSize(2);
+        assertTwoHistories("ends:   0x9", "ends:   0xc");
+    }
+
+    @Test
+    void theSeriesOfAnotherServerProvesThatAReplacedDiskContinuesTheOldOne() throws IOException {
+        ScriptedServer other = server(0, 1, 5);
+        copy("one", server(0, 1, 5), 5);
+        copy("two", other, 5);
+        other.commit(6, 12);
+        copy("two", other, 12);
+        ScriptedServer replaced = server(0, 1, 9);
+        purge(replaced);
+        replaced.commit(10, 11);
+        copy("one", replaced, 11);
+        List<Series> all = Series.list(store, "");
+        assertThat(new Histories(store, new Origins(store), all).leadingTo(all.get(1)))
+                .containsExactly(all.get(1), all.get(0));
+        twoDaysPass();
+        copy("one", replaced, 11);
+        assertThat(series("one")).hasSize(1);
+        assertThat(notes.getLast()).contains("Deleted 3 objects of", all.get(0).name());
+        assertEnd(12);
+    }
+
+    @Test
+    void aLongOutageOfAllBackupsLeavesOneHistory() throws IOException {
+        ScriptedServer server = server(0, 1, 100);
+        copy("one", server, 100);
+        copy("two", server, 90);
+        server.commit(101, 300);
+        purge(server);
+        twoDaysPass();
+        copy("one", server, 300);
+        twoDaysPass();
+        copy("one", server, 300);
+        assertThat(series("one")).hasSize(1);
+        assertThat(series("two")).hasSize(1);
+        assertEnd(300);
+    }
+
+    @Test
+    void aSummaryShowsAHoleInTheLog() throws IOException {
+        ScriptedServer server = server(0, 1, 4);
+        for (long zxid = 1; zxid <= 4; zxid++) {
+            copy("one", server, zxid);
+        }
+        assertThat(series("one").getFirst().isWhole()).isTrue();
+        store.delete(store.list(series("one").getFirst().name() + "/v1_log").get(1));
+        Series holed = series("one").getFirst();
+        assertThat(holed.isWhole()).isFalse();
+        assertThat(List.of(1L, 2L, 3L, 4L, 5L).stream().filter(holed::covers))
+                .containsExactly(1L, 3L, 4L);
+    }
+}
