@@ -131,6 +131,30 @@ final class BoundedTimeTest {
     }
 
     @Test
+    void readsThatAWriteHasMadeLongDoNotKeepTheTreeLock() {
+        greedy.request(
+                0,
+                OpCode.SET_ACL,
+                out -> {
+                    Acl.writeList(out.writeString("/a"), Acl.OPEN);
+                    out.writeInt(-1);
+                });
+        harness.pass(0);
+        greedy.request(
+                0,
+                OpCode.SET_ACL,
+                out -> {
+                    Acl.writeList(out.writeString("/a"), SlowScheme.ACL);
+                    out.writeInt(-1);
+                });
+        flood(OpCode.EXISTS);
+        harness.run();
+        replica.durable(harness.journal.last());
+        assertThat(millisOf(replica::work)).isBetween(1L, (long) FEW_MILLIS);
+        assertAllAreAnswered();
+    }
+
+    @Test
     void theReplicaEndsItsTurnBetweenLongWrites() {
         flood(OpCode.SET_DATA);
         assertThat(millisOf(replica::work)).isBetween(1L, (long) FEW_MILLIS);

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import zabra.peer.exchange.ReplicaMessage;
 import zabra.peer.replica.Replica;
 import zabra.peer.replica.ReplicaHost;
@@ -125,6 +126,36 @@ class ReplicaHelpTest {
 
         workAndSleep();
         assertThat(harness.peer.tree().ephemeralCount()).isZero();
+    }
+
+    @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aHelpingThreadDoesNotWaitForTheTreeLock() {
+        PeerHarness.Client client = harness.connect();
+        sleep();
+        client.create(1, "/a", "small");
+        host.wakeUps = 0;
+        long stamp = harness.peer.treeLock().readLock();
+        replica.durable(harness.journal.last());
+        harness.peer.treeLock().unlockRead(stamp);
+        assertThat(host.wakeUps).isOne();
+
+        workAndSleep();
+        assertThat(client.errors()).containsExactly(ErrorCode.OK);
+    }
+
+    @Test
+    void aListBehindAWriteIsLeftToTheReplicaThread() {
+        PeerHarness.Client client = harness.connect();
+        sleep();
+        client.create(1, "/a", "small");
+        client.request(2, OpCode.GET_CHILDREN, out -> out.writeString("/").writeBoolean(false));
+        replica.durable(harness.journal.last());
+        harness.lane.onWakeUp();
+        assertThat(client.xids()).containsExactly(1);
+
+        workAndSleep();
+        assertThat(client.xids()).containsExactly(2);
     }
 
     private void workAndSleep() {

@@ -293,9 +293,15 @@ final class Applier {
             batchFull = false;
             nowMicros = clock.monotonicMicros();
             wallMillis = clock.wallMillis();
-            long stamp = treeLock.writeLock();
+            long stamp = longWork.lockTree(mayWait);
+            if (stamp == 0) {
+                return;
+            }
             try {
-                for (int i = 0; i < APPLY_BATCH_MAX && step(mayWait); i++) {
+                for (int i = 0; i < APPLY_BATCH_MAX; i++) {
+                    if ((mayWait && longWork.defersRead(pending.peekFirst())) || !step(mayWait)) {
+                        break;
+                    }
                     progress = true;
                     if (batchFull || memory.isStale()) {
                         break;
@@ -314,6 +320,7 @@ final class Applier {
             postOutput();
             preparer.applied(tree.lastZxid());
             memory.measure(now);
+            progress &= !(mayWait && longWork.hasDeferred());
         }
     }
 
@@ -324,12 +331,6 @@ final class Applier {
         }
         Proposal next = logged.peekFirst();
         return next != null && next.zxid() <= deliverable;
-    }
-
-    /** Whether a helping thread has left a committed transaction to the replica thread. */
-    boolean hasDeferred() {
-        Proposal next = logged.peekFirst();
-        return next != null && next.zxid() <= deliverable && longWork.defers(next);
     }
 
     private boolean step(boolean mayWait) {
