@@ -45,8 +45,6 @@ final class GreedyClientsTest {
                     .with("tickTime", "2000")
                     .with("initLimit", "10")
                     .with("syncLimit", "5")
-                    // On shared cores, collecting a full heap can stop a leader for half a second.
-                    .with("failover.timeoutMs", "2000")
                     .with("maxSessionTimeout", "40000")
                     .with("maxClientCnxns", "0")
                     .with("snapSizeLimitInKb", "300000")

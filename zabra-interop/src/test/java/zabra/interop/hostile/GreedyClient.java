@@ -44,6 +44,8 @@ public final class GreedyClient {
         MULTIS,
         MULTI_READS,
         ACLS,
+        EMPTY_LISTS,
+        LONG_CHECKS,
         LONG_PATHS,
         DEPTH,
         IDENTITIES,
@@ -62,6 +64,7 @@ public final class GreedyClient {
     private static final int BURST_BYTES = 40 << 20;
     private static final int SESSION_MILLIS = 40_000;
     private static final int EPHEMERAL_SEQUENTIAL = 3;
+    private static final int EPHEMERAL = 1;
     private static final int SEQUENTIAL = 2;
     private static final int RECURSIVE = 1;
     private static final Request SYNC = Request.ofPath(OpCode.SYNC, "/");
@@ -154,6 +157,8 @@ public final class GreedyClient {
             case MULTIS -> multis(client);
             case MULTI_READS -> multiReads(client);
             case ACLS -> acls(client);
+            case EMPTY_LISTS -> emptyLists(client);
+            case LONG_CHECKS -> longChecks(client);
             case LONG_PATHS ->
                     pipeline(
                             client,
@@ -231,6 +236,37 @@ public final class GreedyClient {
                                         .mapToObj(user ->
                                                 new Acl(Acl.ALL, new Id("digest", user + ":" + i)))
                                         .toList()));
+    }
+
+    /** Each request looks at all ephemerals of the session, and finds none. */
+    private void emptyLists(RawClient client) throws IOException {
+        ephemerals(client, upTo(30_000));
+        Request list = Request.ofPath(OpCode.GET_EPHEMERALS, "/none");
+        int every = upTo(1000);
+        pipeline(client, upTo(1000), i -> i % every == 1 ? SYNC : list);
+    }
+
+    /** Each request compares the client's address with all entries of a long ACL. */
+    private void longChecks(RawClient client) throws IOException {
+        List<Acl> acl = new ArrayList<>();
+        for (int left = upTo(20_000); left > 0; left--) {
+            acl.add(new Acl(Acl.ALL, new Id("ip", "10.0." + left / 256 + "." + left % 256)));
+        }
+        acl.addAll(Acl.OPEN);
+        String path = home + "/ephemerals/acl" + random.nextInt();
+        client.call(Request.create(OpCode.CREATE, path, null, acl, EPHEMERAL));
+        Request read = Request.read(OpCode.GET_DATA, path, false);
+        Request write = Request.setData(path, null, -1);
+        List<Request> all =
+                List.of(
+                        read,
+                        Request.read(OpCode.EXISTS, path, true),
+                        Request.ofPath(OpCode.GET_ALL_CHILDREN_NUMBER, path),
+                        Request.multi(OpCode.MULTI_READ, Collections.nCopies(upTo(1000), read)),
+                        write,
+                        Request.multi(OpCode.MULTI, Collections.nCopies(upTo(1000), write)));
+        int kinds = upTo(all.size());
+        pipeline(client, upTo(300), i -> all.get(i % kinds));
     }
 
     private void depth(RawClient client) throws IOException {
