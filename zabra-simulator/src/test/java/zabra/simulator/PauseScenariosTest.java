@@ -100,6 +100,19 @@ final class PauseScenariosTest {
         assertThat(ReplacedData.copies(leader.disk())).isEmpty();
     }
 
+    @Test
+    void aLeaderThatMissedAWholeEpochSavesACopy() throws Exception {
+        cutOffLeader();
+        own.set("/a");
+        for (int i = 0; i < 2 * ScriptedEnsemble.EPOCH_LENGTH; i++) {
+            ensemble.complete(other.set("/a"));
+        }
+        ensemble.network().mendAll();
+        ensemble.run(3_000);
+
+        assertThat(ReplacedData.copies(leader.disk())).hasSize(1);
+    }
+
     private void cutOffLeader() {
         ensemble.cut(leader, ensemble.follower(0));
         ensemble.cut(leader, ensemble.follower(1));

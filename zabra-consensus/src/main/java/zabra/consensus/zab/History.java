@@ -288,7 +288,9 @@ final class History {
     void truncate(long zxid) {
         checkNotCommitted("truncation to", zxid);
         steps.add(new Step.Truncated(zxid));
-        effects.truncate(zxid, !hasOnlyOwnProposalsAfter(zxid));
+        // A leader between the two epochs may have committed them.
+        boolean neverCommitted = hasOnlyOwnProposalsAfter(zxid) && acceptedEpoch == ledEpoch + 1;
+        effects.truncate(zxid, !neverCommitted);
     }
 
     void truncated(boolean done) {
