@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import zabra.peer.ensemble.MemberOptions;
 import zabra.protocol.ErrorCode;
+import zabra.protocol.quorum.QuorumMessage;
 import zabra.simulator.check.Operation;
 import zabra.simulator.client.ScriptedClient;
 import zabra.simulator.client.SimulatedClient.Xids;
@@ -228,6 +229,15 @@ final class SessionScenariosTest {
                         .isEqualTo(++version);
             }
         }
+    }
+
+    /** A follower of ZooKeeper would take it for the transaction of such a write. */
+    @Test
+    void aMoveHasNoXidThatAClientUses() {
+        ensemble.move(ensemble.connect(low), high, SESSION_MILLIS);
+        ensemble.run(100);
+        assertThat(ensemble.sent(QuorumMessage.Proposal.class).getLast().decoded().cxid())
+                .isLessThan(-1_000_000);
     }
 
     @Test

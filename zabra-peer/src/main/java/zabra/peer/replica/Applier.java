@@ -240,11 +240,11 @@ final class Applier {
                 connection.abort();
             }
         });
-        abort(request -> request.connection().ownerSince() > last);
+        abortAllButSyncs(request -> request.connection().ownerSince() > last);
     }
 
     /** Disconnects the clients of such requests. No transaction answers their writes any more. */
-    private void abort(Predicate<ClientRequest> which) {
+    private void abortAllButSyncs(Predicate<ClientRequest> which) {
         for (ClientRequest request : pending) {
             if (!request.isSync() && which.test(request)) {
                 abort(request);
@@ -411,7 +411,6 @@ final class Applier {
         long appendedMicros = appendTimes.take(next.zxid());
         stats.applied(nowMicros - appendedMicros, (wallMillis - txn.timeMillis()) * 1000);
         audit.applying(txn, tree);
-        boolean moves = asked == null && showsMove(txn);
         tree.apply(txn, watches, asked == null ? null : replies.stats());
         if (txn.zxid() > comparableAfter) {
             if (txn.hasDigest() && txn.digest() != tree.digest()) {
@@ -422,7 +421,7 @@ final class Applier {
         if (asked != null) {
             answer(asked, txn.txn());
             slow.answered(asked, txn, appendedMicros, nowMicros, wallMillis);
-        } else if (moves) {
+        } else if (showsMove(txn)) {
             replaceOlderConnections(txn);
         }
         if (txn.txn() instanceof Txn.CreateSession(int timeoutMillis)) {
@@ -441,7 +440,7 @@ final class Applier {
      */
     private boolean showsMove(LoggedTxn txn) {
         if (txn.txn() instanceof Txn.CreateSession) {
-            return tree.sessions().containsKey(txn.sessionId());
+            return txn.isMove();
         }
         ClientHandle connection = sessions.connection(txn.sessionId());
         return connection != null
@@ -456,7 +455,7 @@ final class Applier {
         if (connection != null && connection.ownerSince() < txn.zxid()) {
             connection.setReplaced();
         }
-        abort(request ->
+        abortAllButSyncs(request ->
                 request.sessionId() == txn.sessionId()
                         && request.isWrite()
                         && request.connection().ownerSince() < txn.zxid());

@@ -68,7 +68,6 @@ final class HeldClients {
 
     /** The leader is gone, or has handed over. */
     void hold() {
-        requests.askedSyncs().clear();
         if (requests.mode() == ServingMode.PRIMARY || requests.mode() == ServingMode.LEARNER) {
             sinceMillis = parts.ports().clock().monotonicMillis();
             requests.hold(epoch);

@@ -489,7 +489,11 @@ final class RequestProcessor {
     private long recordMove(long sessionId, int timeoutMillis) {
         long zxid = consensus.nextZxid();
         sessions.moveProposed(sessionId, zxid);
-        proposeOwn(sessionId, OpCode.CREATE_SESSION, createSessionBody(timeoutMillis));
+        proposeOwn(
+                sessionId,
+                LoggedTxn.MOVE_CXID,
+                OpCode.CREATE_SESSION,
+                createSessionBody(timeoutMillis));
         return zxid;
     }
 
@@ -668,11 +672,15 @@ final class RequestProcessor {
     }
 
     private void proposeOwn(long sessionId, OpCode op, RequestRecord body) {
+        proposeOwn(sessionId, 0, op, body);
+    }
+
+    private void proposeOwn(long sessionId, int cxid, OpCode op, RequestRecord body) {
         if (!isPrimary()) {
             return;
         }
         Prepared made =
-                prepare(new WriteRequest.Indirect(sessionId, null, 0, op, body, SERVER_ITSELF));
+                prepare(new WriteRequest.Indirect(sessionId, null, cxid, op, body, SERVER_ITSELF));
         if (made.txn() != null) {
             propose(made.txn());
         }

@@ -27,9 +27,20 @@ public record LoggedTxn(
     /** Bytes before the record: the first fields, and the type. */
     static final int HEADER_LENGTH = 32;
 
+    /**
+     * The cxid of a createSession that records a move. Followers of ZooKeeper match transactions
+     * with writes by the cxid alone, so it is a number that no client library reaches.
+     */
+    public static final int MOVE_CXID = 0x9a4d_4f56;
+
     /** One without a digest. */
     public LoggedTxn(long sessionId, int cxid, long zxid, long timeMillis, Txn txn) {
         this(sessionId, cxid, zxid, timeMillis, txn, false, 0);
+    }
+
+    /** Whether it records that a client has returned to its session on a new connection. */
+    public boolean isMove() {
+        return cxid == MOVE_CXID && txn instanceof Txn.CreateSession;
     }
 
     public void write(JuteWriter out) {

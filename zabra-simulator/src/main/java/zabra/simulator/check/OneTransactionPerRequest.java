@@ -39,7 +39,7 @@ final class OneTransactionPerRequest implements Check {
                         && (count.requests == 0
                                 || txn.txn() instanceof Txn.CreateSession
                                 || txn.txn() instanceof Txn.CloseSession);
-        if (!byServer && ++count.transactions > Math.max(1, count.requests)) {
+        if (!byServer && !txn.isMove() && ++count.transactions > Math.max(1, count.requests)) {
             throw new Violation(
                     "a request is one transaction at most",
                     "xid %d of session 0x%x is repeated in %s"

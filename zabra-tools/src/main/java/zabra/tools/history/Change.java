@@ -52,7 +52,11 @@ public record Change(LoggedTxn txn, Kind kind, String path, Txn part) {
             case Txn.WithData t -> changes.add(new Change(txn, Kind.CREATE, t.path(), t));
             case Txn.Delete t -> changes.add(new Change(txn, Kind.DELETE, t.path(), t));
             case Txn.SetAcl t -> changes.add(new Change(txn, Kind.ACL, t.path(), t));
-            case Txn.CreateSession t -> changes.add(new Change(txn, Kind.OPEN, "", t));
+            case Txn.CreateSession t -> {
+                if (!txn.isMove()) {
+                    changes.add(new Change(txn, Kind.OPEN, "", t));
+                }
+            }
             case Txn.CloseSession t -> {
                 changes.add(new Change(txn, Kind.CLOSE, "", t));
                 if (t.paths() != null) {
