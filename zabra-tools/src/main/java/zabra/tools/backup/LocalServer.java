@@ -75,8 +75,7 @@ public record LocalServer(DataLocation location, InetSocketAddress address, Conn
         try {
             return ServerProbe.committedZxid(address, connection.sockets());
         } catch (IOException e) {
-            throw new IOException(
-                    address.getHostString() + ":" + address.getPort() + ": " + e.getMessage(), e);
+            throw new IOException(ServerAddress.text(address) + ": " + e.getMessage(), e);
         }
     }
 
