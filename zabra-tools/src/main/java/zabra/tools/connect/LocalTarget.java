@@ -68,8 +68,7 @@ public final class LocalTarget {
     private static Optional<LocalTarget> find(Path temporary, DataDirs dirs)
             throws IOException, InterruptedException {
         for (Path socket : LocalAccess.places(temporary, dirs.data())) {
-            // Anybody can put a socket into /tmp, so only one of this user is trusted.
-            if (LocalAccess.isSocket(socket) && LocalSocket.isOwn(socket) && isListening(socket)) {
+            if (isListening(socket)) {
                 return Optional.of(new LocalTarget(socket));
             }
         }
@@ -81,8 +80,9 @@ public final class LocalTarget {
     }
 
     /**
-     * Returns false for the socket of a killed server, and fails if the server refuses this
-     * process. Otherwise a server answers the word, even if that is not allowed.
+     * Returns false without a socket of this user, and for that of a killed server. Fails if the
+     * server refuses this process. Otherwise a server answers the word, even if that is not
+     * allowed.
      */
     private static boolean isListening(Path socket) throws IOException, InterruptedException {
         try (UnixSocket probe = new UnixSocket(socket)) {

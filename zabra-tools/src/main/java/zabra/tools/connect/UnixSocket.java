@@ -3,6 +3,7 @@ package zabra.tools.connect;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.ConnectException;
 import java.net.Socket;
 import java.net.SocketAddress;
 import java.net.StandardProtocolFamily;
@@ -10,6 +11,8 @@ import java.net.UnixDomainSocketAddress;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Path;
+import zabra.network.client.LocalSocket;
+import zabra.server.ports.LocalAccess;
 
 /**
  * A Unix domain socket with the part of {@link Socket} that the client library uses. It connects to
@@ -26,7 +29,17 @@ final class UnixSocket extends Socket {
 
     @Override
     public void connect(SocketAddress ignored, int timeoutMillis) throws IOException {
+        refuseStranger();
         channel.connect(UnixDomainSocketAddress.of(file));
+        // The server may have stopped between the check and the connect.
+        refuseStranger();
+    }
+
+    /** Anybody can put a socket into /tmp, also under the name of one that a server has closed. */
+    private void refuseStranger() throws IOException {
+        if (!LocalAccess.isSocket(file) || !LocalSocket.isOwn(file)) {
+            throw new ConnectException(file + " is no socket of this user");
+        }
     }
 
     @Override
