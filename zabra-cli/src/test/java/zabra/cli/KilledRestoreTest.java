@@ -1,6 +1,8 @@
 package zabra.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,6 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import zabra.server.ZabraServer;
+import zabra.server.config.DataDirs;
+import zabra.tools.data.DirectorySwap;
 
 /** The directories are as a kill leaves them after each rename, and the command runs again. */
 final class KilledRestoreTest {
@@ -132,6 +136,68 @@ final class KilledRestoreTest {
         Files.move(log.resolve("version-2"), log.resolve("version-2.replaced"));
 
         assertFinished(restore());
+    }
+
+    /** A kill after the last rename leaves old directories, beside which a server runs. */
+    @Test
+    void logsThatAServerHasUsedAreNotTakenForThoseOfAKilledRestore() throws IOException {
+        Files.createDirectory(data.resolve("version-2.replaced"));
+        Files.createDirectory(log.resolve("version-2.replaced"));
+        Files.move(data.resolve("version-2"), data.resolve("damaged"));
+
+        Run run = restore();
+
+        assertThat(log.resolve("version-2/log.1")).exists();
+        assertThat(data.resolve("version-2")).doesNotExist();
+        assertThat(run.code()).isEqualTo(1);
+        assertThat(run.err()).contains("a server has used", "version-2.replaced");
+    }
+
+    /** Old snapshots with the new logs would start without the writes of the old logs. */
+    @Test
+    void theWayBackIncludesTheLogs() throws IOException {
+        killAfter(3);
+        assertThatThrownBy(new DataDirs(data, log, true)::verify)
+                .hasMessageContaining(log.resolve("version-2.replaced").toString());
+    }
+
+    /** No server starts if somebody has copied the logs to their directory, and not moved them. */
+    @Test
+    void twoFilesWithOneNameAreBothSaved() throws IOException {
+        Files.writeString(data.resolve("version-2/log.1"), "older");
+        long size = Files.size(log.resolve("version-2/log.1"));
+
+        assertFinished(restore());
+
+        assertThat(data.resolve("saved-1/version-2/log.1")).hasSize(size);
+        assertThat(data.resolve("saved-1/version-2/dataDir-log.1")).hasContent("older");
+    }
+
+    /** Root owns the directory of a volume, and the server writes there through its group. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void rootLeavesTheFilesToTheServer(boolean ownsDirectory) throws IOException {
+        assumeTrue(Files.getAttribute(home, "unix:uid").equals(0), "only root gives files away");
+        Path version = data.resolve("version-2");
+        Files.setAttribute(version, "unix:uid", ownsDirectory ? 1001 : 0);
+        for (String name : names(version)) {
+            Files.setAttribute(version.resolve(name), "unix:uid", 1001);
+            Files.setAttribute(version.resolve(name), "unix:gid", 1002);
+        }
+
+        // This directory makes the first attempt fail.
+        Files.createDirectory(data.resolve("saving.tmp"));
+        Files.createFile(Files.createDirectory(data.resolve("saving.tmp/other")).resolve("file"));
+        assertThat(restore().code()).isEqualTo(1);
+        assertThat(Files.getAttribute(version.resolve("zabra.lock"), "unix:uid")).isEqualTo(1001);
+
+        DirectorySwap.delete(data.resolve("saving.tmp/other"));
+        assertFinished(restore());
+        for (String name : names(version)) {
+            assertThat(Files.readAttributes(version.resolve(name), "unix:uid,gid"))
+                    .containsEntry("uid", 1001)
+                    .containsEntry("gid", 1002);
+        }
     }
 
     @Test

@@ -44,6 +44,17 @@ public final class FileAccess {
         }
     }
 
+    /** Copies the owner, and leaves group and mode. */
+    public static void copyUser(Path model, Path file) throws IOException {
+        if (hasModes(file)) {
+            copyId(OWNER, model, file);
+        }
+    }
+
+    public static boolean belongsToRoot(Path file) throws IOException {
+        return hasModes(file) && Files.getAttribute(file, OWNER).equals(0);
+    }
+
     /** Lets only the owner use a directory. */
     public static void makePrivate(Path directory) throws IOException {
         if (hasModes(directory)) {

@@ -59,15 +59,31 @@ public record DataDirs(Path data, Path log, boolean autocreate) {
         verify(logFiles(), "txnlog");
     }
 
+    private static Path replaced(Path dir) {
+        return dir.resolveSibling(dir.getFileName() + REPLACED);
+    }
+
+    /** With the old snapshots and the new logs, a server would start without its last writes. */
+    private String logsBack(Path missing) {
+        return missing.equals(logFiles()) || !Files.exists(replaced(logFiles()))
+                ? ""
+                : "first put "
+                        + replaced(logFiles())
+                        + " in the place of "
+                        + logFiles()
+                        + ", then ";
+    }
+
     private void verify(Path dir, String what) throws DataDirException {
         if (!Files.isDirectory(dir)) {
-            if (Files.exists(dir.resolveSibling(dir.getFileName() + REPLACED))) {
+            if (Files.exists(replaced(dir))) {
                 throw new DataDirException(
                         dir
                                 + " is missing, because zabra restore was interrupted, or zabra"
-                                + " rescue: run it again. To go back to the state before, rename "
-                                + dir.getFileName()
-                                + REPLACED
+                                + " rescue: run it again. To go back to the state before, "
+                                + logsBack(dir)
+                                + "rename "
+                                + replaced(dir).getFileName()
                                 + " to "
                                 + dir.getFileName());
             }

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import zabra.server.config.DataDirs;
+import zabra.storage.DirectoryLock;
 import zabra.storage.DurableFiles;
 import zabra.storage.FileAccess;
 import zabra.storage.FileSystemDisk;
@@ -53,9 +54,25 @@ public final class DirectorySwap {
         boolean all = !Files.exists(dirs.snapshotFiles());
         for (Path version : versions.reversed()) {
             if (Files.exists(old(version)) && (all || !Files.exists(version))) {
+                refuseUsed(version);
                 delete(version);
                 DurableFiles.rename(old(version), version);
             }
+        }
+    }
+
+    /** The new logs of a killed attempt have no lock file, because no server has run on them. */
+    private void refuseUsed(Path logs) throws IOException {
+        if (Files.exists(logs.resolve(DirectoryLock.NAME))) {
+            throw new IOException(
+                    dirs.snapshotFiles()
+                            + " is missing, but a server has used "
+                            + logs
+                            + " since the last restore. Nothing was changed. Move the older files"
+                            + " of that restore away: "
+                            + old(dirs.snapshotFiles())
+                            + " and "
+                            + old(logs));
         }
     }
 
@@ -114,24 +131,36 @@ public final class DirectorySwap {
         }
     }
 
-    /** New files get the owner of the old directory, and the mode of its newest snapshot or log. */
+    /** New files get the group and mode of the newest snapshot or log, and the server's user. */
     private static void keepAccess(Path version) throws IOException {
-        Optional<Path> model =
-                list(version).stream()
-                        .filter(file ->
-                                Files.isRegularFile(file)
-                                        && file.getFileName()
-                                                .toString()
-                                                .matches("(snapshot|log)\\..*"))
-                        .max(Comparator.comparingLong(file -> file.toFile().lastModified()));
+        Optional<Path> model = newestFile(version);
+        Path owner = ownedByServer(version);
         for (Path file : list(incoming(version))) {
             if (model.isPresent()) {
                 FileAccess.copy(model.get(), file);
+                FileAccess.copyUser(owner, file);
+            } else {
+                FileAccess.copyOwner(owner, file);
             }
-            FileAccess.copyOwner(version, file);
             DurableFiles.sync(file);
         }
         FileAccess.copy(version, incoming(version));
+    }
+
+    /**
+     * The directory, or a file in it, whose owner runs the server. A server writes into a directory
+     * of root through its group.
+     */
+    static Path ownedByServer(Path version) throws IOException {
+        return FileAccess.belongsToRoot(version) ? newestFile(version).orElse(version) : version;
+    }
+
+    private static Optional<Path> newestFile(Path version) throws IOException {
+        return list(version).stream()
+                .filter(file ->
+                        Files.isRegularFile(file)
+                                && file.getFileName().toString().matches("(snapshot|log)\\..*"))
+                .max(Comparator.comparingLong(file -> file.toFile().lastModified()));
     }
 
     private static List<Path> list(Path directory) throws IOException {

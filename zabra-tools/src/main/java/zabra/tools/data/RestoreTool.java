@@ -88,7 +88,7 @@ public record RestoreTool(DataLocation location, boolean replace, boolean create
             }
             // A restore that still runs has this lock.
             try (DirectoryLock _ = DirectoryLock.take(old.get())) {
-                FileAccess.copyOwner(old.get(), old.get().resolve(DirectoryLock.NAME));
+                leaveLockToServer(old.get());
                 swap.putBack();
             }
         }
@@ -154,7 +154,7 @@ public record RestoreTool(DataLocation location, boolean replace, boolean create
                 Files.createDirectories(version.getParent());
                 if (Files.isDirectory(version)) {
                     locks.add(DirectoryLock.take(version));
-                    FileAccess.copyOwner(version, version.resolve(DirectoryLock.NAME));
+                    leaveLockToServer(version);
                 }
             }
 
@@ -165,6 +165,12 @@ public record RestoreTool(DataLocation location, boolean replace, boolean create
                 lock.close();
             }
         }
+    }
+
+    /** If this command fails, the server must still be able to open the lock file. */
+    private static void leaveLockToServer(Path version) throws IOException {
+        FileAccess.copyOwner(
+                DirectorySwap.ownedByServer(version), version.resolve(DirectoryLock.NAME));
     }
 
     /** A directory is created only on request, because the path may be mistyped. */

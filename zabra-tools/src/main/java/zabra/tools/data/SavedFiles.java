@@ -61,7 +61,7 @@ public final class SavedFiles {
         Path version = unfinished.resolve(dirs.snapshotFiles().getFileName());
         delete(version);
         try {
-            copy(files, version);
+            copy(dirs, files, version);
         } catch (IOException e) {
             delete(version);
             throw new IOException(
@@ -82,7 +82,7 @@ public final class SavedFiles {
         DirectorySwap.delete(version.getParent());
     }
 
-    private static void copy(Set<Path> files, Path version) throws IOException {
+    private static void copy(DataDirs dirs, Set<Path> files, Path version) throws IOException {
         // Copying a directory creates an empty one with the same owner and permissions. If
         // snapshots and logs have two directories, both protect the copy.
         Path first = files.iterator().next().getParent();
@@ -90,9 +90,20 @@ public final class SavedFiles {
         Files.copy(first, version.getParent(), StandardCopyOption.COPY_ATTRIBUTES);
         Files.copy(last, version, StandardCopyOption.COPY_ATTRIBUTES);
         for (Path file : files) {
-            linkOrCopy(file.toRealPath(), version.resolve(file.getFileName()));
+            linkOrCopy(file.toRealPath(), version.resolve(savedName(dirs, file, files)));
         }
         DurableFiles.sync(version);
+    }
+
+    /** If both directories have a file of one name, the one that no server reads gets a prefix. */
+    private static String savedName(DataDirs dirs, Path file, Set<Path> files) {
+        String name = file.getFileName().toString();
+        boolean isLog = name.startsWith("log.");
+        Path used = (isLog ? dirs.logFiles() : dirs.snapshotFiles()).resolve(name);
+        if (file.equals(used) || !files.contains(used)) {
+            return name;
+        }
+        return (isLog ? "dataDir-" : "dataLogDir-") + name;
     }
 
     private static void linkOrCopy(Path file, Path saved) throws IOException {
