@@ -8,6 +8,7 @@ import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -55,6 +56,8 @@ final class LostOutputTest {
                         System.getProperty("java.class.path"),
                         Main.class.getName());
         builder.command().addAll(List.of(arguments));
+        // The system translates its errors, if it has this language.
+        builder.environment().putAll(Map.of("LC_ALL", "C.UTF-8", "LANGUAGE", "fr"));
         Process process = builder.redirectOutput(output).start();
         process.getInputStream().close();
         process.getOutputStream().close();

@@ -4,9 +4,11 @@ import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.Pipe;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Locale;
+import java.util.Objects;
 import java.util.function.Consumer;
 
 /** Standard output that reports errors, such as a full disk. {@code System.out} hides them. */
@@ -14,6 +16,7 @@ public final class StandardOutput extends OutputStream {
     private final OutputStream out = new FileOutputStream(FileDescriptor.out);
     private final Consumer<String> complaint;
     private volatile IOException failure;
+    private volatile boolean lost;
 
     /** For a caller that reports the exceptions. */
     public StandardOutput() {
@@ -64,13 +67,27 @@ public final class StandardOutput extends OutputStream {
      * Whether a write has failed, unless the reader of a pipe wanted no more, as {@code head} does.
      */
     public boolean isLost() {
-        return failure != null
-                && !failure.getMessage().toLowerCase(Locale.ROOT).contains("broken pipe");
+        return lost;
+    }
+
+    /** The system translates its errors, so this compares with a pipe that it breaks itself. */
+    private static boolean isBrokenPipe(IOException cause) {
+        try {
+            Pipe pipe = Pipe.open();
+            try (Pipe.SinkChannel sink = pipe.sink()) {
+                pipe.source().close();
+                sink.write(ByteBuffer.allocate(1));
+            }
+            return false;
+        } catch (IOException broken) {
+            return Objects.equals(broken.getMessage(), cause.getMessage());
+        }
     }
 
     private IOException fail(IOException cause) {
         failure = new IOException("standard output is incomplete: " + Failure.text(cause), cause);
-        if (isLost()) {
+        lost = !isBrokenPipe(cause);
+        if (lost) {
             complaint.accept(failure.getMessage());
         }
         return failure;
