@@ -44,7 +44,7 @@ final class ConfigAssembly {
         TlsAssembly certificates = new TlsAssembly(settings);
 
         EnsembleAssembly.Assembled ensemble =
-                new EnsembleAssembly(settings, families).assemble(dirs.data(), identity);
+                new EnsembleAssembly(settings, families).assemble(dirs, identity);
         TlsConfig tls = certificates.assemble(ensemble.listen().flatMap(Member::secureClient));
         return new ServerConfig(
                 dirs,

@@ -67,7 +67,7 @@ public final class ConfigReader {
         announce(settings);
         refuseProblems(file, settings);
         if (config.ensemble().isEmpty()) {
-            checkAlone(file, config.dirs().data(), settings);
+            checkAlone(file, config.dirs(), settings);
         }
         boolean updated = config.ensemble().isPresent() && isUpdated(file, settings, families);
         return new LoadedConfig(
@@ -132,9 +132,10 @@ public final class ConfigReader {
      * Without server lines a server runs alone, as ZooKeeper does. But an empty file is no
      * decision.
      */
-    private static void checkAlone(Path file, Path dataDir, Settings settings)
+    private static void checkAlone(Path file, DataDirs dirs, Settings settings)
             throws ConfigException {
-        Optional<MemberData> data = MemberData.in(dataDir);
+        Optional<MemberData> data =
+                isEmpty(file) ? MemberData.inOrRestored(dirs) : MemberData.in(dirs.data());
         if (data.isEmpty()) {
             return;
         }

@@ -35,11 +35,11 @@ final class EnsembleAssembly {
         this.families = families;
     }
 
-    Assembled assemble(Path dataDir, IdentityConfig identity) {
+    Assembled assemble(DataDirs dirs, IdentityConfig identity) {
         // A standalone server reports invalid values, too.
         EnsembleKeys.all().forEach(settings::get);
         QuorumSaslKeys.all().forEach(settings::get);
-        DynamicFile file = file(dataDir);
+        DynamicFile file = file(dirs);
         ServerLines servers = ServerLines.read(file.lines(), settings);
         if (!servers.hasServers()) {
             return withoutServers(servers);
@@ -54,11 +54,11 @@ final class EnsembleAssembly {
         if (servers.voterCount() == 1 && mayStandAlone) {
             return alone(servers);
         }
-        return member(dataDir, identity, servers, file.version());
+        return member(dirs.data(), identity, servers, file.version());
     }
 
     /** The membership lines, from either {@code zoo.cfg} or the dynamic file. */
-    private DynamicFile file(Path dataDir) {
+    private DynamicFile file(DataDirs dirs) {
         List<RawSetting> here = families.membership();
         Path path = settings.get(EnsembleKeys.DYNAMIC_FILE);
         if (path == null) {
@@ -77,7 +77,7 @@ final class EnsembleAssembly {
         if (!file.lines().isEmpty()) {
             return file;
         }
-        Optional<MemberData> data = MemberData.in(dataDir);
+        Optional<MemberData> data = MemberData.inOrRestored(dirs);
         if (data.isPresent()) {
             settings.problem(
                     settings.say(

@@ -4,9 +4,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.stream.Stream;
+import zabra.protocol.Zxid;
 import zabra.storage.EpochFiles;
 import zabra.storage.FileSystemDisk;
 import zabra.storage.MembershipFiles;
+import zabra.storage.StoredHistory;
 
 /**
  * A data directory that a member of an ensemble has used. If a single server writes there, its data
@@ -34,6 +37,36 @@ record MemberData(Path dataDir, Optional<String> members) {
         } catch (IOException e) {
             // No server starts on a directory that it cannot read, and the start says why.
             return Optional.empty();
+        }
+    }
+
+    /**
+     * Also finds the restored archive of an ensemble beside a {@code myid}, by the epoch in its
+     * zxids. People do restore such an archive on a single server, so it only counts if a file of
+     * the configuration is empty.
+     */
+    static Optional<MemberData> inOrRestored(DataDirs dirs) {
+        Optional<MemberData> used = in(dirs.data());
+        if (used.isPresent() || !Files.exists(dirs.data().resolve("myid"))) {
+            return used;
+        }
+        return hasEpoch(dirs.snapshotFiles()) || hasEpoch(dirs.logFiles())
+                ? Optional.of(new MemberData(dirs.data(), Optional.empty()))
+                : Optional.empty();
+    }
+
+    private static boolean hasEpoch(Path directory) {
+        if (!Files.isDirectory(directory)) {
+            return false;
+        }
+        try {
+            FileSystemDisk disk = FileSystemDisk.forReading(directory);
+            StoredHistory files = new StoredHistory(disk, disk);
+            return Stream.concat(files.snapshots().stream(), files.logs().stream())
+                    .anyMatch(file -> Zxid.epoch(file.zxid()) > 0);
+        } catch (IOException e) {
+            // The start says why it cannot read the directory.
+            return false;
         }
     }
 

@@ -38,6 +38,23 @@ final class MemberDataTest {
                 .hasMessageContaining("Copy the server lines from " + stored);
     }
 
+    /** An archive has no epoch files, and its restore leaves the file of members empty. */
+    @Test
+    void aRestoredArchiveOfAnEnsembleIsAMembersDataToo() throws IOException {
+        Files.delete(files.resolve("currentEpoch"));
+        Files.createFile(files.resolve("snapshot.0"));
+        Path logs = Files.createDirectories(home.resolve("log/version-2"));
+        Path log = Files.createFile(logs.resolve("log.1"));
+        String logDir = "dataLogDir=" + logs.getParent() + "\n";
+        String members = "dynamicConfigFile=" + Files.createFile(home.resolve("members"));
+        assertThat(reading(logDir + members).config().ensemble()).isEmpty();
+
+        Files.move(log, logs.resolve("log.100000001"));
+        assertThatThrownBy(reading(logDir + members)::read)
+                .hasMessageContaining("does not start alone");
+        assertThat(reading(logDir).warnings()).isEmpty();
+    }
+
     @Test
     void anEmptyZooCfgIsRefusedEvenIfTheEnvironmentHasTheRest() {
         ReadConfig empty = new ReadConfig(home).text("");
