@@ -47,25 +47,28 @@ final class Comparison {
     }
 
     private Result compare(Series shorter, Series longer) throws IOException {
-        if (shorter.differsFrom().contains(longer.name())
-                || longer.differsFrom().contains(shorter.name())
-                || origins.recorded(shorter).isOtherCluster(origins.recorded(longer).cluster())) {
+        if (origins.recorded(shorter).isOtherCluster(origins.recorded(longer).cluster())) {
             return Result.DIFFERENT;
         }
-        Result logs = compareLogs(shorter, longer);
+        Result logs = compareLogs(shorter, longer, shorter.lastZxid());
         if (logs != Result.UNKNOWN) {
             return logs;
         }
-        return wroteTooLate(shorter, longer) ? Result.DIFFERENT : compareZnodes(shorter, longer);
+        // The logs come first, because a wrong clock can have caused these records.
+        if (shorter.differsFrom().contains(longer.name())
+                || longer.differsFrom().contains(shorter.name())
+                || wroteTooLate(shorter, longer)) {
+            return Result.DIFFERENT;
+        }
+        return compareZnodes(shorter, longer);
     }
 
-    private Result compareLogs(Series shorter, Series longer) throws IOException {
-        long end = shorter.lastZxid();
-        if (!shorter.covers(end) || !longer.covers(end)) {
+    private Result compareLogs(Series shorter, Series longer, long zxid) throws IOException {
+        if (!shorter.covers(zxid) || !longer.covers(zxid)) {
             return Result.UNKNOWN;
         }
-        Optional<LoggedTxn> one = header(shorter, end);
-        Optional<LoggedTxn> other = header(longer, end);
+        Optional<LoggedTxn> one = header(shorter, zxid);
+        Optional<LoggedTxn> other = header(longer, zxid);
         if (one.isEmpty() || other.isEmpty()) {
             return Result.UNKNOWN;
         }
@@ -91,9 +94,9 @@ final class Comparison {
     }
 
     private Result compareZnodes(Series shorter, Series longer) throws IOException {
-        Origin early = origins.of(shorter, shorter.snapshots().reversed()).orElse(Origin.UNKNOWN);
-        Origin late = origins.of(longer, longer.snapshots()).orElse(Origin.UNKNOWN);
-        Result result = Result.UNKNOWN;
+        Origin early = sample(shorter, shorter.snapshots().reversed());
+        Origin late = sample(longer, longer.snapshots());
+        Result result = compareFirstShared(shorter, longer);
         for (Map.Entry<Long, Long> creation : early.created().entrySet()) {
             Long time = late.created().get(creation.getKey());
             if (time != null) {
@@ -101,6 +104,20 @@ final class Comparison {
             }
         }
         return search(early, longer, search(late, shorter, result));
+    }
+
+    /** The record outlasts the snapshots of a series whose deletion was interrupted. */
+    private Origin sample(Series series, List<Piece> snapshots) throws IOException {
+        Optional<Origin> origin = origins.of(series, snapshots);
+        return origin.isPresent() ? origin.get() : origins.recorded(series);
+    }
+
+    /** The end of a log can be damaged, and the first snapshot of an ensemble has no znodes. */
+    private Result compareFirstShared(Series shorter, Series longer) throws IOException {
+        long zxid = Math.max(shorter.firstZxid(), longer.firstZxid()) + 1;
+        Result result = compareLogs(shorter, longer, zxid);
+        // A common beginning does not prove that one lies within the other.
+        return result == Result.SAME_LOG ? Result.SAME_ZNODES : result;
     }
 
     /** Adds what a log says about the newest creations that it covers. */

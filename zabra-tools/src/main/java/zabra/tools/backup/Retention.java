@@ -102,6 +102,9 @@ final class Retention {
         List<String> others = new ArrayList<>();
         for (Series series : histories.all().stream().flatMap(List::stream).toList()) {
             if (history.contains(series)) {
+                if (current.differsFrom().contains(series.name()) && settings.keep().isPresent()) {
+                    store.delete(current.differsKey(series.name()));
+                }
                 continue;
             }
             others.add(series.name());

@@ -269,6 +269,67 @@ final class HistoriesTest {
     }
 
     @Test
+    void anInterruptedDeletionLeavesOneHistoryAndIsFinishedLater() throws IOException {
+        ScriptedServer server = server(0, 1, 100);
+        purge(server);
+        server.commit(101, 101);
+        copy("one", server, 101);
+        server.commit(102, 110);
+        purge(server);
+        copy("one", server, 110);
+        // The deletion begins with the snapshots. The log lacks all znodes of the next sample.
+        for (String key : store.list(series("one").getFirst().name() + "/v1_snapshot")) {
+            store.delete(key);
+        }
+        assertEnd(110);
+        twoDaysPass();
+        copy("one", server, 110);
+        assertThat(series("one")).hasSize(1);
+    }
+
+    @Test
+    void aDamagedEndOfAYoungSeriesIsNoOtherHistory() throws IOException {
+        ScriptedServer server = server(0, 1, 9);
+        copy("one", server, 5);
+        copy("one", server, 7);
+        copy("two", server, 9);
+        ScriptedServer.damage(place.resolve(series("one").getFirst().lastLog().get().key()), 30);
+        assertEnd(9);
+        assertThat(ScriptedServer.verifies(place)).isFalse();
+    }
+
+    @Test
+    void aDamagedEndDoesNotJoinTwoHistories() throws IOException {
+        ScriptedServer first = server(0, 1, 7);
+        copy("one", first, 5);
+        copy("one", first, 7);
+        copy("two", server(1, 1, 9), 9);
+        ScriptedServer.damage(place.resolve(series("one").getFirst().lastLog().get().key()), 30);
+        assertTwoHistories("one-", "two-");
+    }
+
+    @Test
+    void aSharedLogCorrectsWhatASlowClockHasSuggested() throws IOException {
+        long leaderMillis = now.toEpochMilli() + 20_000;
+        ScriptedServer leader = server(leaderMillis, 1, 5);
+        copy("one", leader, 5);
+        ScriptedServer follower = server(leaderMillis, 1, 5);
+        purge(follower);
+        copy("two", follower, 5);
+        assertThat(series("two").getFirst().differsFrom()).hasSize(1);
+
+        leader.commit(6, 7);
+        follower.commit(6, 7);
+        copy("one", leader, 7);
+        copy("two", follower, 7);
+        assertThat(treeAt(place, "end").point().zxid()).isEqualTo(7);
+        notes.clear();
+        copy("one", leader, 7);
+        assertEnd(7);
+        assertThat(store.list("")).noneMatch(key -> key.contains("differs"));
+    }
+
+    @Test
     void aSummaryShowsAHoleInTheLog() throws IOException {
         ScriptedServer server = server(0, 1, 4);
         for (long zxid = 1; zxid <= 4; zxid++) {
