@@ -113,6 +113,22 @@ final class WriteMemoryTest {
     }
 
     @Test
+    void aSnapshotThatWasTooSlowGetsMoreTimeInTheNextAttempt() {
+        overwriteDuringASnapshot();
+        harness.pass(ReplicaMemory.SNAPSHOT_WAIT_MILLIS);
+        harness.pass(2);
+        harness.pass(2);
+        writer.errors();
+
+        overwriteDuringASnapshot();
+        harness.pass(2 * ReplicaMemory.SNAPSHOT_WAIT_MILLIS - 1000);
+        assertThat(harness.told).containsOnlyOnce("snapshot given up");
+        harness.pass(1000);
+        harness.pass(2);
+        assertThat(harness.told).filteredOn("snapshot given up"::equals).hasSize(2);
+    }
+
+    @Test
     void closingAHugeSessionRemembersNoZnodeAndLaterWritesSeeItsResult() {
         for (int i = 0; i < 20_000; i++) {
             writer.request(1, OpCode.CREATE, PeerHarness.createBody("/e" + i, "", 1));

@@ -43,8 +43,13 @@ public final class ReplicaMemory {
     /** A snapshot that keeps writes waiting is given up if it stands still for this long. */
     public static final int SNAPSHOT_IDLE_MILLIS = 2_000;
 
-    /** It is given up in any case when they have waited for this long. */
+    /**
+     * It is given up in any case when they have waited for this long. The next one then gets twice
+     * the time, because a large tree would otherwise never reach a disk or a learner.
+     */
     public static final int SNAPSHOT_WAIT_MILLIS = 10_000;
+
+    private static final int SNAPSHOT_WAIT_MILLIS_MAX = 32 * SNAPSHOT_WAIT_MILLIS;
 
     /** In their time watchers must read events that take this much memory. */
     private static final int CATCH_UP_BYTES = 2 << 20;
@@ -89,6 +94,10 @@ public final class ReplicaMemory {
     private boolean leftUnapplied;
 
     private boolean hasImage;
+    private long snapshotWaitMillis = SNAPSHOT_WAIT_MILLIS;
+
+    /** Whether the present wait for a snapshot has reached that bound. */
+    private boolean snapshotOverdue;
 
     /** {@link DataTree#retiredBytes} when no image was in use. */
     private long retiredBefore;
@@ -255,8 +264,12 @@ public final class ReplicaMemory {
         waits.sample(Wait.LEARNER, primary && congested, nowMillis);
         waits.sample(Wait.COMMIT, primary && mayApply() && awaitsCommits(), nowMillis);
         long millis = waits.sample(Wait.SNAPSHOT, snapshotTooLarge, nowMillis);
+        if (!snapshotTooLarge && snapshotOverdue) {
+            snapshotWaitMillis = Math.min(2 * snapshotWaitMillis, SNAPSHOT_WAIT_MILLIS_MAX);
+        }
+        snapshotOverdue = snapshotTooLarge && millis >= snapshotWaitMillis;
         if (snapshotTooLarge) {
-            long idleMillis = millis < SNAPSHOT_WAIT_MILLIS ? SNAPSHOT_IDLE_MILLIS : 0;
+            long idleMillis = snapshotOverdue ? 0 : SNAPSHOT_IDLE_MILLIS;
             if (ports.snapshots().giveUp(idleMillis)) {
                 ports.events().snapshotGivenUp(null);
             }
