@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,6 +14,7 @@ import zabra.peer.connection.SlowClients;
 import zabra.peer.limits.Limit;
 import zabra.peer.limits.MemoryKind;
 import zabra.peer.limits.MemoryLimits;
+import zabra.peer.limits.RequestLimits;
 import zabra.peer.limits.Wait;
 import zabra.peer.replica.ReplicaMemory;
 import zabra.protocol.Acl;
@@ -72,6 +74,33 @@ final class WriteMemoryTest {
         }
         harness.pass(2);
         assertThat(writer.errors()).containsExactly(ErrorCode.SYSTEMERROR, ErrorCode.OK);
+    }
+
+    @Test
+    void aLongRequestNeedsFreeMemoryForItsCopies() {
+        PeerOptions usual = PeerOptions.defaults(2000);
+        PeerHarness large =
+                new PeerHarness(
+                        new PeerOptions(
+                                usual.replica(),
+                                new RequestLimits(16 << 20, 1_000, 100_000, -1, Set.of()),
+                                usual.admission(),
+                                usual.throttle(),
+                                MemoryLimits.ofHeap(96L << 20),
+                                usual.extensions()));
+        PeerHarness.Client client = large.connect();
+        client.create(1, "/fits", "x".repeat(1_500_000));
+        large.pass(2);
+        assertThat(client.errors()).containsExactly(ErrorCode.OK);
+        for (int i = 0; i < 25; i++) {
+            client.create(2, "/n" + i, "x".repeat(900_000));
+            large.pass(2);
+        }
+        assertThat(client.transport.aborted).isFalse();
+
+        client.setData(3, "/fits", "y".repeat(1_500_000));
+        large.pass(2);
+        assertThat(client.transport.aborted).isTrue();
     }
 
     /** Returns the number of writes that wait. */

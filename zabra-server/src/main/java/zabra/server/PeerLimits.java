@@ -7,6 +7,7 @@ import zabra.network.client.EventLoops;
 import zabra.peer.PeerOptions;
 import zabra.peer.exchange.Extensions;
 import zabra.peer.limits.AdmissionLimits;
+import zabra.peer.limits.MemoryBudget;
 import zabra.peer.limits.MemoryLimits;
 import zabra.peer.limits.RequestLimits;
 import zabra.peer.replica.ReplicaOptions;
@@ -45,15 +46,16 @@ public final class PeerLimits {
                             + FRAMES_IN_HEAP
                             + " times its value is safe. With this heap no request may be longer"
                             + " than "
-                            + frameBytesMax(
-                                    config,
-                                    memory(
-                                            config,
-                                            ServerEnvironment.system()
-                                                    .withMemory(heapBytes, heapBytes)))
-                            + " bytes");
+                            + requestBytesMax(config, heapBytes)
+                            + " bytes, and less as the tree grows");
         }
         return warnings;
+    }
+
+    private static long requestBytesMax(ServerConfig config, long heapBytes) {
+        MemoryLimits memory =
+                memory(config, ServerEnvironment.system().withMemory(heapBytes, heapBytes));
+        return Math.min(frameBytesMax(config, memory), new MemoryBudget(memory).requestBytesMax());
     }
 
     static PeerOptions of(ServerConfig config, MemoryLimits memory) {

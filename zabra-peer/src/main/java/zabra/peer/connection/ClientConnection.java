@@ -309,6 +309,12 @@ public final class ClientConnection implements ClientHandle.Connection, FrameInp
             abort();
             return false;
         }
+        // Only a multiRead of Keeper is longer than a frame, and it is not copied.
+        if (length > lane.memory.budget.requestBytesMax()
+                && length <= context.limits.maxFrameBytes()) {
+            disconnect(Limit.REQUEST_SIZE);
+            return false;
+        }
         return !(login.isEnough() && admission.mustWait(null))
                 && state != State.CLOSED
                 && flow.admitRequest(ClientRequest.cost(length, login.heapBytes()));

@@ -7,6 +7,8 @@ package zabra.peer.limits;
 public enum Limit {
     /** A read is refused, because its reply cannot fit. */
     REPLY_SIZE,
+    /** A connection is closed, because its request is too long for the free memory. */
+    REQUEST_SIZE,
     /** A multiRead is refused, because it exceeds a configured limit. */
     MULTI_READ,
     /** A request that sets a watch is refused. */

@@ -14,9 +14,16 @@ public final class MemoryBudget {
     private static final MemoryKind[] KINDS = MemoryKind.values();
     private static final long UNREAD_BYTES_MAX = 64L << 20;
 
+    /** Every server has room for a request of ZooKeeper's default length. */
+    private static final long REQUEST_BYTES_MIN = 1 << 20;
+
+    /** A write is in the buffers of sockets, links and the log, and in the tree, on each server. */
+    private static final int REQUEST_COPIES = 10;
+
     private final MemoryLimits limits;
     private final Map<MemoryKind, Account> accounts = new EnumMap<>(MemoryKind.class);
     private volatile long replyBytesMax;
+    private volatile long requestBytesMax;
 
     public MemoryBudget(MemoryLimits limits) {
         this.limits = limits;
@@ -57,6 +64,11 @@ public final class MemoryBudget {
         return replyBytesMax;
     }
 
+    /** A longer request could fill the heap, beside what is stored now. */
+    public long requestBytesMax() {
+        return requestBytesMax;
+    }
+
     /** Sets the limits for what is stored now. One thread. */
     public void divide() {
         long room = limits.storedBytesMax() - storedBytes();
@@ -64,6 +76,10 @@ public final class MemoryBudget {
             of(kind).setMax(limit(kind, room, of(kind).used()));
         }
         replyBytesMax = limits.workingBytes() / 4 * 3 + Math.max(0, room) / 2;
+        requestBytesMax =
+                Math.max(
+                        Math.max(REQUEST_BYTES_MIN, limits.budgetBytes() / 64),
+                        room / REQUEST_COPIES);
     }
 
     /**

@@ -43,6 +43,10 @@ public final class LimitLog {
                     "Refusing a read of {}: its reply does not fit into the memory budget. Read"
                             + " less at a time, or "
                             + MORE_MEMORY;
+            case REQUEST_SIZE ->
+                    "Closing the connection of {}: its request is too long for the free memory."
+                            + " Write less at a time, or "
+                            + MORE_MEMORY;
             case MULTI_READ ->
                     "Refusing a multiRead of {}: it exceeds multiRead.maxOps or"
                             + " multiRead.maxResponseBytes";
