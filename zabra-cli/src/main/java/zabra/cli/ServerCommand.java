@@ -148,10 +148,11 @@ final class ServerCommand implements Callable<Integer> {
 
     /**
      * People also check a file as another user or on another machine, so its directories cause only
-     * warnings.
+     * warnings, unless a restore was interrupted.
      */
     private static StartInputs readInputs(ServerConfig config, Consumer<String> warnings)
             throws IOException {
+        config.dirs().refuseInterrupted();
         try {
             config.dirs().verify();
         } catch (DataDirException e) {

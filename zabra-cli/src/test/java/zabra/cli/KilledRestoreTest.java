@@ -101,6 +101,10 @@ final class KilledRestoreTest {
         assertThat(names(data)).containsExactlyInAnyOrder("myid", "saved-1", "version-2");
         assertThat(names(log)).containsExactly("version-2");
         assertThat(names(data.resolve("saved-1/version-2"))).contains("snapshot.0", "log.1");
+        assertHasZnode();
+    }
+
+    private void assertHasZnode() {
         Path export = home.resolve("export");
         assertThat(Run.of("export", "/a", "--from", config, "--output", export.toString()).code())
                 .isZero();
@@ -128,6 +132,64 @@ final class KilledRestoreTest {
         Run second = restore();
         assertFinished(second);
         assertThat(second.out()).endsWith(first.out().lines().toList().getLast() + "\n");
+    }
+
+    @Test
+    void aSavedDirectoryWithoutALogIsComplete() {
+        assertThat(restore().code()).isZero();
+        assertThat(restoreFrom("saved-1", "3000").code()).isZero();
+
+        Run run = restoreFrom("saved-2", "4000");
+
+        assertThat(run.code()).as(run.err()).isZero();
+        assertHasZnode();
+    }
+
+    private Run restoreFrom(String saved, String epoch) {
+        String from = data.resolve(saved).toString();
+        return Run.of("restore", config, "--replace", "--from", from, "--epoch", epoch);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    void theCheckFailsAsTheStartDoes(int renames) throws IOException {
+        killAfter(renames);
+
+        Run run = Run.of("server", "--check", config);
+
+        assertThat(run.code()).isEqualTo(2);
+        assertThat(run.err()).contains("zabra restore was interrupted");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"data", "log"})
+    void aLinkToAnotherDiskIsNotReplaced(String directory) throws IOException {
+        Path version = home.resolve(directory).resolve("version-2");
+        Path disk = Files.move(version, home.resolve("disk"));
+        Files.createSymbolicLink(version, disk);
+        List<String> before = names(disk);
+
+        for (Run run : List.of(restore(), Run.of("rescue", config, "--yes"))) {
+            assertThat(run.code()).isEqualTo(1);
+            assertThat(run.err()).contains(version + " is a symbolic link");
+        }
+
+        assertThat(version).isSymbolicLink();
+        assertThat(names(disk)).containsExactlyInAnyOrderElementsOf(before);
+        assertThat(names(data)).containsExactlyInAnyOrder("myid", "version-2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"version-2.restoring", "version-2.replaced", "saving.tmp"})
+    void theCleanupFollowsNoLink(String name) throws IOException {
+        Path other = Files.createDirectories(home.resolve("other/version-2"));
+        Path file = Files.createFile(other.resolve("file"));
+        Files.createSymbolicLink(
+                data.resolve(name), name.equals("saving.tmp") ? other.getParent() : other);
+
+        assertFinished(restore());
+
+        assertThat(file).exists();
     }
 
     /** An earlier release put the snapshots back first. */

@@ -5,6 +5,7 @@ import java.nio.file.AccessMode;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import zabra.storage.FileSystemDisk;
 
 /**
@@ -55,6 +56,7 @@ public record DataDirs(Path data, Path log, boolean autocreate) {
 
     /** Fails as {@link #create} would, but creates nothing. */
     public void verify() throws DataDirException {
+        refuseInterrupted();
         verify(snapshotFiles(), "data");
         verify(logFiles(), "txnlog");
     }
@@ -74,9 +76,10 @@ public record DataDirs(Path data, Path log, boolean autocreate) {
                         + ", then ";
     }
 
-    private void verify(Path dir, String what) throws DataDirException {
-        if (!Files.isDirectory(dir)) {
-            if (Files.exists(replaced(dir))) {
+    /** Fails if a restore or a rescue was killed between its renames. No user can start then. */
+    public void refuseInterrupted() throws DataDirException {
+        for (Path dir : List.of(snapshotFiles(), logFiles())) {
+            if (!Files.isDirectory(dir) && Files.exists(replaced(dir))) {
                 throw new DataDirException(
                         dir
                                 + " is missing, because zabra restore was interrupted, or zabra"
@@ -87,6 +90,11 @@ public record DataDirs(Path data, Path log, boolean autocreate) {
                                 + " to "
                                 + dir.getFileName());
             }
+        }
+    }
+
+    private void verify(Path dir, String what) throws DataDirException {
+        if (!Files.isDirectory(dir)) {
             if (!autocreate) {
                 throw new DataDirException(
                         "Missing "

@@ -141,7 +141,7 @@ public record DataLocation(Path place, Path log) {
     /** Refuses a directory without a log, because the log may be somewhere else. */
     private void checkNothingLogged(DataDirs dirs) throws IOException {
         boolean noted = refuseOtherLog(dirs);
-        if (!noted && !isLogGiven()) {
+        if (!noted && !isLogGiven() && !SavedFiles.isSaved(dirs.data())) {
             throw new IOException(
                     dirs.logFiles()
                             + " holds no transaction log. Give the server's zoo.cfg instead of the"

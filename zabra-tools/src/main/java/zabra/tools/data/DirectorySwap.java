@@ -2,6 +2,7 @@ package zabra.tools.data;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -35,6 +36,22 @@ public final class DirectorySwap {
 
     List<Path> directories() {
         return versions;
+    }
+
+    /** A swap would put a directory in the place of the link, and so move the server's files. */
+    void refuseLinks() throws IOException {
+        for (Path version : versions) {
+            if (Files.isSymbolicLink(version)) {
+                throw new IOException(
+                        version
+                                + " is a symbolic link to "
+                                + Files.readSymbolicLink(version)
+                                + ", and the new files would not be there. Nothing was changed."
+                                + " Put the files into a real directory version-2 on that disk, and"
+                                + " set dataDir or dataLogDir to its parent. A new dataDir also"
+                                + " needs the file myid");
+            }
+        }
     }
 
     /** A directory of old files that has no new one in its place, because an attempt was killed. */
@@ -177,12 +194,15 @@ public final class DirectorySwap {
         return version.resolveSibling(version.getFileName() + DataDirs.REPLACED);
     }
 
+    /** Deletes a directory with its files. Of a symbolic link, it deletes only the link. */
     public static void delete(Path directory) throws IOException {
-        if (!Files.exists(directory)) {
+        if (!Files.exists(directory, LinkOption.NOFOLLOW_LINKS)) {
             return;
         }
-        for (Path file : list(directory)) {
-            Files.delete(file);
+        if (!Files.isSymbolicLink(directory)) {
+            for (Path file : list(directory)) {
+                Files.delete(file);
+            }
         }
         Files.delete(directory);
     }

@@ -114,6 +114,7 @@ public record RestoreTool(DataLocation location, boolean replace, boolean create
         if (!location.isLogGiven()) {
             DataLocation.refuseOtherLog(dirs);
         }
+        new DirectorySwap(dirs).refuseLinks();
         return dirs;
     }
 

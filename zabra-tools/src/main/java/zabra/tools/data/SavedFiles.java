@@ -20,11 +20,20 @@ import zabra.storage.DurableFiles;
  */
 public final class SavedFiles {
     private static final String PREFIX = "saved-";
+    private static final String NUMBERED = PREFIX + "[1-9]\\d{0,8}";
 
     /** A copy gets its number only when it is complete. */
     private static final String UNFINISHED = "saving.tmp";
 
     private SavedFiles() {}
+
+    /**
+     * Whether a directory has the name of a saved copy, which includes the logs if there were any.
+     */
+    static boolean isSaved(Path directory) {
+        Path name = directory.toAbsolutePath().normalize().getFileName();
+        return name != null && name.toString().matches(NUMBERED);
+    }
 
     /** The directory with the highest number. */
     public static Optional<Path> newest(DataDirs dirs) throws IOException {
@@ -35,7 +44,7 @@ public final class SavedFiles {
     private static int lastNumber(DataDirs dirs) throws IOException {
         try (Stream<Path> listed = Files.list(dirs.data())) {
             return listed.map(path -> path.getFileName().toString())
-                    .filter(name -> name.matches(PREFIX + "[1-9]\\d{0,8}"))
+                    .filter(name -> name.matches(NUMBERED))
                     .mapToInt(name -> Integer.parseInt(name.substring(PREFIX.length())))
                     .max()
                     .orElse(0);
@@ -78,7 +87,9 @@ public final class SavedFiles {
     }
 
     private static void delete(Path version) throws IOException {
-        DirectorySwap.delete(version);
+        if (!Files.isSymbolicLink(version.getParent())) {
+            DirectorySwap.delete(version);
+        }
         DirectorySwap.delete(version.getParent());
     }
 
