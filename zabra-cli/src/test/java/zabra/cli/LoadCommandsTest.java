@@ -188,6 +188,8 @@ final class LoadCommandsTest {
         Run top = run(0, "top --json" + file);
         assertThat(top.out()).contains("\"complete\":false", "\"address\":\"local\"");
         assertThat(top.err()).contains("server 2 is not included", "on that machine");
+        assertThat(run(1, "session disconnect " + session + file).err())
+                .contains("server 2 is not included: local access ends at this server");
         assertThat(run(0, "top --json --auth-file admin.auth" + file).out())
                 .contains("\"complete\":true");
 

@@ -171,6 +171,24 @@ final class LocalAccessTest {
     }
 
     @Test
+    void findsARelativeDataDirectoryBesideTheFile() throws Exception {
+        start();
+        Files.writeString(file, "clientPort=2181\ndataDir=data");
+        run(0, "top zoo.cfg");
+        server.close();
+        assertThat(run(1, "top zoo.cfg").err())
+                .contains("is using " + Path.of("data").toAbsolutePath() + " or " + data);
+    }
+
+    @Test
+    void saysThatAFileWasTakenForTheNameOfALimit() throws Exception {
+        start();
+        assertThat(run(1, "limit remove zoo.cfg --local data").err())
+                .contains("no limit named", "zabra limit remove NAME " + file);
+        assertThat(run(1, "limit remove other --local data").err()).doesNotContain("NAME");
+    }
+
+    @Test
     void aKeySwitchesItOff() throws Exception {
         start("local.access=false");
         assertThat(places).noneMatch(Files::exists);

@@ -73,7 +73,7 @@ public final class LocalOption {
     Optional<LocalTarget> target() throws IOException, InterruptedException {
         return place == null
                 ? Optional.empty()
-                : Optional.of(LocalTarget.of(location().orElseThrow().dirs()));
+                : Optional.of(LocalTarget.of(location().orElseThrow()));
     }
 
     /** The server, for a command that has only one session. Empty without the option. */

@@ -12,6 +12,7 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 import zabra.cli.client.LocalOption;
+import zabra.cli.terminal.Failure;
 import zabra.peer.tenant.LimitRule;
 import zabra.tools.load.Limits;
 import zabra.tools.load.LoadText;
@@ -146,6 +147,24 @@ public final class LimitsCommand implements Callable<Integer> {
                     "Expected list, remove NAME, or set NAME with the options of a limit");
         }
         LimitRule rule = action == Action.SET ? rule() : null;
+        try {
+            return run(rule);
+        } catch (IOException e) {
+            if (action == Action.REMOVE && local == null && LocalOption.isPlace(name)) {
+                throw new IOException(
+                        Failure.text(e)
+                                + ". "
+                                + name
+                                + " was taken as the name of the limit. If it names the server,"
+                                + " use: zabra limit remove NAME "
+                                + name,
+                        e);
+            }
+            throw e;
+        }
+    }
+
+    private int run(LimitRule rule) throws IOException, InterruptedException {
         return options.run(
                 servers ->
                         switch (action) {

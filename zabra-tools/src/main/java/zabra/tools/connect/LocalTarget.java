@@ -5,17 +5,22 @@ import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashSet;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 import zabra.client.ConnectString;
 import zabra.client.FourLetterWord;
 import zabra.network.client.LocalSocket;
 import zabra.server.config.DataDirs;
 import zabra.server.ports.LocalAccess;
 import zabra.storage.DirectoryLock;
+import zabra.tools.data.DataLocation;
 
 /** A server on this machine that takes this process for the super user. */
 public final class LocalTarget {
@@ -32,18 +37,41 @@ public final class LocalTarget {
     }
 
     /**
-     * Finds the server that uses these directories.
+     * Finds the server of a zoo.cfg or a data directory. A relative dataDir in a zoo.cfg is tried
+     * in the working directory, and then beside the file.
      *
      * @throws IOException if there is none, or it refuses this process; with what to do
      */
-    public static LocalTarget of(DataDirs dirs) throws IOException, InterruptedException {
+    public static LocalTarget of(DataLocation location) throws IOException, InterruptedException {
+        Path data = location.dirs().data();
+        Set<Path> candidates = new LinkedHashSet<>();
+        candidates.add(data.toAbsolutePath());
+        if (location.isConfigured()) {
+            candidates.add(location.place().toAbsolutePath().resolveSibling(data));
+        }
+        for (Path candidate : candidates) {
+            Optional<LocalTarget> found = using(new DataDirs(candidate, candidate, false));
+            if (found.isPresent()) {
+                return found.get();
+            }
+        }
+        throw new IOException(
+                "no Zabra server on this machine is using "
+                        + candidates.stream()
+                                .map(Path::toString)
+                                .collect(Collectors.joining(" or ")));
+    }
+
+    /** Empty if no server uses these directories. */
+    private static Optional<LocalTarget> using(DataDirs dirs)
+            throws IOException, InterruptedException {
         Path lock = dirs.snapshotFiles().resolve(DirectoryLock.NAME);
         if (!Files.exists(lock)) {
-            throw noServer(dirs);
+            return Optional.empty();
         }
         Optional<LocalTarget> found = find(LocalAccess.TEMPORARY, dirs);
         if (found.isPresent()) {
-            return found.get();
+            return found;
         }
         if (!LocalSocket.isOwn(lock)) {
             String owner = Files.getOwner(lock).getName();
@@ -52,17 +80,22 @@ public final class LocalTarget {
                             + owner
                             + ": run this as that user, for example with sudo -u");
         }
-        long process = DirectoryLock.holder(dirs.snapshotFiles()).orElseThrow(() -> noServer(dirs));
+        OptionalLong process = DirectoryLock.holder(dirs.snapshotFiles());
+        if (process.isEmpty()) {
+            return Optional.empty();
+        }
         // A service may have a /tmp of its own.
-        return find(Path.of("/proc/" + process + "/root/tmp"), dirs)
-                .orElseThrow(() ->
-                        new IOException(
-                                "the server of "
-                                        + dirs.data()
-                                        + " offers no local access here. It may still be starting,"
-                                        + " have local.access=false, be an older release, or run as"
-                                        + " another user or in another container. See its log, or"
-                                        + " use --server with a login"));
+        return Optional.of(
+                find(Path.of("/proc/" + process.getAsLong() + "/root/tmp"), dirs)
+                        .orElseThrow(() ->
+                                new IOException(
+                                        "the server of "
+                                                + dirs.data()
+                                                + " offers no local access here. It may still be"
+                                                + " starting, have local.access=false, be an older"
+                                                + " release, or run as another user or in another"
+                                                + " container. See its log, or use --server with a"
+                                                + " login")));
     }
 
     private static Optional<LocalTarget> find(Path temporary, DataDirs dirs)
@@ -73,10 +106,6 @@ public final class LocalTarget {
             }
         }
         return Optional.empty();
-    }
-
-    private static IOException noServer(DataDirs dirs) {
-        return new IOException("no Zabra server on this machine is using " + dirs.data());
     }
 
     /**

@@ -18,6 +18,11 @@ final class EnsembleMessages {
             "A server line has a wildcard instead of a host, so that server was not asked. Name all"
                     + " servers: --server zk1:2181,zk2:2181,zk3:2181.";
 
+    private static final String NO_ANSWER =
+            "The state is unknown: no server answers this command at the address above. If the"
+                    + " servers use TLS, give a server's zoo.cfg instead of its data directory."
+                    + " Otherwise name all servers with --server.";
+
     private EnsembleMessages() {}
 
     /** {@code 1, 2 and 3}. */
@@ -48,6 +53,9 @@ final class EnsembleMessages {
         }
         if (status.hasUnseenLeader()) {
             return UNSEEN_LEADER;
+        }
+        if (status.isSilent()) {
+            return NO_ANSWER;
         }
         if (!status.hasQuorum()) {
             return "Nobody can write: there is no leader with a quorum. Start "
@@ -144,6 +152,9 @@ final class EnsembleMessages {
         }
         if (status.hasUnseenLeader()) {
             return UNSEEN_LEADER;
+        }
+        if (status.isSilent()) {
+            return NO_ANSWER;
         }
         List<Long> away =
                 change.next().voters().stream()

@@ -65,6 +65,12 @@ public record EnsembleStatus(
                 .anyMatch(server -> server.mode() == MemberStatus.Mode.UNKNOWN);
     }
 
+    /** Whether no server answered us at its client address. */
+    boolean isSilent() {
+        return servers.values().stream()
+                .allMatch(server -> server.mode() == MemberStatus.Mode.SILENT);
+    }
+
     /** Whether a server follows a leader that did not answer us. */
     boolean hasUnseenLeader() {
         return leader().isEmpty() && servers.values().stream().anyMatch(MemberStatus::serves);

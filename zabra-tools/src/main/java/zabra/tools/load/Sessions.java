@@ -50,7 +50,7 @@ public record Sessions(Servers servers) {
         List<Answer> reached = reach();
         Answer server = knowing(reached, id).getFirst();
         if (!delete(server, "/connections/" + id)) {
-            throw new IOException("session " + id + " is not connected to a server that answers");
+            throw failure(reached, "session " + id + " is not connected to a server that answers");
         }
         return describe(reached, server);
     }
@@ -65,7 +65,7 @@ public record Sessions(Servers servers) {
                 return describe(reached, knowing.getFirst());
             }
         }
-        throw new IOException("neither the server of session " + id + " nor the leader answers");
+        throw failure(reached, "neither the server of session " + id + " nor the leader answers");
     }
 
     private static void confirmEnd(ZabraClient client, String id)
@@ -115,10 +115,19 @@ public record Sessions(Servers servers) {
                         .sorted(Comparator.comparing(each -> !each.report().is("connected")))
                         .toList();
         if (knowing.isEmpty()) {
-            throw new IOException(
-                    "no server reports a session " + id + ". See zabra top --view ended");
+            throw failure(
+                    reached, "no server reports a session " + id + ". See zabra top --view ended");
         }
         return knowing;
+    }
+
+    /** Also names the servers that gave no report, because the session may be there. */
+    private static IOException failure(List<Answer> reached, String text) {
+        StringBuilder message = new StringBuilder(text);
+        new LoadText(Answer.heading(reached))
+                .warnings()
+                .forEach(line -> message.append("\n" + line));
+        return new IOException(message.toString());
     }
 
     private static Row describe(List<Answer> reached, Answer server) {

@@ -46,6 +46,14 @@ class EnsembleMessagesTest {
                 .contains("--server");
     }
 
+    @Test
+    void withoutAnyAnswerTheStateIsUnknown() {
+        EnsembleStatus status = without(FakeEnsemble.healthy(FakeEnsemble.members(3)), 1, 2, 3);
+        assertThat(EnsembleMessages.outlook(status))
+                .startsWith("The state is unknown")
+                .contains("zoo.cfg");
+    }
+
     private static String warnings(int before, int after) {
         return String.join(
                 "|",
