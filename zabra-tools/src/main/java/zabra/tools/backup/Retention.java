@@ -121,8 +121,8 @@ final class Retention {
                             + " holds different histories. This server's data does not continue "
                             + String.join(", ", others)
                             + ". These series are not deleted, because they may be the only copy"
-                            + " of lost data. 'zabra verify' lists the histories. Move the wrong"
-                            + " ones away");
+                            + " of lost data. 'zabra verify' lists the histories. Stop the backup,"
+                            + " and then move the wrong ones away");
         }
     }
 
