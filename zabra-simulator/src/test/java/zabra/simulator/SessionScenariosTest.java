@@ -115,6 +115,26 @@ final class SessionScenariosTest {
     }
 
     @Test
+    void aLateWriteDoesNotPassForThatOfALocalSessionAfterItsSessionHasEnded() {
+        ensemble = new ScriptedEnsemble(seed, new MemberOptions(true, true, false)).serving();
+        ensemble.machines().forEach(Machine::calm);
+        Machine old = ensemble.follower(0);
+        high = ensemble.follower(1);
+        ScriptedClient client = ensemble.connect(old);
+        ensemble.complete(client.create("/a"));
+        ensemble.complete(client.createEphemeral("/e"));
+        ensemble.cut(old, ensemble.leader());
+        client.set("/a");
+        ensemble.run(20);
+        ensemble.move(client, high, SESSION_MILLIS);
+        ensemble.complete(client.closeSession());
+        ensemble.network().mendAll();
+        ensemble.run(100);
+
+        assertThat(version()).isZero();
+    }
+
+    @Test
     void aConnectionWhoseMoveIsLostWithTheLeaderIsClosed() {
         ScriptedClient client = ensemble.connect(high);
         ensemble.cut(leader, high);

@@ -1,7 +1,9 @@
 package zabra.peer.replica;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.SequencedSet;
 import java.util.function.Consumer;
 import zabra.peer.ensemble.MemberOptions;
 import zabra.peer.exchange.ClientHandle;
@@ -47,6 +49,8 @@ public final class Sessions implements SessionCheck {
 
     private static final String UNKNOWN = "it is unknown, expired or closed";
 
+    private static final int LAST_CLOSED_MAX = 10_000;
+
     private final DataTree tree;
     private final SessionTracker tracker;
     private final SessionIds ids;
@@ -86,6 +90,9 @@ public final class Sessions implements SessionCheck {
     /** Sessions that only this server knows. */
     private final SessionTracker local;
 
+    /** With local sessions: the global sessions that have ended last, oldest first. */
+    private final SequencedSet<Long> lastClosed = new LinkedHashSet<>();
+
     private final MemberOptions options;
 
     /** A single server does not: its clients reconnect after a restart. */
@@ -119,12 +126,16 @@ public final class Sessions implements SessionCheck {
      * {@inheritDoc}
      *
      * <p>With local sessions, a session that this server does not know belongs to another server,
-     * which has checked it.
+     * which has checked it. That does not hold for a global session that has just ended: a server
+     * that its client had left may still forward writes.
      */
     @Override
     public ErrorCode check(long sessionId, Object attachment) {
         ErrorCode refusal = tracker.check(sessionId, attachment);
-        return refusal != ErrorCode.OK && options.localSessions() && tracker.get(sessionId) == null
+        return refusal != ErrorCode.OK
+                        && options.localSessions()
+                        && tracker.get(sessionId) == null
+                        && !lastClosed.contains(sessionId)
                 ? ErrorCode.OK
                 : refusal;
     }
@@ -596,6 +607,11 @@ public final class Sessions implements SessionCheck {
         attachedHere.remove(sessionId);
         unanswered.remove(sessionId);
         timeoutRaised.remove(sessionId);
+        if (options.localSessions()
+                && lastClosed.add(sessionId)
+                && lastClosed.size() > LAST_CLOSED_MAX) {
+            lastClosed.removeFirst();
+        }
     }
 
     void recordEnd(long wallMillis, long sessionId, boolean byClient) {

@@ -21,7 +21,7 @@ final class Script {
     static final List<String> PARENTS = List.of("/data", "/queue", "/members");
 
     private static final int PERSISTENT = 0;
-    private static final int EPHEMERAL = 1;
+    static final int EPHEMERAL = 1;
     private static final int SEQUENTIAL = 2;
     private static final int EPHEMERAL_SEQUENTIAL = 3;
     private static final int ZNODES = 6;
@@ -46,6 +46,10 @@ final class Script {
         this.client = client;
         this.dice = dice;
         this.candidates = candidates;
+    }
+
+    static Request closeSession() {
+        return new Request(OpCode.CLOSE_SESSION, "/", false, null, new byte[0]);
     }
 
     private byte[] value() {
@@ -141,7 +145,7 @@ final class Script {
                         .toByteArray());
     }
 
-    private Request create(String path, int mode) {
+    Request create(String path, int mode) {
         byte[] data = value();
         return new Request(OpCode.CREATE2, path, false, data, createBody(path, data, mode));
     }

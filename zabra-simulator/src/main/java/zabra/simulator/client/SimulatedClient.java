@@ -425,7 +425,7 @@ public final class SimulatedClient {
         if (parents < Script.PARENTS.size()) {
             ask(script.createParent(Script.PARENTS.get(parents++)));
         } else if (dice.oneIn(300)) {
-            ask(new Script.Request(OpCode.CLOSE_SESSION, "/", false, null, new byte[0]));
+            ask(Script.closeSession());
         } else if (dice.oneIn(300)) {
             trace.line(name, "walks away from its session");
             leave();

@@ -48,6 +48,14 @@ public final class ScriptedClient {
         return client.ask(script.setData(path));
     }
 
+    public Operation createEphemeral(String path) {
+        return client.ask(script.create(path, Script.EPHEMERAL));
+    }
+
+    public Operation closeSession() {
+        return client.ask(Script.closeSession());
+    }
+
     public Operation sync(String path) {
         return client.ask(Script.sync(path));
     }
