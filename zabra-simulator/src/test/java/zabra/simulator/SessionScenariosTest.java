@@ -135,6 +135,22 @@ final class SessionScenariosTest {
     }
 
     @Test
+    void theWritesOfAClosedConnectionAreSubmittedBeforeTheReturnOfItsClient() {
+        ScriptedClient client = ensemble.connect(low);
+        client.setXids(Xids.RESTARTING);
+        leader.pause(600_000_000);
+        client.create("/old");
+        ensemble.run(20);
+        client.leave();
+        ensemble.run(20);
+        ensemble.move(client, low, SESSION_MILLIS);
+        Operation refused = client.create("/a");
+        ensemble.run(100);
+
+        assertThat(refused.error()).isEqualTo(ErrorCode.NODEEXISTS.code());
+    }
+
+    @Test
     void aConnectionWhoseMoveIsLostWithTheLeaderIsClosed() {
         ScriptedClient client = ensemble.connect(high);
         ensemble.cut(leader, high);

@@ -170,7 +170,6 @@ final class RequestProcessor {
     private void resumeHeld() {
         resumedMicros = nowMicros;
         sessions.pending().creating().forEach(this::createInOrder);
-        sessions.pending().takeRevalidating().forEach(this::open);
         for (ClientRequest held : applier.takePending()) {
 
             if (held.refusal() != null) {
@@ -179,6 +178,8 @@ final class RequestProcessor {
                 request(held);
             }
         }
+        // The writes of a session's older connection must precede its move.
+        sessions.pending().takeRevalidating().forEach(this::open);
     }
 
     private void admitEarly() {

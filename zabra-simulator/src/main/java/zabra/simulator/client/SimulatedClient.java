@@ -287,7 +287,7 @@ public final class SimulatedClient {
                 });
     }
 
-    private void leave() {
+    void leave() {
         if (socket != null) {
             socket.close();
         }

@@ -36,6 +36,11 @@ public final class ScriptedClient {
     }
 
     /** Closes the connection. What was sent on it still arrives. */
+    public void leave() {
+        client.leave();
+    }
+
+    /** Leaves, and returns to the session at that server. */
     public void moveTo(String server, int timeoutMillis) {
         client.moveTo(server + ":client", timeoutMillis);
     }
