@@ -59,8 +59,8 @@ final class ShellTest {
     void aShellWithOneCommandEndsWithTheSameCode() throws Exception {
         try (ServerProcess server = start(ServerKind.ZABRA)) {
             for (List<String> command : ALONE) {
-                Transcript expected = run(REFERENCE, server, command, "");
-                assertThat(run(OURS, server, command, "").differences(expected))
+                Transcript expected = run(REFERENCE, server, command, "").withoutConnected();
+                assertThat(run(OURS, server, command, "").withoutConnected().differences(expected))
                         .as("%s", command)
                         .isEmpty();
             }

@@ -51,6 +51,15 @@ record Transcript(int exitCode, List<String> out, List<String> err, List<String>
         return new Transcript(exitCode, lines, readable(err), events);
     }
 
+    /** With one command, the reference may exit before or after it prints that it is connected. */
+    Transcript withoutConnected() {
+        List<String> others =
+                events.stream()
+                        .filter(event -> !event.contains("SyncConnected type:None"))
+                        .toList();
+        return new Transcript(exitCode, out, err, others);
+    }
+
     private static List<String> readable(List<String> lines) {
         List<String> readable = new ArrayList<>();
         for (String line : lines) {
