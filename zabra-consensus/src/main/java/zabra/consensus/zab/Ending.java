@@ -75,7 +75,7 @@ final class Ending {
         diskGivenUp = disk.lagMillis() > limit;
         if (disk.isTooSlow()
                 && (diskGivenUp
-                        || disk.catchUpMillis(limit) <= member.effects().clientsCanWaitMillis())
+                        || disk.catchUpMillis(limit) <= member.replica().clientsCanWaitMillis())
                 && learners.isQuorumCapable(false)
                 && handover.begin(epoch + 1, false)) {
             diskProblem = disk.describe();

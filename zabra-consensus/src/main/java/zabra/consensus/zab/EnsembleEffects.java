@@ -1,7 +1,6 @@
 package zabra.consensus.zab;
 
 import java.util.List;
-import java.util.Optional;
 import zabra.consensus.Effects;
 import zabra.consensus.quorum.Memberships;
 import zabra.protocol.quorum.Notification;
@@ -9,8 +8,8 @@ import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.quorum.SessionTouch;
 
 /**
- * What {@link Zab} asks of the replica and its ports. Called only during an event; the replica does
- * these things in the order of the calls.
+ * What {@link Zab} tells the replica and its ports to do. Called only during an event; the replica
+ * does these things in the order of the calls. Questions are in {@link ReplicaQuestions}.
  *
  * <p>{@code append}, {@code storeAcceptedEpoch}, {@code storeCurrentEpoch}, {@code truncate} and
  * {@code installSnapshot} are durable steps. They are done one after the other. When one is
@@ -40,7 +39,7 @@ public interface EnsembleEffects extends Effects {
     /**
      * Sends SNAP and the present state, after what is queued on the link.
      *
-     * @return the zxid of that state: the last transaction that is delivered and applied
+     * @return the zxid of that state: the last transaction that is applied
      */
     long sendSnapshot(Link link);
 
@@ -65,11 +64,6 @@ public interface EnsembleEffects extends Effects {
      */
     default void expectState() {}
 
-    /** Whether the server has unloaded its state, and has not got another. */
-    default boolean isUnloaded() {
-        return false;
-    }
-
     /** Reads the whole history from disk again. A durable step; {@link Zab#onReloaded} follows. */
     default void reload(long lastLogged) {
         throw new IllegalStateException("no state was unloaded");
@@ -77,32 +71,11 @@ public interface EnsembleEffects extends Effects {
 
     // ---- comparing the leader's history with this server's
 
-    /** Whether a transaction was made for the tree that this server has. */
-    enum Fit {
-        YES,
-        NO,
-        /** The transaction changes nothing and has no digest. The next one may tell. */
-        UNKNOWN
-    }
-
-    /** Checks a transaction before it is logged. All changes before it are delivered. */
-    default Fit fit(QuorumMessage.Proposal next) {
-        return Fit.YES;
-    }
-
     /**
-     * Compares the state that was received on this link with the tree. Called before {@link
-     * #installSnapshot}.
-     *
-     * @param committed the history of this server is committed up to here
-     * @param lastLogged the end of that history
-     * @param exact whether the state contains nothing of later transactions
-     * @return a difference that shows that the leader lacks committed transactions, if there is one
+     * Applies all delivered transactions now. If one of them may still be removed, the server first
+     * disconnects the clients that it holds.
      */
-    default Optional<String> compareSnapshot(
-            Link link, long committed, long lastLogged, boolean exact) {
-        return Optional.empty();
-    }
+    default void applyDelivered() {}
 
     /** For operators: this server does not join a leader that lacks its committed history. */
     default void leaderRefused(long leader, String why) {}
@@ -133,8 +106,10 @@ public interface EnsembleEffects extends Effects {
      * Replaces tree, log and snapshots by the state that was received on this link, which is that
      * of {@code zxid}. The new state is on disk before the old one is deleted. Answer with {@code
      * onSnapshotInstalled}.
+     *
+     * @param containsOwn see {@link ReplicaQuestions.Comparison}
      */
-    void installSnapshot(Link link, long zxid);
+    void installSnapshot(Link link, long zxid, boolean containsOwn);
 
     /**
      * Digests may only be compared for transactions after {@code zxid}. A state that ZooKeeper
@@ -193,14 +168,6 @@ public interface EnsembleEffects extends Effects {
     /** This leader has handed over because of its disk, and follows when the disk has caught up. */
     default void handedOverForDisk(String why) {}
 
-    /**
-     * For how long the clients of this leader could do without a leader. {@link Long#MAX_VALUE} if
-     * it has none, or if its disk stops their writes anyway.
-     */
-    default long clientsCanWaitMillis() {
-        return Long.MAX_VALUE;
-    }
-
     /** This learner leaves a silent leader, for which ZooKeeper would wait until syncLimit. */
     default void leaderSilent() {}
 
@@ -211,7 +178,7 @@ public interface EnsembleEffects extends Effects {
     void fromLeader(QuorumMessage message);
 
     /** The sessions that this server has heard from since the last call, for the leader. */
-    List<SessionTouch> touches();
+    List<SessionTouch> takeTouches();
 
     /**
      * Like {@link #deliver}, but these transactions may still be removed, because this server is

@@ -180,7 +180,7 @@ final class Following implements Phase {
             }
             case Ping(long zxid) -> {
                 watch.replied();
-                link.send(new PingReply(zxid, member.effects().touches()));
+                link.send(new PingReply(zxid, member.effects().takeTouches()));
             }
             case Lease m -> watch.leased(m);
             case Heartbeats m -> watch.configure(m);

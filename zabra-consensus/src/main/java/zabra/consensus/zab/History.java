@@ -129,9 +129,10 @@ final class History {
                 && !disputed;
     }
 
-    /** Checks the leader's next transaction against the delivered ones. */
-    EnsembleEffects.Fit fit(Proposal next) {
-        return effects.fit(next);
+    /** Delivers the history up to here, which may not be committed, and has it applied now. */
+    void applyUpTo(long zxid) {
+        deliverEarly(zxid);
+        effects.applyDelivered();
     }
 
     /** Whether it may vote without data once no voter has any. */
@@ -308,13 +309,14 @@ final class History {
 
     /**
      * @param exact whether the state contains nothing of later transactions
+     * @param containsOwn whether it is known to contain this history
      */
-    void install(Link link, long zxid, boolean exact) {
+    void install(Link link, long zxid, boolean exact, boolean containsOwn) {
         checkNotCommitted("a snapshot of", zxid);
         blurred = !exact;
         effects.comparableAfter(exact ? zxid : Long.MAX_VALUE);
         steps.add(new Step.Installed(zxid));
-        effects.installSnapshot(link, zxid);
+        effects.installSnapshot(link, zxid, containsOwn);
     }
 
     void installed(long zxid) {

@@ -400,24 +400,24 @@ final class JoiningLeader implements Phase {
     public void snapshotReceived(Link from, Optional<Membership> membership) {
         if (from.equals(link) && stage == LearningStage.RECEIVING) {
             heard();
-            Optional<String> difference =
+            ReplicaQuestions.Comparison comparison =
                     history.hasData()
-                            ? member.effects()
+                            ? member.replica()
                                     .compareSnapshot(link, required(), history.lastLogged(), ranges)
-                            : Optional.empty();
-            if (difference.isPresent()) {
-                refuse(difference.get());
+                            : ReplicaQuestions.Comparison.UNKNOWN;
+            if (comparison.difference().isPresent()) {
+                refuse(comparison.difference().get());
                 return;
             }
             member.roster().replaced(membership);
             stage = LearningStage.INSTALLING;
-            history.install(link, snapshot, ranges);
+            history.install(link, snapshot, ranges, comparison.containsOwn());
         }
     }
 
     private void synchronize() {
         stage = LearningStage.SYNCHRONIZING;
-        proposals = new Proposals(history, epoch, ranges, snapshot);
+        proposals = new Proposals(history, member.replica(), epoch, ranges, snapshot);
     }
 
     private void onSynchronizing(QuorumMessage message) throws Breach {

@@ -38,7 +38,7 @@ final class Looking implements Phase {
         if (electing || !history.isSettled()) {
             return;
         }
-        if (member.effects().isUnloaded()) {
+        if (member.replica().isUnloaded()) {
             history.reload();
             return;
         }

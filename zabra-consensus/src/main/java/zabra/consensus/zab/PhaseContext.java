@@ -12,6 +12,8 @@ interface PhaseContext {
 
     EnsembleEffects effects();
 
+    ReplicaQuestions replica();
+
     History history();
 
     /** Who belongs to the ensemble now. */

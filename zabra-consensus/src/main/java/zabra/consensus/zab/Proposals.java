@@ -26,6 +26,7 @@ final class Proposals {
     }
 
     private final History history;
+    private final ReplicaQuestions replica;
     private final long epoch;
     private final boolean ranges;
     private final long snapshot;
@@ -45,8 +46,10 @@ final class Proposals {
      * @param snapshot the zxid of a state that was installed before; its transactions may come
      *     again; -1 if there was none
      */
-    Proposals(History history, long epoch, boolean ranges, long snapshot) {
+    Proposals(
+            History history, ReplicaQuestions replica, long epoch, boolean ranges, long snapshot) {
         this.history = history;
+        this.replica = replica;
         this.epoch = epoch;
         this.ranges = ranges;
         this.snapshot = snapshot;
@@ -93,15 +96,18 @@ final class Proposals {
         if (stage != Stage.LIVE) {
             history.deliverEarly(history.lastLogged());
         }
-        EnsembleEffects.Fit fit = history.fit(first);
-        if (fit == EnsembleEffects.Fit.NO) {
+        if (!replica.dependsOnTree(first)) {
+            return;
+        }
+        history.applyUpTo(history.delivered());
+        if (!replica.fits(first)) {
             history.dispute();
             throw new Breach(
                     "its transaction "
                             + Zxid.toString(first.zxid())
                             + " does not fit the data of this server");
         }
-        compared = fit == EnsembleEffects.Fit.YES;
+        compared = true;
     }
 
     /** A proposal and its commit in one message, for an observer. */

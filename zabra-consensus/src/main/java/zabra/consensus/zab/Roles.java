@@ -10,6 +10,7 @@ import zabra.protocol.quorum.PeerState;
 final class Roles implements PhaseContext {
     private final ZabOptions options;
     private final EnsembleEffects effects;
+    private final ReplicaQuestions replica;
     private final Roster roster;
     private final History history;
     private final Pace pace = new Pace();
@@ -24,8 +25,13 @@ final class Roles implements PhaseContext {
     private long greatestEpoch;
     private String reason = "started";
 
-    Roles(ZabOptions options, ZabState recovered, EnsembleEffects effects) {
+    Roles(
+            ZabOptions options,
+            ZabState recovered,
+            EnsembleEffects effects,
+            ReplicaQuestions replica) {
         this.options = options;
+        this.replica = replica;
         this.effects = effects;
         roster =
                 new Roster(
@@ -68,6 +74,11 @@ final class Roles implements PhaseContext {
     @Override
     public EnsembleEffects effects() {
         return effects;
+    }
+
+    @Override
+    public ReplicaQuestions replica() {
+        return replica;
     }
 
     @Override

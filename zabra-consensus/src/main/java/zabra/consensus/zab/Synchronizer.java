@@ -120,7 +120,7 @@ final class Synchronizer {
             case SyncPlan.Snapshot _ -> {
                 // The state must not be older than the history. Until the rest arrives, the
                 // learner's disk would lack committed transactions that it had before.
-                history.deliverEarly(committed);
+                history.applyUpTo(committed);
                 sendAfter(learner, member.effects().sendSnapshot(link), committed);
             }
             case SyncPlan.Locate _ -> throw new IllegalStateException("nothing to send yet");

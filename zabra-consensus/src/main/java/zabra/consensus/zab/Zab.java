@@ -28,9 +28,13 @@ public final class Zab implements Consensus {
     private boolean started;
 
     /** Nothing happens before {@link #start}. */
-    public Zab(ZabOptions options, ZabState recovered, EnsembleEffects effects) {
+    public Zab(
+            ZabOptions options,
+            ZabState recovered,
+            EnsembleEffects effects,
+            ReplicaQuestions replica) {
         this.options = options;
-        roles = new Roles(options, recovered, effects);
+        roles = new Roles(options, recovered, effects, replica);
         history = roles.history();
         pace = roles.pace();
         election = roles.voting().election();

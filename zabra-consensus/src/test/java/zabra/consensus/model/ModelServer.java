@@ -8,6 +8,7 @@ import java.util.TreeSet;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.quorum.Memberships;
 import zabra.consensus.zab.EnsembleEffects;
+import zabra.consensus.zab.FixedAnswers;
 import zabra.consensus.zab.Link;
 import zabra.consensus.zab.LostLearner;
 import zabra.consensus.zab.Role;
@@ -117,7 +118,8 @@ final class ModelServer implements EnsembleEffects, ModelDisk.Reports {
                 new Zab(
                         options,
                         new ZabState(logged, logged, disk.acceptedEpoch(), disk.currentEpoch()),
-                        this);
+                        this,
+                        new FixedAnswers());
         wakeAt = Long.MAX_VALUE;
     }
 
@@ -306,7 +308,7 @@ final class ModelServer implements EnsembleEffects, ModelDisk.Reports {
     }
 
     @Override
-    public void installSnapshot(Link link, long zxid) {
+    public void installSnapshot(Link link, long zxid, boolean containsOwn) {
         List<Txn> state = ((ModelLink) link).received;
         simulation.trace("  install " + Zxid.toString(zxid));
         if (Txn.last(state) != zxid) {
@@ -408,7 +410,7 @@ final class ModelServer implements EnsembleEffects, ModelDisk.Reports {
     public void fromLeader(QuorumMessage message) {}
 
     @Override
-    public List<SessionTouch> touches() {
+    public List<SessionTouch> takeTouches() {
         return List.of();
     }
 

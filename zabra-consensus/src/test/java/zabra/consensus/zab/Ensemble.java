@@ -137,7 +137,8 @@ final class Ensemble {
                                         server.memberships
                                                 .proposed()
                                                 .filter(next -> next.version() <= last)),
-                        server);
+                        server,
+                        new FixedAnswers());
         servers.put(sid, server);
         server.zab.time(now);
         SortedSet<Long> all = new TreeSet<>(membership.members().keySet());
@@ -431,7 +432,7 @@ final class Ensemble {
         }
 
         @Override
-        public void installSnapshot(Link link, long zxid) {
+        public void installSnapshot(Link link, long zxid, boolean containsOwn) {
             List<QuorumMessage.Proposal> state = snapshots.get(link);
             steps.add(() -> {
                 log.clear();
@@ -488,7 +489,7 @@ final class Ensemble {
         public void fromLeader(QuorumMessage message) {}
 
         @Override
-        public List<SessionTouch> touches() {
+        public List<SessionTouch> takeTouches() {
             return List.of();
         }
 

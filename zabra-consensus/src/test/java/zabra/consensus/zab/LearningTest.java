@@ -470,8 +470,9 @@ final class LearningTest {
 
     @Test
     void logsNothingOfAnotherHistoryWithEqualZxids() {
-        follower.fit = EnsembleEffects.Fit.NO;
-        follower.difference = Optional.of("another /app");
+        follower.answers.fits = false;
+        follower.answers.comparison =
+                new ReplicaQuestions.Comparison(Optional.of("another /app"), false);
         promise(EPOCH_2);
         link.says(new Diff(z(1, 3)), txn(1, 3), new Commit(z(1, 3)));
         assertThat(follower.asked()).containsExactly("link1 close", "role LOOKING");

@@ -3,7 +3,6 @@ package zabra.consensus.zab;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.quorum.Memberships;
@@ -31,8 +30,7 @@ final class Recorder implements EnsembleEffects {
     /** How far the epoch in the votes for a leader is below this server's. */
     int epochsBehind;
 
-    Fit fit = Fit.YES;
-    Optional<String> difference = Optional.empty();
+    final FixedAnswers answers = new FixedAnswers();
 
     /** What operators were told. */
     final List<LostLearner> lost = new ArrayList<>();
@@ -57,7 +55,7 @@ final class Recorder implements EnsembleEffects {
         ZabOptions options =
                 ZabOptions.of(sid, membership, TICK, INIT_LIMIT, SYNC_LIMIT)
                         .withLastCounter(lastCounter);
-        zab = new Zab(options, state, this);
+        zab = new Zab(options, state, this, answers);
         zab.time(now);
     }
 
@@ -258,7 +256,7 @@ final class Recorder implements EnsembleEffects {
     }
 
     @Override
-    public void installSnapshot(Link link, long zxid) {
+    public void installSnapshot(Link link, long zxid, boolean containsOwn) {
         asked.add("install " + Zxid.toString(zxid));
     }
 
@@ -305,7 +303,7 @@ final class Recorder implements EnsembleEffects {
     }
 
     @Override
-    public List<SessionTouch> touches() {
+    public List<SessionTouch> takeTouches() {
         return List.of();
     }
 
@@ -344,17 +342,6 @@ final class Recorder implements EnsembleEffects {
     @Override
     public void reached(long token) {
         asked.add("reached " + token);
-    }
-
-    @Override
-    public Fit fit(Proposal next) {
-        return fit;
-    }
-
-    @Override
-    public Optional<String> compareSnapshot(
-            Link link, long committed, long lastLogged, boolean exact) {
-        return difference;
     }
 
     @Override

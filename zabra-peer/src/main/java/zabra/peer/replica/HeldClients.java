@@ -85,7 +85,7 @@ final class HeldClients {
         longWait = true;
     }
 
-    /** See {@link zabra.consensus.zab.EnsembleEffects#clientsCanWaitMillis}. */
+    /** See {@link zabra.consensus.zab.ReplicaQuestions#clientsCanWaitMillis}. */
     long canWaitMillis() {
         long[] least = {Long.MAX_VALUE};
         if (!parts.memory().isDiskBehind()) {

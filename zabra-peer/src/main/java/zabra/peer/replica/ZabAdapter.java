@@ -13,6 +13,7 @@ import zabra.consensus.zab.EnsembleEffects;
 import zabra.consensus.zab.Link;
 import zabra.consensus.zab.LostLearner;
 import zabra.consensus.zab.MembershipRefusedException;
+import zabra.consensus.zab.ReplicaQuestions;
 import zabra.consensus.zab.Role;
 import zabra.consensus.zab.Zab;
 import zabra.consensus.zab.ZabOptions;
@@ -42,7 +43,7 @@ import zabra.tree.prepare.MembershipChanges;
  * servers and from the disk, and does what the machine asks for. Replica thread only, except for
  * {@link #inbox} and {@link #view}.
  */
-public final class ZabAdapter implements EnsembleEffects, LeaderLink {
+public final class ZabAdapter implements EnsembleEffects, ReplicaQuestions, LeaderLink {
     private final Replica replica;
     private final KeeperMembers keeper;
     private final DataTree tree;
@@ -76,9 +77,6 @@ public final class ZabAdapter implements EnsembleEffects, LeaderLink {
 
     private boolean started;
 
-    /** Whether the state that was just received is known to contain this server's history. */
-    private boolean receivedContainsOwn;
-
     private volatile long failoverTimeoutMillis;
     private volatile MemberView view = MemberView.LOOKING;
 
@@ -102,7 +100,7 @@ public final class ZabAdapter implements EnsembleEffects, LeaderLink {
         this.inForce = options.membership();
         this.keeper = new KeeperMembers(parts.extensions(), sid, inForce);
 
-        this.zab = new Zab(options, ensemble.state(), this);
+        this.zab = new Zab(options, ensemble.state(), this, this);
         this.input = new LeaderInput(zab, memory);
     }
 
@@ -329,8 +327,6 @@ public final class ZabAdapter implements EnsembleEffects, LeaderLink {
 
     @Override
     public long sendSnapshot(Link link) {
-        // The newest possible state, so that fewer transactions have to follow it.
-        clients.applyDelivered();
         replica.stats().sentState();
         ((PeerLink) link).sendSnapshot(tree.image());
         return tree.lastZxid();
@@ -352,25 +348,29 @@ public final class ZabAdapter implements EnsembleEffects, LeaderLink {
     }
 
     @Override
-    public Fit fit(QuorumMessage.Proposal next) {
-        LoggedTxn txn = next.decoded();
-        if (txn.txn() instanceof Txn.Failed) {
-            return Fit.UNKNOWN;
-        }
+    public void applyDelivered() {
         clients.applyDelivered();
-        boolean comparable =
-                txn.hasDigest() && tree.digest() != 0 && txn.zxid() > applier.comparableAfter();
-        return !comparable || DigestForecast.matches(tree, txn) ? Fit.YES : Fit.NO;
     }
 
     @Override
-    public Optional<String> compareSnapshot(
-            Link link, long committed, long lastLogged, boolean exact) {
+    public boolean dependsOnTree(QuorumMessage.Proposal next) {
+        return !(next.decoded().txn() instanceof Txn.Failed);
+    }
+
+    @Override
+    public boolean fits(QuorumMessage.Proposal next) {
+        LoggedTxn txn = next.decoded();
+        boolean comparable =
+                txn.hasDigest() && tree.digest() != 0 && txn.zxid() > applier.comparableAfter();
+        return !comparable || DigestForecast.matches(tree, txn);
+    }
+
+    @Override
+    public Comparison compareSnapshot(Link link, long committed, long lastLogged, boolean exact) {
         StateComparison comparison =
                 new StateComparison(
                         tree, received.get(link), committed, lastLogged, exact, localSessions);
-        receivedContainsOwn = comparison.containsOwn();
-        return comparison.difference();
+        return new Comparison(comparison.difference(), comparison.containsOwn());
     }
 
     @Override
@@ -419,13 +419,13 @@ public final class ZabAdapter implements EnsembleEffects, LeaderLink {
     }
 
     @Override
-    public void installSnapshot(Link link, long zxid) {
+    public void installSnapshot(Link link, long zxid, boolean containsOwn) {
         DataTree installed = received.remove(link);
         if (installed == null) {
             throw new IllegalStateException("no state was received on " + link);
         }
         boolean exact = applier.comparableAfter() <= zxid;
-        journal.perform(new DurableStep.Install(zxid, installed, exact, receivedContainsOwn));
+        journal.perform(new DurableStep.Install(zxid, installed, exact, containsOwn));
     }
 
     @Override
@@ -541,7 +541,7 @@ public final class ZabAdapter implements EnsembleEffects, LeaderLink {
     }
 
     @Override
-    public List<SessionTouch> touches() {
+    public List<SessionTouch> takeTouches() {
         return sessions.touches();
     }
 
@@ -582,7 +582,6 @@ public final class ZabAdapter implements EnsembleEffects, LeaderLink {
 
     private void snapshotReceived(Link link, DataTree state) {
         received.put(link, state);
-        receivedContainsOwn = false;
         zab.onSnapshotReceived(link, membershipIn(state));
         // If the machine wanted the state, it has taken it.
         received.remove(link);

@@ -1,0 +1,49 @@
+package zabra.consensus.zab;
+
+import java.util.Optional;
+import zabra.protocol.quorum.QuorumMessage.Proposal;
+
+/**
+ * What {@link Zab} needs to know about the replica. An answer changes nothing, so it does not
+ * matter how often a question is asked. Everything that changes the replica is in {@link
+ * EnsembleEffects}.
+ */
+public interface ReplicaQuestions {
+    /** Whether the server has unloaded its tree, and has not got another. */
+    boolean isUnloaded();
+
+    /** Whether {@link #fits} can judge this transaction. A refused write fits every tree. */
+    boolean dependsOnTree(Proposal next);
+
+    /**
+     * Whether the transaction was made for the tree of this server. All transactions before it must
+     * be {@linkplain EnsembleEffects#applyDelivered applied}.
+     */
+    boolean fits(Proposal next);
+
+    /**
+     * How a received snapshot relates to this server's history.
+     *
+     * @param difference what shows that the leader lacks committed transactions, if anything does
+     * @param containsOwn whether the snapshot is known to contain all that this server has logged
+     */
+    record Comparison(Optional<String> difference, boolean containsOwn) {
+        /** Nothing is known for or against the snapshot. */
+        public static final Comparison UNKNOWN = new Comparison(Optional.empty(), false);
+    }
+
+    /**
+     * Compares the snapshot that was received on this link with the tree.
+     *
+     * @param committed the history of this server is committed up to here
+     * @param lastLogged the end of that history
+     * @param exact whether the snapshot contains nothing of later transactions
+     */
+    Comparison compareSnapshot(Link link, long committed, long lastLogged, boolean exact);
+
+    /**
+     * For how long the clients of this leader could do without a leader. {@link Long#MAX_VALUE} if
+     * it has none, or if its disk stops their writes anyway.
+     */
+    long clientsCanWaitMillis();
+}

@@ -1,0 +1,34 @@
+package zabra.consensus.zab;
+
+import zabra.protocol.quorum.QuorumMessage.Proposal;
+
+/** A replica without a tree or clients. A test sets what it says about the leader's history. */
+public final class FixedAnswers implements ReplicaQuestions {
+    boolean fits = true;
+    Comparison comparison = Comparison.UNKNOWN;
+
+    @Override
+    public boolean isUnloaded() {
+        return false;
+    }
+
+    @Override
+    public boolean dependsOnTree(Proposal next) {
+        return true;
+    }
+
+    @Override
+    public boolean fits(Proposal next) {
+        return fits;
+    }
+
+    @Override
+    public Comparison compareSnapshot(Link link, long committed, long lastLogged, boolean exact) {
+        return comparison;
+    }
+
+    @Override
+    public long clientsCanWaitMillis() {
+        return Long.MAX_VALUE;
+    }
+}
