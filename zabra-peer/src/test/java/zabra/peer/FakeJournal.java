@@ -3,7 +3,7 @@ package zabra.peer;
 import java.util.ArrayList;
 import java.util.List;
 import zabra.peer.durable.DurableStep;
-import zabra.peer.port.Journal;
+import zabra.peer.durable.Journal;
 import zabra.protocol.quorum.QuorumMessage.Proposal;
 
 /** A log in memory that is durable when the test says so. */

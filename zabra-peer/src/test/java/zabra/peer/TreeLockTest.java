@@ -20,9 +20,9 @@ import org.junit.jupiter.api.Test;
 import zabra.peer.connection.ClientConnection;
 import zabra.peer.connection.Lane;
 import zabra.peer.durable.DurableStep;
+import zabra.peer.durable.Journal;
 import zabra.peer.exchange.TreeLock;
 import zabra.peer.port.Clock;
-import zabra.peer.port.Journal;
 import zabra.peer.port.PeerEvents;
 import zabra.peer.port.PeerPorts;
 import zabra.peer.port.SnapshotPort;
@@ -113,6 +113,11 @@ final class TreeLockTest {
         @Override
         public void append(Proposal txn) {
             last = txn.zxid();
+        }
+
+        @Override
+        public long queuedBytes() {
+            return 0;
         }
 
         @Override

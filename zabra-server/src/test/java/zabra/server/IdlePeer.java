@@ -5,8 +5,8 @@ import java.util.Random;
 import zabra.peer.Peer;
 import zabra.peer.PeerOptions;
 import zabra.peer.durable.DurableStep;
+import zabra.peer.durable.Journal;
 import zabra.peer.exchange.TreeLock;
-import zabra.peer.port.Journal;
 import zabra.peer.port.PeerEvents;
 import zabra.peer.port.PeerPorts;
 import zabra.peer.port.SnapshotPort;
@@ -43,6 +43,11 @@ public final class IdlePeer {
         @Override
         public void append(Proposal txn) {
             throw new IllegalStateException("asked to log " + txn.zxid());
+        }
+
+        @Override
+        public long queuedBytes() {
+            return 0;
         }
 
         @Override

@@ -7,7 +7,7 @@ import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import zabra.peer.durable.DurableStep;
-import zabra.peer.port.Journal;
+import zabra.peer.durable.Journal;
 import zabra.protocol.quorum.QuorumMessage.Proposal;
 import zabra.simulator.machine.Tampering;
 import zabra.storage.Disk;
@@ -78,6 +78,11 @@ class PlantedDiskBugsTest {
                 public void append(Proposal txn) {
                     journal.append(txn);
                     last = txn.zxid();
+                }
+
+                @Override
+                public long queuedBytes() {
+                    return journal.queuedBytes();
                 }
 
                 @Override

@@ -13,7 +13,7 @@ import java.util.function.LongConsumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import zabra.peer.durable.DurableStep;
-import zabra.peer.port.Journal;
+import zabra.peer.durable.Journal;
 import zabra.protocol.OpCode;
 import zabra.protocol.Zxid;
 import zabra.protocol.quorum.Notification;
@@ -296,6 +296,11 @@ class PlantedEnsembleBugsTest {
                 private void release() {
                     held.forEach(journal::append);
                     held.clear();
+                }
+
+                @Override
+                public long queuedBytes() {
+                    return journal.queuedBytes();
                 }
 
                 @Override

@@ -1,6 +1,7 @@
 package zabra.peer.port;
 
 import java.util.random.RandomGenerator;
+import zabra.peer.durable.Journal;
 
 /**
  * Everything that a peer needs from outside, except for sockets.

@@ -2,8 +2,8 @@ package zabra.peer.rehearsal;
 
 import java.util.ArrayDeque;
 import zabra.peer.durable.DurableStep;
+import zabra.peer.durable.Journal;
 import zabra.peer.durable.StepResult;
-import zabra.peer.port.Journal;
 import zabra.peer.replica.Replica;
 import zabra.protocol.quorum.QuorumMessage.Proposal;
 
@@ -16,6 +16,11 @@ final class MemoryJournal implements Journal {
     @Override
     public void append(Proposal txn) {
         appended = txn.zxid();
+    }
+
+    @Override
+    public long queuedBytes() {
+        return 0;
     }
 
     @Override

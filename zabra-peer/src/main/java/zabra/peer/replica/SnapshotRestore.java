@@ -3,7 +3,7 @@ package zabra.peer.replica;
 import java.util.concurrent.CompletableFuture;
 import zabra.consensus.Alone;
 import zabra.peer.durable.DurableStep;
-import zabra.peer.port.Journal;
+import zabra.peer.durable.Journal;
 import zabra.tree.DataTree;
 
 /**

@@ -1,7 +1,7 @@
 package zabra.peer.replica;
 
 import java.util.random.RandomGenerator;
-import zabra.peer.port.Journal;
+import zabra.peer.durable.Journal;
 import zabra.peer.port.SnapshotPort;
 import zabra.tree.DataTree;
 

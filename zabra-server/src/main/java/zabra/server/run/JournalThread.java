@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import zabra.peer.durable.DurableStep;
 import zabra.peer.durable.DurableSteps;
+import zabra.peer.durable.Journal;
 import zabra.peer.durable.StepResult;
-import zabra.peer.port.Journal;
 import zabra.protocol.quorum.QuorumMessage.Proposal;
 import zabra.storage.TxnLog;
 

@@ -10,6 +10,7 @@ import zabra.peer.Peer;
 import zabra.peer.connection.Lane;
 import zabra.peer.durable.DurableStep;
 import zabra.peer.durable.DurableSteps;
+import zabra.peer.durable.Journal;
 import zabra.peer.durable.RecoveredMembership;
 import zabra.peer.durable.Repair;
 import zabra.peer.durable.StepResult;
@@ -20,7 +21,6 @@ import zabra.peer.ensemble.RareBranch;
 import zabra.peer.exchange.TreeLock;
 import zabra.peer.network.DiskSyncStorage;
 import zabra.peer.port.Clock;
-import zabra.peer.port.Journal;
 import zabra.peer.port.PeerEvents;
 import zabra.peer.port.PeerPorts;
 import zabra.peer.replica.Replica;
@@ -531,6 +531,11 @@ final class ServerProcess {
                 checks.lastCopy().proposed(name, txn.decoded(), tree);
             }
             journal.append(txn);
+        }
+
+        @Override
+        public long queuedBytes() {
+            return journal.queuedBytes();
         }
 
         @Override

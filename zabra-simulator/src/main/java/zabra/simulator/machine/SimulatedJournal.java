@@ -10,8 +10,8 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import zabra.peer.durable.DurableStep;
 import zabra.peer.durable.DurableSteps;
+import zabra.peer.durable.Journal;
 import zabra.peer.durable.StepResult;
-import zabra.peer.port.Journal;
 import zabra.protocol.quorum.QuorumMessage.Proposal;
 import zabra.simulator.world.Incarnation;
 import zabra.storage.TxnLog;
@@ -81,6 +81,11 @@ final class SimulatedJournal implements Journal {
     @Override
     public void append(Proposal txn) {
         current.add(txn);
+    }
+
+    @Override
+    public long queuedBytes() {
+        return 0;
     }
 
     @Override

@@ -1,9 +1,9 @@
 package zabra.simulator.machine;
 
 import java.util.function.LongConsumer;
+import zabra.peer.durable.Journal;
 import zabra.peer.ensemble.EnsembleInbox;
 import zabra.peer.ensemble.EnsemblePort;
-import zabra.peer.port.Journal;
 import zabra.peer.port.Transport;
 import zabra.storage.Disk;
 import zabra.tree.DataTree;

@@ -1,6 +1,5 @@
-package zabra.peer.port;
+package zabra.peer.durable;
 
-import zabra.peer.durable.DurableStep;
 import zabra.protocol.quorum.QuorumMessage.Proposal;
 
 /**
@@ -13,9 +12,7 @@ public interface Journal {
     void append(Proposal txn);
 
     /** The heap that appended transactions take while they wait for the disk. */
-    default long queuedBytes() {
-        return 0;
-    }
+    long queuedBytes();
 
     /** Transactions from now on go to a new file. */
     void roll();
@@ -25,8 +22,8 @@ public interface Journal {
 
     /**
      * Writes everything that was appended, and then does a step: after all earlier transactions are
-     * on disk and reported. The answer is the step with its {@link zabra.peer.durable.StepResult},
-     * in the order of the calls. Later transactions are written after the step.
+     * on disk and reported. The answer is the step with its {@link StepResult}, in the order of the
+     * calls. Later transactions are written after the step.
      *
      * <p>Between a {@link DurableStep.Truncate} or {@link DurableStep.Install} and its outcome,
      * nothing may be appended and no snapshot saved, because it is not known yet what they would
