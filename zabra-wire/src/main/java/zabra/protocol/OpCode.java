@@ -37,10 +37,10 @@ public enum OpCode {
     ERROR(-1),
 
     // The requests of ClickHouse Keeper. No transaction has these codes.
-    FILTERED_LIST(500),
-    CHECK_NOT_EXISTS(501),
-    CREATE_IF_NOT_EXISTS(502),
-    REMOVE_RECURSIVE(503);
+    FILTERED_LIST(500, GET_CHILDREN2),
+    CHECK_NOT_EXISTS(501, CHECK),
+    CREATE_IF_NOT_EXISTS(502, CREATE),
+    REMOVE_RECURSIVE(503, DELETE);
 
     private static final OpCode[] BY_CODE = new OpCode[512];
 
@@ -53,9 +53,16 @@ public enum OpCode {
     }
 
     private final int code;
+    private final OpCode base;
 
     OpCode(int code) {
         this.code = code;
+        this.base = this;
+    }
+
+    OpCode(int code, OpCode base) {
+        this.code = code;
+        this.base = base;
     }
 
     /** The number on the wire. */
@@ -78,6 +85,14 @@ public enum OpCode {
 
     /** Whether ClickHouse Keeper has this request, and ZooKeeper does not. */
     public boolean isOfKeeper() {
-        return code >= FILTERED_LIST.code;
+        return base != this;
+    }
+
+    /**
+     * The ZooKeeper operation that a Keeper request is a variant of; for all others, this one. The
+     * record of a variant begins with the same fields as the record of its base.
+     */
+    public OpCode base() {
+        return base;
     }
 }

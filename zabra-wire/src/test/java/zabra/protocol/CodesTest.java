@@ -22,6 +22,13 @@ class CodesTest {
     }
 
     @ParameterizedTest
+    @EnumSource(OpCode.class)
+    void onlyKeeperRequestsHaveAnotherBase(OpCode op) {
+        assertThat(op.isOfKeeper()).isEqualTo(op.code() >= 500);
+        assertThat(op.base().isOfKeeper()).isFalse();
+    }
+
+    @ParameterizedTest
     @EnumSource(ErrorCode.class)
     void anErrorIsFoundByItsNumber(ErrorCode error) {
         assertThat(ErrorCode.of(error.code())).isSameAs(error);

@@ -52,10 +52,10 @@ public final class RequestClass {
         parts = 0;
         if (op == OpCode.MULTI || op == OpCode.MULTI_READ) {
             readMulti();
-        } else if (beginsWithPath(op) && frame.remaining() >= Integer.BYTES) {
+        } else if ((keeper || beginsWithPath(op)) && frame.remaining() >= Integer.BYTES) {
             int length = frame.peekInt();
             if (length <= frame.remaining() - Integer.BYTES) {
-                add(frame.position() + Integer.BYTES, length, op);
+                add(frame.position() + Integer.BYTES, length, op.base());
             }
         }
     }
@@ -78,11 +78,7 @@ public final class RequestClass {
                     ADD_WATCH,
                     CHECK_WATCHES,
                     REMOVE_WATCHES,
-                    GET_ALL_CHILDREN_NUMBER,
-                    FILTERED_LIST,
-                    CHECK_NOT_EXISTS,
-                    CREATE_IF_NOT_EXISTS,
-                    REMOVE_RECURSIVE ->
+                    GET_ALL_CHILDREN_NUMBER ->
                     true;
             default -> false;
         };
@@ -105,19 +101,21 @@ public final class RequestClass {
     }
 
     private void readPart(OpCode part) {
+        OpCode base = part == null ? null : part.base();
         int length = frame.readLength();
-        add(frame.position(), length, part);
+        add(frame.position(), length, base);
         frame.skip(Math.max(0, length));
-        switch (part) {
-            case CREATE, CREATE2, CREATE_CONTAINER, CREATE_IF_NOT_EXISTS -> readFlags(frame);
+        switch (base) {
+            case CREATE, CREATE2, CREATE_CONTAINER -> readFlags(frame);
             case CREATE_TTL -> {
                 readFlags(frame);
                 frame.skip(Long.BYTES);
             }
             case SET_DATA -> frame.skip(Math.max(0, frame.readLength()) + Integer.BYTES);
-            case DELETE, CHECK, CHECK_NOT_EXISTS, REMOVE_RECURSIVE -> frame.skip(Integer.BYTES);
-            case GET_DATA, GET_CHILDREN, GET_CHILDREN2, EXISTS -> frame.skip(1);
-            case FILTERED_LIST -> frame.skip(2);
+            case DELETE, CHECK -> frame.skip(Integer.BYTES);
+            case GET_DATA, GET_CHILDREN, EXISTS -> frame.skip(1);
+            // Keeper's variant has a filter behind the watch flag.
+            case GET_CHILDREN2 -> frame.skip(part.isOfKeeper() ? 2 : 1);
             case null, default -> throw new MarshallingException("multi with " + part);
         }
         keeper |= part.isOfKeeper();
@@ -138,10 +136,7 @@ public final class RequestClass {
         fields[at] = offset;
         fields[at + 1] = Math.max(0, length);
         fields[at + 2] =
-                part == OpCode.CREATE
-                                || part == OpCode.CREATE2
-                                || part == OpCode.CREATE_TTL
-                                || part == OpCode.CREATE_IF_NOT_EXISTS
+                part == OpCode.CREATE || part == OpCode.CREATE2 || part == OpCode.CREATE_TTL
                         ? 1
                         : 0;
     }

@@ -6,20 +6,26 @@ import java.util.List;
 import zabra.peer.exchange.ClientHandle;
 import zabra.peer.exchange.Extensions;
 import zabra.protocol.Acl;
+import zabra.protocol.ErrorCode;
 import zabra.protocol.Id;
 import zabra.protocol.JuteReader;
 import zabra.protocol.JuteWriter;
 import zabra.protocol.KeeperFlags;
 import zabra.protocol.MarshallingException;
+import zabra.protocol.MultiHeader;
+import zabra.protocol.OpCode;
 import zabra.protocol.Stat;
 import zabra.tree.DataTree;
 import zabra.tree.ZnodeView;
 import zabra.tree.acl.Acls;
 
-/** The parts of reads that only ClickHouse Keeper has. The caller holds the tree lock. */
-record KeeperReads(DataTree tree, Acls acls, Extensions extensions) {
+/**
+ * The reads that only ClickHouse Keeper has: its feature flags, its filtered list and its form of
+ * multiRead. The caller holds the tree lock.
+ */
+record KeeperReads(ReadExecutor reads, DataTree tree, Acls acls, Extensions extensions) {
     /** The filters of a list. The third one selects the other children. */
-    static final int ALL = 0;
+    private static final int ALL = 0;
 
     private static final int EPHEMERALS = 2;
 
@@ -28,6 +34,27 @@ record KeeperReads(DataTree tree, Acls acls, Extensions extensions) {
             KeeperFlags.CHECK_NOT_EXISTS
                     | KeeperFlags.CREATE_IF_NOT_EXISTS
                     | KeeperFlags.REMOVE_RECURSIVE;
+
+    private static final MultiReadForm FORM =
+            new MultiReadForm() {
+                @Override
+                boolean allows(OpCode part) {
+                    return super.allows(part)
+                            || part == OpCode.EXISTS
+                            || part == OpCode.GET_CHILDREN2
+                            || part == OpCode.FILTERED_LIST;
+                }
+
+                @Override
+                void writeError(OpCode part, ErrorCode error, JuteWriter out) {
+                    new MultiHeader(part.code(), false, error.code()).write(out);
+                }
+            };
+
+    /** The form of multiRead that this client expects. */
+    static MultiReadForm formOf(ClientHandle connection) {
+        return connection.hasKeeperForm() ? FORM : MultiReadForm.ZOOKEEPER;
+    }
 
     boolean isFlags(byte[] text, int offset, int length) {
         return extensions.hasKeeper()
@@ -50,7 +77,46 @@ record KeeperReads(DataTree tree, Acls acls, Extensions extensions) {
         new Stat(0, 0, 0, 0, 0, 0, 0, 0, 1, 0, 0).write(out);
     }
 
-    static int readFilter(JuteReader in) {
+    /**
+     * @param watcher null in a multiRead, which sets no watches
+     */
+    ErrorCode filteredList(
+            ClientHandle watcher,
+            JuteReader in,
+            List<Id> identities,
+            ReadBuffers scratch,
+            JuteWriter out) {
+        int length = ReplySizes.pathLength(in);
+        int offset = in.position();
+        in.skip(length);
+        boolean watch = in.readBoolean();
+        int filter = readFilter(in);
+        if (!tree.find(in.array(), offset, length, scratch.view)) {
+            return ErrorCode.NONODE;
+        }
+        if (!reads.mayRead(scratch.view.acl(), identities, scratch)) {
+            return ErrorCode.NOAUTH;
+        }
+        int matching = filter == ALL ? 0 : count(filter, identities, scratch);
+        if (matching < 0) {
+            return ErrorCode.NOAUTH;
+        }
+        if (watch && watcher != null) {
+            ErrorCode error = reads.watch(watcher, ReadExecutor.string(in, offset, length), true);
+            if (error != ErrorCode.OK) {
+                return error;
+            }
+        }
+        if (filter == ALL) {
+            reads.writeChildren(in.array(), offset, length, scratch, out);
+        } else {
+            writeNames(filter, scratch, out.writeInt(matching));
+        }
+        scratch.view.writeStat(out);
+        return ErrorCode.OK;
+    }
+
+    private static int readFilter(JuteReader in) {
         int filter = in.readByte();
         if (filter < ALL || filter > EPHEMERALS) {
             throw new MarshallingException("unknown filter " + filter);
@@ -62,7 +128,7 @@ record KeeperReads(DataTree tree, Acls acls, Extensions extensions) {
      * Counts the matching children of the view's znode. Returns -1 unless the client may read all
      * children.
      */
-    int count(int filter, List<Id> identities, ReadBuffers scratch) {
+    private int count(int filter, List<Id> identities, ReadBuffers scratch) {
         int[] count = {0};
         tree.children(
                 scratch.view,
@@ -79,7 +145,7 @@ record KeeperReads(DataTree tree, Acls acls, Extensions extensions) {
         return count[0];
     }
 
-    void writeNames(int filter, ReadBuffers scratch, JuteWriter out) {
+    private void writeNames(int filter, ReadBuffers scratch, JuteWriter out) {
         tree.children(
                 scratch.view,
                 scratch.child,

@@ -56,7 +56,7 @@ public final class ReadExecutor {
         this.acls = shared.acls();
         this.budget = shared.budget();
         this.events = events;
-        this.keeper = new KeeperReads(tree, acls, shared.extensions());
+        this.keeper = new KeeperReads(this, tree, acls, shared.extensions());
         this.sizes = new ReplySizes(tree, acls, budget.limits());
         this.watchLimit = new WatchLimit(watches, budget);
     }
@@ -179,7 +179,7 @@ public final class ReadExecutor {
     }
 
     /** Sets a standard watch on the data or the children, unless a limit refuses it. */
-    private ErrorCode watch(ClientHandle watcher, String path, boolean children) {
+    ErrorCode watch(ClientHandle watcher, String path, boolean children) {
         ErrorCode error = admitWatch(watcher, path, !children, children);
         if (error == ErrorCode.OK && children) {
             watches.addChild(path, watcher, WatchMode.STANDARD);
@@ -214,10 +214,12 @@ public final class ReadExecutor {
         return switch (op) {
             case GET_DATA -> getData(connection, in, identities, scratch, out);
             case EXISTS -> exists(connection, in, identities, scratch, out);
-            case GET_CHILDREN, GET_CHILDREN2, FILTERED_LIST ->
+            case GET_CHILDREN, GET_CHILDREN2 ->
                     getChildren(connection, in, identities, scratch, out, op);
+            case FILTERED_LIST -> keeper.filteredList(connection, in, identities, scratch, out);
             case GET_ACL -> getAcl(in, identities, scratch, out);
-            case MULTI_READ -> multiRead(connection.hasKeeperForm(), in, identities, scratch, out);
+            case MULTI_READ ->
+                    multiRead(KeeperReads.formOf(connection), in, identities, scratch, out);
             case ADD_WATCH -> addWatch(connection, in, out);
             case CHECK_WATCHES -> matchWatches(connection, in, false);
             case REMOVE_WATCHES -> matchWatches(connection, in, true);
@@ -228,11 +230,11 @@ public final class ReadExecutor {
         };
     }
 
-    private boolean mayRead(List<Acl> acl, List<Id> identities, ReadBuffers scratch) {
+    boolean mayRead(List<Acl> acl, List<Id> identities, ReadBuffers scratch) {
         return scratch.checks.allows(acls, acl, Acl.READ, identities);
     }
 
-    private static String string(JuteReader in, int offset, int length) {
+    static String string(JuteReader in, int offset, int length) {
         return new String(in.array(), offset, length, StandardCharsets.UTF_8);
     }
 
@@ -324,15 +326,10 @@ public final class ReadExecutor {
         int offset = in.position();
         in.skip(length);
         boolean watch = in.readBoolean();
-        int filter = op == OpCode.FILTERED_LIST ? KeeperReads.readFilter(in) : KeeperReads.ALL;
         if (!tree.find(in.array(), offset, length, view)) {
             return ErrorCode.NONODE;
         }
         if (!mayRead(view.acl(), identities, scratch)) {
-            return ErrorCode.NOAUTH;
-        }
-        int matching = filter == KeeperReads.ALL ? 0 : keeper.count(filter, identities, scratch);
-        if (matching < 0) {
             return ErrorCode.NOAUTH;
         }
         ErrorCode error =
@@ -342,21 +339,24 @@ public final class ReadExecutor {
         if (error != ErrorCode.OK) {
             return error;
         }
-        if (filter != KeeperReads.ALL) {
-            keeper.writeNames(filter, scratch, out.writeInt(matching));
-        } else if (scratch.names != null
-                && ReplySizes.ofChildren(view) <= ChildListCache.BYTES_MAX) {
-            scratch.names.write(tree, view, in.array(), offset, length, out);
+        writeChildren(in.array(), offset, length, scratch, out);
+        if (op != OpCode.GET_CHILDREN) {
+            view.writeStat(out);
+        }
+        return ErrorCode.OK;
+    }
+
+    /** Writes the names of the children of the scratch's view, which has that path. */
+    void writeChildren(byte[] path, int offset, int length, ReadBuffers scratch, JuteWriter out) {
+        ZnodeView view = scratch.view;
+        if (scratch.names != null && ReplySizes.ofChildren(view) <= ChildListCache.BYTES_MAX) {
+            scratch.names.write(tree, view, path, offset, length, out);
         } else {
             out.writeInt(view.childCount());
             tree.children(
                     view,
                     (name, from, count) -> scratch.pieces.writeBuffer(out, name, from, count));
         }
-        if (op != OpCode.GET_CHILDREN) {
-            view.writeStat(out);
-        }
-        return ErrorCode.OK;
     }
 
     private ErrorCode getAcl(
@@ -376,7 +376,7 @@ public final class ReadExecutor {
     }
 
     private ErrorCode multiRead(
-            boolean keeperForm,
+            MultiReadForm form,
             JuteReader in,
             List<Id> identities,
             ReadBuffers scratch,
@@ -386,31 +386,20 @@ public final class ReadExecutor {
             int mark = out.position();
             out.writeInt(header.type()).writeBoolean(false).writeInt(0);
             OpCode part = OpCode.of(header.type());
-            if (!isPartOfMultiRead(part, keeperForm)) {
+            if (!form.allows(part)) {
                 throw new MarshallingException("multiRead of type " + header.type());
             }
             // Without a watcher, because the watch flag of a part is ignored.
             ErrorCode error = body(null, part, in, identities, scratch, out);
             if (error != ErrorCode.OK) {
                 out.truncate(mark);
-                new MultiHeader(keeperForm ? header.type() : -1, false, error.code()).write(out);
-                if (!keeperForm) {
-                    out.writeInt(error.code());
-                }
+                form.writeError(part, error, out);
             }
             scratch.pieces.moveIfLong(out);
             header = MultiHeader.read(in);
         }
         MultiHeader.END.write(out);
         return ErrorCode.OK;
-    }
-
-    private static boolean isPartOfMultiRead(OpCode op, boolean keeperForm) {
-        return switch (op) {
-            case GET_DATA, GET_CHILDREN -> true;
-            case EXISTS, GET_CHILDREN2, FILTERED_LIST -> keeperForm;
-            case null, default -> false;
-        };
     }
 
     private ErrorCode addWatch(ClientHandle watcher, JuteReader in, JuteWriter out) {

@@ -74,8 +74,8 @@ public final class ReplySizes {
         JuteReader in = preview(request, scratch);
         scratch.steps = 0;
         try {
-            return switch (op) {
-                case GET_DATA, GET_CHILDREN, GET_CHILDREN2, FILTERED_LIST ->
+            return switch (op.base()) {
+                case GET_DATA, GET_CHILDREN, GET_CHILDREN2 ->
                         FIXED_BYTES + content(op, in, identities, scratch);
                 case MULTI_READ -> multiRead(in, identities, scratch, limits.multiReadBytesMax());
                 case GET_ACL ->

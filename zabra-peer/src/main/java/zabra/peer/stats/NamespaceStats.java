@@ -100,18 +100,17 @@ public final class NamespaceStats {
 
     /** The offset of the first path; negative if there is none. */
     private static int before(OpCode op) {
-        return switch (op) {
+        return switch (op.base()) {
             case CREATE, CREATE2, CREATE_CONTAINER, CREATE_TTL, DELETE, SET_DATA, SET_ACL -> 0;
             case GET_DATA, EXISTS, GET_CHILDREN, GET_CHILDREN2, GET_ACL -> 0;
-            case FILTERED_LIST, CREATE_IF_NOT_EXISTS, REMOVE_RECURSIVE -> 0;
             case MULTI, MULTI_READ -> MultiHeader.LENGTH;
             default -> -1;
         };
     }
 
     private static boolean mayCreate(OpCode op) {
-        return switch (op) {
-            case CREATE, CREATE2, CREATE_CONTAINER, CREATE_TTL, CREATE_IF_NOT_EXISTS, MULTI -> true;
+        return switch (op.base()) {
+            case CREATE, CREATE2, CREATE_CONTAINER, CREATE_TTL, MULTI -> true;
             default -> false;
         };
     }

@@ -16,7 +16,7 @@ final class OperationCounts {
     static List<Metric> of(ToLongFunction<OpCode> requests) {
         Map<String, Long> counts = new TreeMap<>();
         for (OpCode op : OpCode.values()) {
-            OpCode counted = countedAs(op);
+            OpCode counted = countedAs(op.base());
             if (counted != null) {
                 long count = requests.applyAsLong(op);
                 counts.merge(counted.name().toLowerCase(Locale.ROOT), count, Long::sum);
@@ -31,10 +31,10 @@ final class OperationCounts {
     /** Null if the operation is not counted. */
     private static OpCode countedAs(OpCode op) {
         return switch (op) {
-            case CREATE2, CREATE_CONTAINER, CREATE_TTL, CREATE_IF_NOT_EXISTS -> OpCode.CREATE;
-            case CHECK_NOT_EXISTS -> OpCode.CHECK;
-            case DELETE_CONTAINER, REMOVE_RECURSIVE -> OpCode.DELETE;
-            case GET_CHILDREN2, FILTERED_LIST -> OpCode.GET_CHILDREN;
+            case CREATE2, CREATE_CONTAINER, CREATE_TTL -> OpCode.CREATE;
+
+            case DELETE_CONTAINER -> OpCode.DELETE;
+            case GET_CHILDREN2 -> OpCode.GET_CHILDREN;
             case SET_WATCHES2 -> OpCode.SET_WATCHES;
             case NOTIFICATION, AUTH, SASL, ERROR -> null;
             default -> op;

@@ -7,13 +7,13 @@ final class OperationName {
     private OperationName() {}
 
     static String of(OpCode op) {
-        return switch (op) {
+        return switch (op.base()) {
             case NOTIFICATION -> "NOTI";
-            case CREATE, CREATE_IF_NOT_EXISTS -> "CREA";
+            case CREATE -> "CREA";
             case CREATE2 -> "CRE2";
             case CREATE_CONTAINER -> "CREC";
             case CREATE_TTL -> "CRET";
-            case DELETE, REMOVE_RECURSIVE -> "DELE";
+            case DELETE -> "DELE";
             case DELETE_CONTAINER -> "DELC";
             case EXISTS -> "EXIS";
             case GET_DATA -> "GETD";
@@ -21,12 +21,12 @@ final class OperationName {
             case GET_ACL -> "GETA";
             case SET_ACL -> "SETA";
             case GET_CHILDREN -> "GETC";
-            case GET_CHILDREN2, FILTERED_LIST -> "GETC";
+            case GET_CHILDREN2 -> "GETC";
             case GET_ALL_CHILDREN_NUMBER -> "GACN";
             case GET_EPHEMERALS -> "GETE";
             case SYNC -> "SYNC";
             case PING -> "PING";
-            case CHECK, CHECK_NOT_EXISTS -> "CHEC";
+            case CHECK -> "CHEC";
             case MULTI -> "MULT";
             case MULTI_READ -> "MULR";
             case RECONFIG -> "RECO";
@@ -41,6 +41,7 @@ final class OperationName {
             case CREATE_SESSION -> "SESS";
             case CLOSE_SESSION -> "CLOS";
             case ERROR -> "ERRO";
+            default -> throw new IllegalArgumentException(op + " has no name");
         };
     }
 }

@@ -54,8 +54,8 @@ public record AskedChange(String operation, String path, String mode, List<Acl> 
                             setAcl.path(),
                             "",
                             setAcl.acl() == null ? List.of() : setAcl.acl());
-            case WriteOp.RemoveRecursive remove -> plain("delete", remove.path());
-            case WriteOp.Check _, WriteOp.CheckNotExists _ -> plain("", op.path());
+            case WriteOp.Check _ -> plain("", op.path());
+            case WriteOp.OfKeeper variant -> of(variant.base());
         };
     }
 

@@ -17,9 +17,8 @@ public final class EphemeralWish {
      */
     public static boolean isIn(OpCode op, RequestRecord body) {
         try {
-            return switch (op) {
-                case CREATE, CREATE2, CREATE_IF_NOT_EXISTS ->
-                        isEphemeral(WriteOp.read(op, new JuteReader(body.bytes())));
+            return switch (op.base()) {
+                case CREATE, CREATE2 -> isEphemeral(WriteOp.read(op, new JuteReader(body.bytes())));
                 case MULTI -> isAnyEphemeral(MultiRequest.read(new JuteReader(body.bytes())));
                 default -> false;
             };
@@ -38,10 +37,8 @@ public final class EphemeralWish {
     }
 
     private static boolean isEphemeral(WriteOp part) {
-        return part instanceof WriteOp.Create create
-                && (create.op() == OpCode.CREATE
-                        || create.op() == OpCode.CREATE2
-                        || create.op() == OpCode.CREATE_IF_NOT_EXISTS)
+        return part.base() instanceof WriteOp.Create create
+                && (create.op() == OpCode.CREATE || create.op() == OpCode.CREATE2)
                 && CreateMode.isEphemeral(create.flags());
     }
 }

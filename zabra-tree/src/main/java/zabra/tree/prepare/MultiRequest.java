@@ -29,17 +29,8 @@ final class MultiRequest {
             if (op == null) {
                 throw new MarshallingException("multi with a part of type " + type);
             }
-            switch (op) {
-                case CREATE,
-                        CREATE2,
-                        CREATE_CONTAINER,
-                        CREATE_TTL,
-                        DELETE,
-                        SET_DATA,
-                        CHECK,
-                        CHECK_NOT_EXISTS,
-                        CREATE_IF_NOT_EXISTS,
-                        REMOVE_RECURSIVE ->
+            switch (op.base()) {
+                case CREATE, CREATE2, CREATE_CONTAINER, CREATE_TTL, DELETE, SET_DATA, CHECK ->
                         parts.add(checked(WriteOp.read(op, in)));
                 default -> throw new MarshallingException("multi with " + op);
             }
@@ -52,7 +43,7 @@ final class MultiRequest {
     }
 
     private static WriteOp checked(WriteOp part) {
-        if (part instanceof WriteOp.Create create) {
+        if (part.base() instanceof WriteOp.Create create) {
             checkCreate(create);
         }
         if (part.path() == null) {

@@ -146,12 +146,8 @@ public final class Preparer {
                 yield writes.write(op);
             }
             case MULTI -> multi(request, nowMillis);
-            case CHECK_NOT_EXISTS, CREATE_IF_NOT_EXISTS, REMOVE_RECURSIVE -> {
-                Txn txn = multi(request, nowMillis);
-                yield txn instanceof Txn.Multi multi && multi.isFailed()
-                        ? multi.parts().getFirst()
-                        : txn;
-            }
+            case CHECK_NOT_EXISTS, CREATE_IF_NOT_EXISTS, REMOVE_RECURSIVE ->
+                    KeeperWrites.alone(multi(request, nowMillis));
             case RECONFIG -> reconfig(request, zxid);
             case CREATE_SESSION -> new Txn.CreateSession(in.readInt());
             case CLOSE_SESSION -> closeSession(request, zxid);
@@ -161,10 +157,7 @@ public final class Preparer {
 
     private Txn multi(WriteRequest request, long nowMillis) {
         List<WriteOp> ops = MultiRequest.partsOf(request.op(), in);
-        boolean extended = false;
-        for (WriteOp op : ops) {
-            extended |= op.keeperOp() != null;
-        }
+        boolean extended = KeeperWrites.areIn(ops);
         if (extended && !keeper) {
             throw new MarshallingException("a request of ClickHouse Keeper");
         }

@@ -11,14 +11,9 @@ import zabra.protocol.Slice;
 sealed interface WriteOp {
     String path();
 
-    /** The code of a request of ClickHouse Keeper; null for one of ZooKeeper. */
-    default OpCode keeperOp() {
-        return switch (this) {
-            case Create create when create.op().isOfKeeper() -> create.op();
-            case CheckNotExists _ -> OpCode.CHECK_NOT_EXISTS;
-            case RemoveRecursive _ -> OpCode.REMOVE_RECURSIVE;
-            default -> null;
-        };
+    /** The ZooKeeper write that has the same fields: this one, unless it is a variant. */
+    default WriteOp base() {
+        return this;
     }
 
     /**
@@ -39,9 +34,13 @@ sealed interface WriteOp {
 
     record Check(String path, int version) implements WriteOp {}
 
-    record CheckNotExists(String path, int version) implements WriteOp {}
-
-    record RemoveRecursive(String path, long znodesMax) implements WriteOp {}
+    /** One of ClickHouse Keeper's variants of a write; see {@link KeeperWrites}. */
+    record OfKeeper(OpCode op, WriteOp base) implements WriteOp {
+        @Override
+        public String path() {
+            return base.path();
+        }
+    }
 
     /**
      * Reads the record of one op.
@@ -50,7 +49,7 @@ sealed interface WriteOp {
      */
     static WriteOp read(OpCode op, JuteReader in) {
         return switch (op) {
-            case CREATE, CREATE2, CREATE_CONTAINER, CREATE_IF_NOT_EXISTS ->
+            case CREATE, CREATE2, CREATE_CONTAINER ->
                     new Create(
                             op, in.readString(), in.readSlice(), Acl.readList(in), in.readInt(), 0);
             case CREATE_TTL ->
@@ -66,10 +65,12 @@ sealed interface WriteOp {
             case SET_DATA -> new SetData(in.readString(), in.readSlice(), in.readInt());
             case SET_ACL -> new SetAcl(in.readString(), Acl.readList(in), in.readInt());
             case CHECK -> new Check(in.readString(), in.readInt());
-            case CHECK_NOT_EXISTS -> new CheckNotExists(in.readString(), in.readInt());
-            case REMOVE_RECURSIVE ->
-                    new RemoveRecursive(in.readString(), Integer.toUnsignedLong(in.readInt()));
-            default -> throw new MarshallingException(op + " is no write");
+            default -> {
+                if (!op.isOfKeeper()) {
+                    throw new MarshallingException(op + " is no write");
+                }
+                yield new OfKeeper(op, read(op.base(), in));
+            }
         };
     }
 }

@@ -31,7 +31,7 @@ final class ZnodeWrites {
     private boolean inMulti;
 
     /** Null until the request needs it. */
-    private RecursiveRemoval removal;
+    private KeeperWrites keeper;
 
     ZnodeWrites(
             PendingTree tree,
@@ -54,23 +54,32 @@ final class ZnodeWrites {
     void begin(WriteRequest request, long timeMillis) {
         this.request = request;
         this.timeMillis = timeMillis;
-        this.removal = null;
+        this.keeper = null;
         checks.forget();
         this.inMulti = request.op() == OpCode.MULTI;
     }
 
     Txn write(WriteOp op) {
         return switch (op) {
-            case WriteOp.Create create ->
-                    create.op().isOfKeeper() ? createIfNotExists(create) : create(create);
-            case WriteOp.CheckNotExists check -> checkNotExists(check);
-            case WriteOp.RemoveRecursive remove -> removeRecursive(remove);
+            case WriteOp.Create create -> create(create);
             case WriteOp.Delete delete -> delete(delete);
             case WriteOp.DeleteContainer delete -> deleteContainer(delete);
             case WriteOp.SetData setData -> setData(setData);
             case WriteOp.SetAcl setAcl -> setAcl(setAcl);
             case WriteOp.Check check -> check(check);
+            case WriteOp.OfKeeper variant -> keeper().write(variant);
         };
+    }
+
+    private KeeperWrites keeper() {
+        if (keeper == null) {
+            keeper =
+                    new KeeperWrites(
+                            this,
+                            new RecursiveRemoval(
+                                    tree, acls, request.identities(), sizes.recordBytesMax() / 2));
+        }
+        return keeper;
     }
 
     private Txn create(WriteOp.Create op) {
@@ -328,44 +337,7 @@ final class ZnodeWrites {
         return new Txn.Check(op.path(), nextVersion(znode.row.version));
     }
 
-    private Txn createIfNotExists(WriteOp.Create op) {
-        if (CreateMode.isSequential(op.flags()) || CreateMode.isContainer(op.flags())) {
-            return Failures.of(ErrorCode.BADARGUMENTS);
-        }
-        Txn txn =
-                create(
-                        new WriteOp.Create(
-                                OpCode.CREATE, op.path(), op.data(), op.acl(), op.flags(), 0));
-        return txn.equals(Failures.of(ErrorCode.NODEEXISTS))
-                ? KeeperWrites.noChange(op.path())
-                : txn;
-    }
-
-    /** A znode with another version counts as absent. */
-    private Txn checkNotExists(WriteOp.CheckNotExists op) {
-        Txn txn = check(new WriteOp.Check(op.path(), op.version()));
-        if (txn instanceof Txn.Failed(int error)) {
-            return error == ErrorCode.NONODE.code() || error == ErrorCode.BADVERSION.code()
-                    ? KeeperWrites.noChange(op.path())
-                    : txn;
-        }
-        return Failures.of(ErrorCode.NODEEXISTS);
-    }
-
-    private Txn removeRecursive(WriteOp.RemoveRecursive op) {
-        ErrorCode refusal = checkSessionAndPath(op.path());
-        if (refusal != ErrorCode.OK) {
-            return Failures.of(refusal);
-        }
-        if (removal == null) {
-            removal =
-                    new RecursiveRemoval(
-                            tree, acls, request.identities(), sizes.recordBytesMax() / 2);
-        }
-        return removal.remove(op.path(), op.znodesMax());
-    }
-
-    private ErrorCode checkSessionAndPath(String path) {
+    ErrorCode checkSessionAndPath(String path) {
         ErrorCode refusal = sessions.check(request.sessionId(), request.attachment());
         return refusal != ErrorCode.OK || Paths.isValid(path) ? refusal : ErrorCode.BADARGUMENTS;
     }

@@ -1,0 +1,23 @@
+package zabra.peer.read;
+
+import zabra.protocol.ErrorCode;
+import zabra.protocol.JuteWriter;
+import zabra.protocol.MultiHeader;
+import zabra.protocol.OpCode;
+
+/** Which parts a multiRead may have, and how its reply reports a failed part. */
+class MultiReadForm {
+    static final MultiReadForm ZOOKEEPER = new MultiReadForm();
+
+    /**
+     * @param part null for an unknown operation
+     */
+    boolean allows(OpCode part) {
+        return part == OpCode.GET_DATA || part == OpCode.GET_CHILDREN;
+    }
+
+    void writeError(OpCode part, ErrorCode error, JuteWriter out) {
+        new MultiHeader(-1, false, error.code()).write(out);
+        out.writeInt(error.code());
+    }
+}
