@@ -35,7 +35,6 @@ import zabra.protocol.quorum.QuorumMessage.Proposal;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.protocol.txn.Txn;
 import zabra.tree.DataTree;
-import zabra.tree.prepare.KeeperWrites;
 import zabra.tree.prepare.Preparer;
 import zabra.tree.watch.Watches;
 
@@ -470,14 +469,10 @@ final class Applier {
         }
         JuteWriter out = request.connection().batch().frames;
         if (request.isKeeperWrite() && txn instanceof Txn.Multi multi && !multi.isFailed()) {
-            List<KeeperWrites.Result> results =
-                    KeeperWrites.results(request.op(), request.body(), multi);
-            if (results == null) {
+            if (!KeeperReplies.answer(request, multi, tree.lastZxid(), audit, replies, out)) {
                 complete(request, OutputBatch.Kind.ABORT);
                 return;
             }
-            audit.answeredKeeperWrite(request, results);
-            replies.writeKeeperResults(out, request, tree.lastZxid(), results);
         } else {
             audit.answered(request, txn);
             replies.write(out, request.xid(), tree.lastZxid(), txn);

@@ -1,6 +1,7 @@
 package zabra.peer.replica;
 
 import java.util.List;
+import java.util.function.IntFunction;
 import zabra.peer.exchange.ClientRequest;
 import zabra.peer.exchange.Route;
 import zabra.peer.port.AuditTrail;
@@ -9,7 +10,6 @@ import zabra.protocol.txn.LoggedTxn;
 import zabra.protocol.txn.Txn;
 import zabra.tree.DataTree;
 import zabra.tree.prepare.AskedChange;
-import zabra.tree.prepare.KeeperWrites;
 
 /** Turns answered writes and applied transactions into entries of the audit log. */
 final class Auditor {
@@ -49,12 +49,17 @@ final class Auditor {
         }
     }
 
-    /** Each znode that has changed gets an entry. */
-    void answeredKeeperWrite(ClientRequest request, List<KeeperWrites.Result> results) {
+    /**
+     * A successful request whose operations may each change any number of znodes. Each changed
+     * znode gets an entry.
+     *
+     * @param partsOf the transactions of the operation with that index
+     */
+    void answeredInParts(ClientRequest request, IntFunction<List<Txn>> partsOf) {
         List<AskedChange> asked =
                 needs(request) ? AskedChange.of(request.op(), request.body()) : List.of();
         for (int i = 0; i < asked.size(); i++) {
-            for (Txn part : results.get(i).parts()) {
+            for (Txn part : partsOf.apply(i)) {
                 if (!(part instanceof Txn.Check)) {
                     tell(request, named(asked.get(i), part), true);
                 }

@@ -1,7 +1,5 @@
 package zabra.peer.replica;
 
-import java.util.List;
-import zabra.peer.exchange.ClientRequest;
 import zabra.peer.exchange.OutputBatch;
 import zabra.peer.output.ReplyFrames;
 import zabra.protocol.ErrorCode;
@@ -14,7 +12,6 @@ import zabra.protocol.ReplyHeader;
 import zabra.protocol.Slice;
 import zabra.protocol.Stat;
 import zabra.protocol.txn.Txn;
-import zabra.tree.prepare.KeeperWrites;
 
 /** Encodes the replies to requests that went through the replica. One thread. */
 final class ReplyWriter {
@@ -44,36 +41,6 @@ final class ReplyWriter {
         out.endFrame(frame);
     }
 
-    /** The reply to a successful request with ClickHouse Keeper's writes. */
-    void writeKeeperResults(
-            JuteWriter out, ClientRequest request, long zxid, List<KeeperWrites.Result> results) {
-        boolean multi = request.op() == OpCode.MULTI;
-        int frame = out.beginFrame();
-        ReplyHeader.write(out, request.xid(), zxid, 0);
-        for (KeeperWrites.Result result : results) {
-            Txn part = result.parts().getLast();
-            if (multi) {
-                new MultiHeader(
-                                result.keeperOp() == null
-                                        ? resultType(part)
-                                        : result.keeperOp().code(),
-                                false,
-                                0)
-                        .write(out);
-            }
-            if (result.keeperOp() == OpCode.CREATE_IF_NOT_EXISTS
-                    && part instanceof Txn.Check existing) {
-                out.writeString(existing.path());
-            } else {
-                writeResult(out, part);
-            }
-        }
-        if (multi) {
-            MultiHeader.END.write(out);
-        }
-        out.endFrame(frame);
-    }
-
     private void writeParts(JuteWriter out, Txn.Multi multi) {
         boolean failed = multi.isFailed();
         for (Txn part : multi.parts()) {
@@ -90,14 +57,15 @@ final class ReplyWriter {
     }
 
     /** Clients know two results of a create: with a Stat (15) and without (1). */
-    private static int resultType(Txn txn) {
+    static int resultType(Txn txn) {
         return switch (txn.op()) {
             case CREATE_CONTAINER, CREATE_TTL -> OpCode.CREATE2.code();
             default -> txn.op().code();
         };
     }
 
-    private void writeResult(JuteWriter out, Txn txn) {
+    /** The body of the result of one operation. It takes the next of the {@link #stats}. */
+    void writeResult(JuteWriter out, Txn txn) {
         switch (txn) {
             case Txn.Create create -> {
                 out.writeString(create.path());
