@@ -3,6 +3,7 @@ package zabra.consensus.zab;
 import java.util.List;
 import zabra.consensus.Effects;
 import zabra.consensus.quorum.Memberships;
+import zabra.consensus.zab.handover.HandoverEffects;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.quorum.SessionTouch;
@@ -15,7 +16,7 @@ import zabra.protocol.quorum.SessionTouch;
  * {@code installSnapshot} are durable steps. They are done one after the other. When one is
  * reported as done, all earlier ones are on disk. A step that fails ends the process.
  */
-public interface EnsembleEffects extends Effects {
+public interface EnsembleEffects extends Effects, HandoverEffects {
     /**
      * For {@link #leaseRenewed}: the fast failover is off, so clients are answered without a lease.
      */
@@ -45,9 +46,6 @@ public interface EnsembleEffects extends Effects {
 
     /** A learner was sent the transactions that it had missed. This is only counted. */
     default void historySent() {}
-
-    /** This leader needs a new epoch, but leaves the next to its successor. Only counted. */
-    default void nextEpochReserved() {}
 
     /**
      * Finds the last transaction that the log and a learner's history have in common. Answer with
@@ -162,12 +160,6 @@ public interface EnsembleEffects extends Effects {
     /** For operators: a leader was silent although it ran, so this server now waits longer. */
     default void failoverTimeoutRaised(long millis) {}
 
-    /** The role ends, and the disk of this server is too slow. It will not serve again soon. */
-    default void diskTooSlow(String why) {}
-
-    /** This leader has handed over because of its disk, and follows when the disk has caught up. */
-    default void handedOverForDisk(String why) {}
-
     /** This learner leaves a silent leader, for which ZooKeeper would wait until syncLimit. */
     default void leaderSilent() {}
 
@@ -193,13 +185,4 @@ public interface EnsembleEffects extends Effects {
      * and have not become transactions are forgotten.
      */
     void hold();
-
-    /**
-     * The first answer to {@link Zab#resign}: leadership is handed over, cannot be, or was never
-     * here. Clients should be disconnected.
-     */
-    void resigned();
-
-    /** The answer to {@link Zab#leave}: the process may end. */
-    void left();
 }
