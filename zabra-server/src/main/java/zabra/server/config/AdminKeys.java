@@ -26,7 +26,7 @@ final class AdminKeys {
             key(
                     "admin.commandURL",
                     Values.matching("/[^?#\\s]*[^?#\\s/]", "a path such as /commands"),
-                    "/commands");
+                    AdminConfig.OFF.url());
     static final Applied<Boolean> SNAPSHOTS =
             key("admin.snapshot.enabled", Values.onlyTrue(), true);
     static final Applied<Boolean> RESTORES = key("admin.restore.enabled", Values.onlyTrue(), true);
@@ -34,7 +34,7 @@ final class AdminKeys {
             key(
                     "admin.rateLimiterIntervalInMS",
                     Values.whole(0, Integer.MAX_VALUE, "(ms)"),
-                    300_000);
+                    AdminConfig.OFF.intervalMillis());
     static final Applied<Boolean> BOTH = key("admin.portUnification", Values.onlyTrue(), false);
     static final Applied<Boolean> ONLY_TLS = key("admin.forceHttps", Values.onlyTrue(), false);
     static final Applied<Boolean> CERTIFICATE =

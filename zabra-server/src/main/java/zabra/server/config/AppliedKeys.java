@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import zabra.network.client.ConnectionOptions;
+import zabra.peer.ConnectionThrottle;
 import zabra.server.config.ConfigKey.Applied;
 import zabra.server.config.ConfigKey.Names;
 import zabra.server.config.ConfigKey.Property;
@@ -18,6 +20,13 @@ import zabra.storage.Snapshots.Compression;
 final class AppliedKeys {
     private static final List<Applied<?>> ALL = new ArrayList<>();
     private static final int INT_MAX = Integer.MAX_VALUE;
+
+    // The records hold the default numbers, because an embedded server uses them without keys.
+    private static final RequestConfig REQUESTS = RequestConfig.DEFAULT;
+    private static final StorageConfig STORAGE = StorageConfig.DEFAULT;
+    private static final ReaperConfig REAPER = ReaperConfig.DEFAULT;
+    private static final ConnectionOptions CLIENTS = ConnectionOptions.DEFAULT;
+    private static final ConnectionThrottle.Options THROTTLE = CLIENTS.throttle();
 
     private AppliedKeys() {}
 
@@ -35,7 +44,10 @@ final class AppliedKeys {
 
     /** Twenty ticks must fit an int. */
     static final Applied<Integer> TICK_TIME =
-            key(Names.plain("tickTime"), Values.whole(1, INT_MAX / 20, "(ms)"), 3000);
+            key(
+                    Names.plain("tickTime"),
+                    Values.whole(1, INT_MAX / 20, "(ms)"),
+                    SessionConfig.DEFAULT.tickMillis());
 
     static final Applied<Integer> SESSION_TIMEOUT_MIN =
             key(Names.plain("minSessionTimeout"), Values.whole(-1, INT_MAX, "(ms)"), -1);
@@ -46,36 +58,47 @@ final class AppliedKeys {
             key(
                     Names.plain("maxClientCnxns"),
                     Values.offBelowZero(INT_MAX, "", "connections are not limited"),
-                    60);
+                    CLIENTS.perClientMax());
     static final Applied<Integer> CONNECTIONS =
-            key(Names.prefixed("maxCnxns"), Values.whole(0, INT_MAX, ""), 0);
+            key(Names.prefixed("maxCnxns"), Values.whole(0, INT_MAX, ""), CLIENTS.totalMax());
     static final Applied<Integer> SESSIONLESS_TIMEOUT =
-            whole("nio.sessionlessCnxnTimeout", -1, INT_MAX, "(ms)", 10_000);
+            whole(
+                    "nio.sessionlessCnxnTimeout",
+                    -1,
+                    INT_MAX,
+                    "(ms)",
+                    CLIENTS.sessionlessTimeoutMillis());
 
     /** The maximum is above any core count, and below a process's thread limit. */
-    static final Applied<Integer> EVENT_LOOPS = whole("nio.numSelectorThreads", 0, 1024, "", 0);
+    static final Applied<Integer> EVENT_LOOPS =
+            whole("nio.numSelectorThreads", 0, 1024, "", CLIENTS.eventLoops());
 
     static final Applied<Integer> PURGE_RETAIN =
             key(
                     Names.plain("autopurge.snapRetainCount"),
                     Values.offBelowZero(INT_MAX, "", "it is treated as 0"),
-                    3);
+                    PurgeConfig.DEFAULT.retain());
     static final Applied<Duration> PURGE_INTERVAL =
             key(
                     Names.plain("autopurge.purgeInterval"),
                     Values.interval("nothing is purged"),
-                    Duration.ZERO);
+                    PurgeConfig.DEFAULT.interval());
 
-    static final Applied<Integer> SNAP_COUNT = whole("snapCount", 0, INT_MAX, "", 100_000);
-    static final Applied<Long> SNAP_SIZE = kibibytes("snapSizeLimitInKb", 4L << 20);
+    static final Applied<Integer> SNAP_COUNT =
+            whole("snapCount", 0, INT_MAX, "", STORAGE.snapCount());
+    static final Applied<Long> SNAP_SIZE =
+            kibibytes("snapSizeLimitInKb", STORAGE.snapSizeBytesMax() >> 10);
     static final Applied<Long> LOG_SIZE = kibibytes("txnLogSizeLimitInKb", -1);
     static final Applied<Long> PREALLOCATE =
-            key(Names.prefixed("preAllocSize"), Values.wholeLong(0, INT_MAX, "(KiB)"), 65_536L);
+            key(
+                    Names.prefixed("preAllocSize"),
+                    Values.wholeLong(0, INT_MAX, "(KiB)"),
+                    STORAGE.log().preallocateBytes() >> 10);
     static final Applied<Long> FSYNC_WARNING =
             key(
                     new Names("fsync.warningthresholdms", Property.PREFIXED_AND_RAW, List.of()),
                     Values.wholeLong(0, INT_MAX, "(ms)"),
-                    1000L);
+                    STORAGE.fsyncWarningMillis());
     static final Applied<Boolean> FORCE_SYNC =
             key(Names.prefixed("forceSync"), Values.exactlyYesOrNo(true, "syncs stay on"), true);
     static final Applied<Compression> COMPRESSION =
@@ -87,7 +110,7 @@ final class AppliedKeys {
                                     "gz", Compression.GZ,
                                     "snappy", Compression.SNAPPY),
                             "gz, snappy, or nothing"),
-                    Compression.NONE);
+                    STORAGE.compression());
     static final Applied<Boolean> TRUST_EMPTY = offByDefault("snapshot.trust.empty");
     static final Applied<Boolean> DIGEST = onByDefault("digest.enabled");
     static final Applied<Autocreate> DB_AUTOCREATE =
@@ -109,25 +132,28 @@ final class AppliedKeys {
     static final Applied<Boolean> ENFORCE_QUOTA = offByDefault("enforceQuota");
 
     static final Applied<Integer> MAX_BUFFER =
-            key(Names.raw("jute.maxbuffer"), Values.whole(1, INT_MAX, "(bytes)"), 0xfffff);
+            key(
+                    Names.raw("jute.maxbuffer"),
+                    Values.whole(1, INT_MAX, "(bytes)"),
+                    REQUESTS.frameBytesMax());
     static final Applied<Integer> MAX_BUFFER_EXTRA =
             whole("jute.maxbuffer.extrasize", 0, INT_MAX, "(bytes)", -1);
     static final Applied<Integer> OUTSTANDING =
-            whole("globalOutstandingLimit", 1, INT_MAX, "", 10_000);
+            whole("globalOutstandingLimit", 1, INT_MAX, "", REQUESTS.outstandingMax());
     static final Applied<Integer> THROTTLED_OP =
             key(
                     Names.prefixed("throttled_op_wait_time", "throttledOpWaitTime"),
                     Values.whole(0, INT_MAX, "(ms)"),
-                    0);
+                    REQUESTS.throttledOpMillis());
     static final Applied<Integer> PIPELINE_MAX =
             key(
                     Names.prefixed("request_throttle_max_requests", "requestThrottleLimit"),
                     Values.whole(0, INT_MAX, ""),
-                    0);
+                    REQUESTS.pipelineMax());
     static final Applied<Integer> LARGE_REQUEST =
-            whole("largeRequestThreshold", -1, INT_MAX, "(bytes)", -1);
+            whole("largeRequestThreshold", -1, INT_MAX, "(bytes)", REQUESTS.largeBytes());
     static final Applied<Integer> LARGE_REQUEST_BYTES =
-            whole("largeRequestMaxBytes", 1, INT_MAX, "(bytes)", 100 << 20);
+            whole("largeRequestMaxBytes", 1, INT_MAX, "(bytes)", REQUESTS.largeBytesMax());
     static final Applied<Integer> MULTI_READ_OPS =
             whole("multiRead.maxOps", Integer.MIN_VALUE, INT_MAX, "", 0);
     static final Applied<Long> MULTI_READ_BYTES =
@@ -137,38 +163,79 @@ final class AppliedKeys {
                     MemoryConfig.DEFAULT.multiReadBytesMax());
 
     static final Applied<Integer> TOKENS =
-            throttle("tokens", "connectionMaxTokens", Values.whole(0, INT_MAX, ""), 0);
+            throttle(
+                    "tokens",
+                    "connectionMaxTokens",
+                    Values.whole(0, INT_MAX, ""),
+                    THROTTLE.tokens());
     static final Applied<Integer> TOKEN_FILL_TIME =
-            throttle("fill_time", "connectionTokenFillTime", Values.whole(1, INT_MAX, "(ms)"), 1);
+            throttle(
+                    "fill_time",
+                    "connectionTokenFillTime",
+                    Values.whole(1, INT_MAX, "(ms)"),
+                    (int) THROTTLE.fillMillis());
     static final Applied<Integer> TOKEN_FILL_COUNT =
-            throttle("fill_count", "connectionTokenFillCount", Values.whole(1, INT_MAX, ""), 1);
+            throttle(
+                    "fill_count",
+                    "connectionTokenFillCount",
+                    Values.whole(1, INT_MAX, ""),
+                    THROTTLE.fillCount());
     static final Applied<Integer> TOKEN_FREEZE_TIME =
-            throttle("freeze_time", "connectionFreezeTime", Values.whole(-1, INT_MAX, "(ms)"), -1);
+            throttle(
+                    "freeze_time",
+                    "connectionFreezeTime",
+                    Values.whole(-1, INT_MAX, "(ms)"),
+                    (int) THROTTLE.freezeMillis());
     static final Applied<Double> DROP_INCREASE =
-            throttle("drop_increase", "connectionDropIncrease", Values.share(), 0.02);
+            throttle(
+                    "drop_increase",
+                    "connectionDropIncrease",
+                    Values.share(),
+                    THROTTLE.dropIncrease());
     static final Applied<Double> DROP_DECREASE =
-            throttle("drop_decrease", "connectionDropDecrease", Values.share(), 0.002);
+            throttle(
+                    "drop_decrease",
+                    "connectionDropDecrease",
+                    Values.share(),
+                    THROTTLE.dropDecrease());
     static final Applied<Double> DECREASE_RATIO =
-            throttle("decrease_ratio", "connectionDecreaseRatio", Values.share(), 0.0);
+            throttle(
+                    "decrease_ratio",
+                    "connectionDecreaseRatio",
+                    Values.share(),
+                    THROTTLE.decreaseRatio());
     static final Applied<Boolean> THROTTLE_WEIGHTED =
             offByDefault("connection_throttle_weight_enabled");
     static final Applied<Integer> GLOBAL_SESSION_WEIGHT =
-            whole("connection_throttle_global_session_weight", 1, INT_MAX, "", 3);
+            whole(
+                    "connection_throttle_global_session_weight",
+                    1,
+                    INT_MAX,
+                    "",
+                    THROTTLE.globalWeight());
     static final Applied<Integer> RENEW_SESSION_WEIGHT =
-            whole("connection_throttle_renew_session_weight", 1, INT_MAX, "", 2);
+            whole(
+                    "connection_throttle_renew_session_weight",
+                    1,
+                    INT_MAX,
+                    "",
+                    THROTTLE.renewWeight());
 
     static final Applied<Integer> REAPER_INTERVAL =
             key(
                     Names.raw("znode.container.checkIntervalMs"),
                     Values.whole(1, INT_MAX, "(ms)"),
-                    60_000);
+                    REAPER.checkIntervalMillis());
     static final Applied<Integer> REAPER_PER_MINUTE =
-            key(Names.raw("znode.container.maxPerMinute"), Values.whole(1, INT_MAX, ""), 10_000);
+            key(
+                    Names.raw("znode.container.maxPerMinute"),
+                    Values.whole(1, INT_MAX, ""),
+                    REAPER.perMinuteMax());
     static final Applied<Long> REAPER_NEVER_USED =
             key(
                     Names.raw("znode.container.maxNeverUsedIntervalMs"),
                     Values.wholeLong(0, Long.MAX_VALUE, "(ms)"),
-                    0L);
+                    REAPER.neverUsedMillisMax());
 
     static final Applied<Boolean> SKIP_ACL =
             key(
@@ -187,7 +254,7 @@ final class AppliedKeys {
             key(
                     Names.prefixed("DigestAuthenticationProvider.digestAlg"),
                     Values.digestAlgorithm(),
-                    "SHA1");
+                    AuthConfig.DEFAULT.digestAlgorithm());
     static final Applied<List<String>> ENSEMBLE_NAMES =
             key(
                     Names.prefixed("ensembleAuthName"),
@@ -211,11 +278,11 @@ final class AppliedKeys {
     static final Applied<Boolean> AUDIT = offByDefault("audit.enable");
     static final Applied<Boolean> PAUSES = offByDefault("jvm.pause.monitor");
     static final Applied<Integer> PAUSE_SLEEP =
-            whole("jvm.pause.sleep.time.ms", 1, INT_MAX, "(ms)", 500);
+            whole("jvm.pause.sleep.time.ms", 1, INT_MAX, "(ms)", PauseConfig.OFF.sleepMillis());
     static final Applied<Integer> PAUSE_INFO =
-            whole("jvm.pause.info-threshold.ms", 0, INT_MAX, "(ms)", 1_000);
+            whole("jvm.pause.info-threshold.ms", 0, INT_MAX, "(ms)", PauseConfig.OFF.infoMillis());
     static final Applied<Integer> PAUSE_WARN =
-            whole("jvm.pause.warn-threshold.ms", 0, INT_MAX, "(ms)", 10_000);
+            whole("jvm.pause.warn-threshold.ms", 0, INT_MAX, "(ms)", PauseConfig.OFF.warnMillis());
 
     /** The provider that serves {@code /metrics}. */
     static final String PROMETHEUS =

@@ -38,11 +38,20 @@ final class EnsembleKeys {
     static final Applied<Boolean> LISTEN_ON_ALL =
             key(Names.plain("quorumListenOnAllIPs"), Values.trueOrFalse(), false);
     static final Applied<Integer> BIND_RETRIES =
-            key(Names.prefixed("electionPortBindRetry"), Values.whole(0, INT_MAX, ""), 3);
+            key(
+                    Names.prefixed("electionPortBindRetry"),
+                    Values.whole(0, INT_MAX, ""),
+                    QuorumPortsConfig.DEFAULT.bindRetries());
     static final Applied<Integer> CONNECT_TIMEOUT =
-            key(Names.prefixed("cnxTimeout"), Values.whole(1, INT_MAX, "(ms)"), 5000);
+            key(
+                    Names.prefixed("cnxTimeout"),
+                    Values.whole(1, INT_MAX, "(ms)"),
+                    QuorumPortsConfig.DEFAULT.connectTimeoutMillis());
     static final Applied<Integer> HANDSHAKE_TIMEOUT =
-            key(Names.prefixed("quorumCnxnTimeoutMs"), Values.whole(-1, INT_MAX, "(ms)"), -1);
+            key(
+                    Names.prefixed("quorumCnxnTimeoutMs"),
+                    Values.whole(-1, INT_MAX, "(ms)"),
+                    QuorumPortsConfig.DEFAULT.handshakeTimeoutMillis());
 
     static final Applied<Boolean> LEADER_SERVES =
             key(
