@@ -11,6 +11,7 @@ import zabra.client.Reply;
 import zabra.client.ZabraClient;
 import zabra.protocol.Acl;
 import zabra.protocol.Stat;
+import zabra.tools.subtree.TreeWalk;
 
 /** Commands about who may do what, and who we are. */
 final class AclCommands {
@@ -80,7 +81,7 @@ final class AclCommands {
     private static void setBelow(Request request, String root, List<Acl> acl, int version)
             throws ShellException, InterruptedException {
         List<Reply<Stat>> replies = new ArrayList<>();
-        for (String path : Subtree.list(request.client(), root)) {
+        for (String path : TreeWalk.list(request.client(), root)) {
             replies.add(request.client().setAcl(path, acl, version));
         }
         List<String> refusals = new ArrayList<>();

@@ -12,6 +12,7 @@ import zabra.client.ClientException;
 import zabra.client.ZabraClient;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.Paths;
+import zabra.tools.subtree.TreeWalk;
 
 /** Commands about quotas, which are znodes below {@code /zookeeper/quota}. */
 final class QuotaCommands {
@@ -140,7 +141,7 @@ final class QuotaCommands {
         if (client.exists(QUOTA + path).await().isEmpty()) {
             return;
         }
-        for (String below : Subtree.list(client, QUOTA + path)) {
+        for (String below : TreeWalk.list(client, QUOTA + path)) {
             if (below.endsWith(LIMITS) && !below.equals(QUOTA + path + LIMITS)) {
                 String child = below.substring(QUOTA.length(), below.length() - LIMITS.length());
                 throw new ShellException(path + " has a child " + child + " which has a quota");

@@ -14,6 +14,7 @@ import zabra.client.Children;
 import zabra.client.ZabraClient;
 import zabra.client.Znode;
 import zabra.protocol.Stat;
+import zabra.tools.subtree.TreeWalk;
 
 /** Commands that look at znodes. */
 final class ReadCommands {
@@ -128,7 +129,7 @@ final class ReadCommands {
         output.fact("path", path);
         if (request.has("R")) {
             List<String> paths = new ArrayList<>();
-            Subtree.visit(
+            TreeWalk.visit(
                     client,
                     path,
                     each -> {

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import zabra.json.JsonObject;
 import zabra.protocol.Paths;
 import zabra.protocol.Stat;
+import zabra.tools.subtree.TreeWalk;
 
 /**
  * The commands {@code tree}, {@code find} and {@code du}, which ZooKeeper's shell does not have.
@@ -81,7 +82,7 @@ final class SubtreeCommands {
         output.fact("znodes", znodes);
     }
 
-    private static String remarks(Subtree.Node node) {
+    private static String remarks(TreeWalk.Found node) {
         if (node.stat().isEmpty()) {
             return "  (no permission)";
         }
@@ -183,14 +184,14 @@ final class SubtreeCommands {
     }
 
     /** Continues after a znode that the client may not read, but the command then fails. */
-    private static void walk(Request request, int depth, Consumer<Subtree.Node> visitor)
+    private static void walk(Request request, int depth, Consumer<TreeWalk.Found> visitor)
             throws ShellException, InterruptedException {
         if (request.arguments().count() > 1) {
             throw request.command().usageException();
         }
         String root = request.arguments().count() == 0 ? Paths.ROOT : request.path(0);
         List<String> unreadable = new ArrayList<>();
-        Subtree.walk(
+        TreeWalk.walk(
                 request.client(),
                 root,
                 depth,

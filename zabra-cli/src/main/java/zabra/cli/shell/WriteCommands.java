@@ -24,6 +24,7 @@ import zabra.protocol.Acl;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.MultiHeader;
 import zabra.protocol.Stat;
+import zabra.tools.subtree.TreeWalk;
 
 /** Commands that change znodes. */
 final class WriteCommands {
@@ -211,7 +212,7 @@ final class WriteCommands {
             request.output().fact("path", path);
             return;
         }
-        Deque<String> paths = new ArrayDeque<>(Subtree.list(request.client(), path).reversed());
+        Deque<String> paths = new ArrayDeque<>(TreeWalk.list(request.client(), path).reversed());
         Deque<Reply<?>> running = new ArrayDeque<>();
         ClientException refusal = null;
         while (!paths.isEmpty() || !running.isEmpty()) {

@@ -189,10 +189,10 @@ public final class Export {
      */
     private boolean isUnchanged(ZabraClient client) throws InterruptedException {
         progress.accept("Checking whether the subtree has changed");
-        LiveWalk walk = new LiveWalk(client, root, "");
+        TreeWalk walk = TreeWalk.of(client, root, path -> !Node.isSystem(path));
         long again = 0;
-        for (LiveWalk.Found found = walk.next(); found != null; found = walk.next()) {
-            again = Node.Revision.of(found.stat()).hash(again, found.path());
+        for (TreeWalk.Found found = walk.next(); found != null; found = walk.next()) {
+            again = Node.Revision.of(found.stat().orElseThrow()).hash(again, found.path());
         }
         return again == revisions;
     }

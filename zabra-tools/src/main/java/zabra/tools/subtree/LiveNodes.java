@@ -3,14 +3,17 @@ package zabra.tools.subtree;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import zabra.client.ClientException;
 import zabra.client.Permissions;
 import zabra.client.Reply;
 import zabra.client.ZabraClient;
 import zabra.client.Znode;
 import zabra.protocol.Acl;
+import zabra.protocol.ErrorCode;
 import zabra.protocol.Paths;
 import zabra.protocol.Slice;
 import zabra.protocol.Stat;
+import zabra.tools.text.TreeOrder;
 
 /**
  * Reads a subtree of a running ensemble. Each revision is read before its data and ACL. The stream
@@ -20,10 +23,12 @@ final class LiveNodes implements Nodes {
     private static final int WINDOW = 1000;
     private static final int WINDOW_BYTES = 4 << 20;
 
-    private record Read(LiveWalk.Found found, Reply<Znode> znode, Reply<Permissions> permissions) {}
+    private record Read(
+            String path, Stat stat, Reply<Znode> znode, Reply<Permissions> permissions) {}
 
     private final ZabraClient client;
-    private final LiveWalk walk;
+    private final TreeWalk walk;
+    private final String after;
     private final Deque<Read> reads = new ArrayDeque<>();
     private long bytes;
     private String deleted;
@@ -32,7 +37,16 @@ final class LiveNodes implements Nodes {
     LiveNodes(ZabraClient client, String root, String after) throws InterruptedException {
         this.client = client;
         client.sync(root).await();
-        walk = new LiveWalk(client, root, after);
+        this.after = after;
+        walk =
+                TreeWalk.of(
+                        client,
+                        root,
+                        path -> !Node.isSystem(path) && (isNew(path) || Paths.isIn(after, path)));
+    }
+
+    private boolean isNew(String path) {
+        return TreeOrder.compare(path, after) > 0;
     }
 
     @Override
@@ -45,11 +59,11 @@ final class LiveNodes implements Nodes {
             if (read == null) {
                 return null;
             }
-            String path = read.found().path();
-            Stat stat = read.found().stat();
+            String path = read.path();
+            Stat stat = read.stat();
             bytes -= stat.dataLength();
-            Znode znode = LiveWalk.unlessDeleted(read.znode());
-            Permissions permissions = LiveWalk.unlessDeleted(read.permissions());
+            Znode znode = unlessDeleted(read.znode());
+            Permissions permissions = unlessDeleted(read.permissions());
             if (deleted != null && Paths.isIn(path, deleted)) {
                 continue;
             }
@@ -67,12 +81,28 @@ final class LiveNodes implements Nodes {
 
     private void fill() throws InterruptedException {
         while (reads.size() < WINDOW && bytes < WINDOW_BYTES) {
-            LiveWalk.Found found = walk.next();
+            TreeWalk.Found found = walk.next();
             if (found == null) {
                 return;
             }
-            bytes += found.stat().dataLength();
-            reads.add(new Read(found, client.get(found.path()), client.getAcl(found.path())));
+            String path = found.path();
+            if (isNew(path)) {
+                Stat stat = found.stat().orElseThrow();
+                bytes += stat.dataLength();
+                reads.add(new Read(path, stat, client.get(path), client.getAcl(path)));
+            }
+        }
+    }
+
+    /** Returns null if the znode no longer exists. */
+    private static <T> T unlessDeleted(Reply<T> reply) throws InterruptedException {
+        try {
+            return reply.await();
+        } catch (ClientException e) {
+            if (e.code() == ErrorCode.NONODE) {
+                return null;
+            }
+            throw e;
         }
     }
 
