@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Properties;
 import zabra.client.FourLetterWord;
+import zabra.protocol.WordAnswer;
 
 /**
  * The files, relays and state of one server. Only relays know its real ports, so each start may
@@ -151,12 +152,9 @@ final class ServerSlot {
     /** The mode in the answer to {@code srvr}; empty if there is none. */
     String mode() {
         try {
-            return FourLetterWord.ask(realAddress(), "srvr", WORD_MILLIS, Socket::new)
-                    .lines()
-                    .filter(line -> line.startsWith("Mode: "))
-                    .map(line -> line.substring("Mode: ".length()))
-                    .findFirst()
-                    .orElse("");
+            return new WordAnswer(
+                            FourLetterWord.ask(realAddress(), "srvr", WORD_MILLIS, Socket::new))
+                    .mode();
         } catch (IOException e) {
             return "";
         }

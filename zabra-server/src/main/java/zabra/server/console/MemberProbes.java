@@ -5,14 +5,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.network.client.SrvrClient;
 import zabra.network.tls.Certificates;
 import zabra.peer.port.Clock;
+import zabra.protocol.WordAnswer;
 import zabra.protocol.quorum.PeerAddress;
 import zabra.server.config.ServerConfig;
 import zabra.server.status.ServerStatus;
@@ -23,10 +22,6 @@ import zabra.server.status.ServerStatus;
  */
 final class MemberProbes {
     private static final long PERIOD_MILLIS = 1_000;
-    private static final Pattern SERVING =
-            Pattern.compile(
-                    "(?s)Received: (\\d{1,18}).*Connections: (\\d{1,9}).*Zxid:"
-                            + " 0x(\\p{XDigit}{1,16})\\sMode: ([a-z-]+)");
 
     /** What a member said at a moment. The numbers are -1 if it does not serve. */
     record State(String mode, long zxid, int connections, long requests, long millis) {
@@ -116,17 +111,22 @@ final class MemberProbes {
                 .orElse(State.UNKNOWN);
     }
 
-    private State parse(String answer) {
-        Matcher serving = SERVING.matcher(answer);
-        if (!serving.find()) {
-            return answer.contains("not currently serving") ? State.LOOKING : State.UNKNOWN;
+    private State parse(String text) {
+        WordAnswer answer = new WordAnswer(text);
+        long requests = answer.number("Received").orElse(-1);
+        long connections = answer.number("Connections").orElse(-1);
+        if (!answer.mode().matches("[a-z-]+")
+                || answer.zxid().isEmpty()
+                || requests < 0
+                || connections < 0) {
+            return answer.isNotServing() ? State.LOOKING : State.UNKNOWN;
         }
         // One of the connections is ours.
         return new State(
-                serving.group(4),
-                Long.parseUnsignedLong(serving.group(3), 16),
-                Math.max(0, Integer.parseInt(serving.group(2)) - 1),
-                Long.parseLong(serving.group(1)),
+                answer.mode(),
+                answer.zxid().getAsLong(),
+                Math.clamp(connections - 1, 0, Integer.MAX_VALUE),
+                requests,
                 clock.monotonicMillis());
     }
 

@@ -6,9 +6,7 @@ import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -25,6 +23,7 @@ import zabra.consensus.quorum.InvalidMembershipException;
 import zabra.consensus.quorum.Membership;
 import zabra.peer.tenant.LimitText;
 import zabra.protocol.ErrorCode;
+import zabra.protocol.WordAnswer;
 
 /**
  * The status that a running Zabra or ZooKeeper server reports, by four-letter words and in a
@@ -33,13 +32,7 @@ import zabra.protocol.ErrorCode;
 public final class ServerProbe {
     private static final int TIMEOUT_MILLIS = 5_000;
 
-    /** The highest byte of a session id is the id of the server that created it. */
-    private static final int SID_SHIFT = 56;
-
-    private static final String CONFIG = "/zookeeper/config";
-    private static final String REFUSED = "is not executed because it is not in the whitelist";
-    private static final String NOT_SERVING = "not currently serving requests";
-    private static final Pattern LINE = Pattern.compile("(?m)^([\\w /.-]+?)(?::\\s|=|\\t)(.*)$");
+    private static final WordAnswer NONE = new WordAnswer("");
 
     private final InetSocketAddress address;
     private final Sockets sockets;
@@ -49,9 +42,9 @@ public final class ServerProbe {
     private boolean portClosed;
     private boolean wrongCertificate;
     private boolean hasLimits;
-    private Map<String, String> summary = Map.of();
-    private Map<String, String> monitor = Map.of();
-    private Map<String, String> configured = Map.of();
+    private WordAnswer summary = NONE;
+    private WordAnswer monitor = NONE;
+    private WordAnswer configured = NONE;
     private Optional<Membership> membership = Optional.empty();
     private OptionalLong clockAheadMillis = OptionalLong.empty();
     private OptionalLong creator = OptionalLong.empty();
@@ -74,13 +67,13 @@ public final class ServerProbe {
     public static ServerProbe withoutSession(InetSocketAddress address, Sockets sockets) {
         ServerProbe probe = new ServerProbe(address, sockets);
         try {
-            probe.summary = lines(probe.word("srvr"));
+            probe.summary = probe.word("srvr");
             if (probe.serves && probe.refused.isEmpty() && probe.mode().isEmpty()) {
                 throw new IOException("it sent no status; if the port needs TLS, try --tls");
             }
-            probe.monitor = lines(probe.word("mntr"));
-            String conf = probe.word("conf");
-            probe.configured = lines(conf);
+            probe.monitor = probe.word("mntr");
+            probe.configured = probe.word("conf");
+            String conf = probe.configured.text();
             int members = conf.indexOf("\nmembership:");
             if (members >= 0) {
                 probe.member(conf.substring(conf.indexOf('\n', members + 1) + 1));
@@ -102,7 +95,7 @@ public final class ServerProbe {
     public static long committedZxid(InetSocketAddress address, Sockets sockets)
             throws IOException {
         ServerProbe probe = new ServerProbe(address, sockets);
-        probe.summary = lines(probe.word("srvr"));
+        probe.summary = probe.word("srvr");
         if (!probe.refused.isEmpty()) {
             throw new IOException("add srvr to 4lw.commands.whitelist");
         }
@@ -114,26 +107,15 @@ public final class ServerProbe {
                         () -> new IOException("it sent no zxid; if the port needs TLS, try --tls"));
     }
 
-    private String word(String word) throws IOException {
-        String answer = FourLetterWord.ask(address, word, TIMEOUT_MILLIS, sockets);
-        if (answer.contains(REFUSED)) {
+    private WordAnswer word(String word) throws IOException {
+        WordAnswer answer =
+                new WordAnswer(FourLetterWord.ask(address, word, TIMEOUT_MILLIS, sockets));
+        if (answer.isRefused()) {
             refused.add(word);
-            return "";
-        }
-        if (answer.contains(NOT_SERVING)) {
+        } else if (answer.isNotServing()) {
             serves = false;
-            return "";
         }
         return answer;
-    }
-
-    private static Map<String, String> lines(String text) {
-        Map<String, String> lines = new LinkedHashMap<>();
-        Matcher line = LINE.matcher(text);
-        while (line.find()) {
-            lines.putIfAbsent(line.group(1), line.group(2).strip());
-        }
-        return lines;
     }
 
     private void member(String text) {
@@ -153,9 +135,9 @@ public final class ServerProbe {
         try (ZabraClient client = builder.connect()) {
             client.exists("/").await();
             long middle = (before + System.currentTimeMillis()) / 2;
-            creator = OptionalLong.of(client.sessionId() >>> SID_SHIFT);
+            creator = OptionalLong.of(Members.creator(client.sessionId()));
             if (membership.isEmpty()) {
-                byte[] text = client.get(CONFIG).await().data();
+                byte[] text = client.get(Members.CONFIG).await().data();
                 member(text == null ? "" : new String(text, StandardCharsets.UTF_8));
             }
             Matcher own =
@@ -163,7 +145,7 @@ public final class ServerProbe {
                                     "sid=0x"
                                             + Long.toHexString(client.sessionId())
                                             + ",.*?est=(\\d+)")
-                            .matcher(word("cons"));
+                            .matcher(word("cons").text());
             if (own.find()) {
                 clockAheadMillis = OptionalLong.of(Long.parseLong(own.group(1)) - middle);
             }
@@ -192,7 +174,7 @@ public final class ServerProbe {
     /** Asks again for the last transaction that it has applied; empty if it does not say. */
     public OptionalLong zxid() {
         try {
-            return zxid(lines(word("srvr")));
+            return word("srvr").zxid();
         } catch (IOException e) {
             return OptionalLong.empty();
         }
@@ -200,14 +182,7 @@ public final class ServerProbe {
 
     /** The last transaction that it had applied when it was asked; empty if it did not say. */
     public OptionalLong firstZxid() {
-        return zxid(summary);
-    }
-
-    private static OptionalLong zxid(Map<String, String> summary) {
-        String text = summary.getOrDefault("Zxid", "");
-        return text.matches("0x[0-9a-f]{1,16}")
-                ? OptionalLong.of(Long.parseUnsignedLong(text.substring(2), 16))
-                : OptionalLong.empty();
+        return summary.zxid();
     }
 
     /** Why the connection failed; empty if the server answered. */
@@ -232,7 +207,7 @@ public final class ServerProbe {
 
     /** {@code leader}, {@code follower}, {@code observer}, {@code standalone}; empty: unknown. */
     public String mode() {
-        return summary.getOrDefault("Mode", "");
+        return summary.mode();
     }
 
     public boolean isVoter() {
@@ -241,24 +216,22 @@ public final class ServerProbe {
 
     /** {@code 3.9.5}; empty where it does not say. */
     public String version() {
-        return summary.getOrDefault("Zookeeper version", "").replaceFirst("[-, ].*", "");
+        return build().replaceFirst("[-, ].*", "");
     }
 
     /** Which product it is, and its version. */
     public String product() {
-        return summary.getOrDefault("Zookeeper version", "").contains("-zabra-")
-                ? "Zabra"
-                : "ZooKeeper " + version();
+        return build().contains("-zabra-") ? "Zabra" : "ZooKeeper " + version();
     }
 
     /** The whole name of its build: {@code 3.9.5-zabra-1a2b3c4}; empty where it is silent. */
     public String build() {
-        return summary.getOrDefault("Zookeeper version", "").replaceFirst(", built on.*", "");
+        return summary.build();
     }
 
     /** Its {@code myid}; empty if it is standalone or does not report it. */
     public OptionalLong sid() {
-        String text = configured.getOrDefault("serverId", "");
+        String text = configured.value("serverId");
         if (text.matches("\\d{1,18}")) {
             return OptionalLong.of(Long.parseLong(text));
         }
@@ -277,10 +250,7 @@ public final class ServerProbe {
 
     /** A number of {@code mntr}, by its key without {@code zk_}; empty where it does not say. */
     public OptionalLong number(String key) {
-        String text = monitor.getOrDefault("zk_" + key, "").replaceFirst("\\.\\d+$", "");
-        return text.matches("-?\\d{1,18}")
-                ? OptionalLong.of(Long.parseLong(text))
-                : OptionalLong.empty();
+        return monitor.number("zk_" + key);
     }
 
     /** The four-letter words that its configuration does not allow. */

@@ -11,10 +11,9 @@ import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import zabra.client.ConnectString;
 import zabra.client.FourLetterWord;
+import zabra.protocol.WordAnswer;
 
 /**
  * Starts local server processes, and restarts those that exit. Only {@link #stop} may be called by
@@ -24,7 +23,6 @@ public final class LocalEnsemble {
     private static final long START_TIMEOUT_MILLIS = 60_000;
     private static final long POLL_MILLIS = 100;
     private static final int ASK_MILLIS = 2000;
-    private static final Pattern MODE = Pattern.compile("(?m)^Mode: (.*)");
     private static final long STOP_TIMEOUT_MILLIS = 15_000;
 
     /** Time for a Ctrl-C, which reaches every process at once, to reach this one, too. */
@@ -111,9 +109,8 @@ public final class LocalEnsemble {
         InetSocketAddress address =
                 ConnectString.parse(layout.address(child.server())).servers().getFirst();
         try {
-            Matcher mode =
-                    MODE.matcher(FourLetterWord.ask(address, "srvr", ASK_MILLIS, Socket::new));
-            return mode.find() ? mode.group(1) : "";
+            return new WordAnswer(FourLetterWord.ask(address, "srvr", ASK_MILLIS, Socket::new))
+                    .mode();
         } catch (IOException e) {
             return "";
         }

@@ -2,7 +2,6 @@ package zabra.tools.ensemble;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,8 +19,6 @@ import zabra.client.ClientException;
 import zabra.client.ConnectString;
 import zabra.client.SessionState;
 import zabra.client.ZabraClient;
-import zabra.client.Znode;
-import zabra.consensus.quorum.InvalidMembershipException;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.quorum.MembershipRequest;
@@ -31,23 +28,18 @@ import zabra.tools.connect.Connector;
 import zabra.tools.connect.Credential;
 import zabra.tools.connect.Endpoints;
 import zabra.tools.connect.LocalTarget;
+import zabra.tools.connect.Members;
 import zabra.tools.connect.ServerAddress;
 import zabra.tools.connect.ServerProbe;
 import zabra.tools.ensemble.MemberStatus.Mode;
 
 /** Reads and changes the members of an ensemble over the network. Not thread-safe. */
 public final class RemoteEnsemble implements EnsembleAdmin, AutoCloseable {
-    private static final String CONFIG = "/zookeeper/config";
     private static final String ZABRA = "-zabra-";
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /** A version that the znode never has. */
     private static final int NO_VERSION = Integer.MAX_VALUE;
-
-    /** A session id contains the id of its server modulo this number. */
-    private static final int SIDS = 256;
-
-    private static final int SID_SHIFT = 56;
 
     private final Endpoints endpoints;
     private final Connector connector;
@@ -125,21 +117,14 @@ public final class RemoteEnsemble implements EnsembleAdmin, AutoCloseable {
     private Membership membership() throws IOException, InterruptedException {
         try {
             client().sync("/").await();
-            Znode config = client().get(CONFIG).await();
-            String text =
-                    config.data() == null ? "" : new String(config.data(), StandardCharsets.UTF_8);
-            if (text.isBlank()) {
-                throw new IOException(
-                        "The server stands alone: it is no member of an ensemble. With"
-                                + " standaloneEnabled=false and a server line it is an ensemble of"
-                                + " one, which can grow");
-            }
-            return Membership.parse(text);
+            return Members.read(client().get(Members.CONFIG).await())
+                    .orElseThrow(() ->
+                            new IOException(
+                                    "The server stands alone: it is no member of an ensemble. With"
+                                            + " standaloneEnabled=false and a server line it is an"
+                                            + " ensemble of one, which can grow"));
         } catch (ClientException e) {
-
             throw new IOException("No server serves clients: " + e.getMessage(), e);
-        } catch (InvalidMembershipException e) {
-            throw new IOException(CONFIG + " cannot be read: " + e.getMessage(), e);
         }
     }
 
@@ -161,18 +146,12 @@ public final class RemoteEnsemble implements EnsembleAdmin, AutoCloseable {
 
     private List<Probed> askAll(Membership membership, Optional<Member> newcomer) {
         Map<InetSocketAddress, OptionalLong> targets = new LinkedHashMap<>();
-        for (Member member : membership.members().values()) {
-            if (!ServerAddress.isUnknown(member, membership, usesTls())) {
-                targets.put(
-                        ServerAddress.address(member, endpoints.clientPort(), usesTls()),
-                        OptionalLong.of(member.sid()));
-            }
-        }
+        Members.addresses(membership, endpoints)
+                .forEach((sid, address) -> targets.put(address, OptionalLong.of(sid)));
         addresses.addAll(targets.keySet());
         newcomer.ifPresent(server ->
                 targets.putIfAbsent(
-                        ServerAddress.address(server, endpoints.clientPort(), usesTls()),
-                        OptionalLong.of(server.sid())));
+                        Members.address(server, endpoints), OptionalLong.of(server.sid())));
         endpoints.given().forEach(address -> targets.putIfAbsent(address, OptionalLong.empty()));
         // A server that was removed has to say again which members it knows.
         numbers.values().retainAll(membership.members().keySet());
@@ -181,18 +160,15 @@ public final class RemoteEnsemble implements EnsembleAdmin, AutoCloseable {
         return asked.stream().map(CompletableFuture::join).toList();
     }
 
-    /** Asks on another thread, because a server that is down takes seconds. */
     private CompletableFuture<Probed> ask(InetSocketAddress address, OptionalLong expected) {
         boolean known = numbers.containsKey(address);
-        return CompletableFuture.supplyAsync(
-                () ->
-                        new Probed(
-                                address,
-                                expected,
-                                known
-                                        ? ServerProbe.withoutSession(address, connector.sockets())
-                                        : ServerProbe.of(address, connector)),
-                task -> Thread.ofVirtual().name("zabra-ask").start(task));
+        return Members.ask(() ->
+                new Probed(
+                        address,
+                        expected,
+                        known
+                                ? ServerProbe.withoutSession(address, connector.sockets())
+                                : ServerProbe.of(address, connector)));
     }
 
     private EnsembleStatus status(Membership membership, List<Probed> all) {
@@ -243,7 +219,8 @@ public final class RemoteEnsemble implements EnsembleAdmin, AutoCloseable {
         boolean same =
                 said.isPresent()
                         && one.expected().isPresent()
-                        && (said.getAsLong() - one.expected().getAsLong()) % SIDS == 0;
+                        && Members.lastByte(said.getAsLong())
+                                == Members.lastByte(one.expected().getAsLong());
         return same ? one.expected() : said;
     }
 
@@ -348,7 +325,7 @@ public final class RemoteEnsemble implements EnsembleAdmin, AutoCloseable {
     @Override
     public void checkAllowed() throws RefusedException, IOException, InterruptedException {
         try {
-            client().set(CONFIG, new byte[0], NO_VERSION).await();
+            client().set(Members.CONFIG, new byte[0], NO_VERSION).await();
         } catch (ClientException e) {
             if (e.code() != ErrorCode.BADVERSION) {
                 throw new RefusedException(e);
@@ -363,7 +340,8 @@ public final class RemoteEnsemble implements EnsembleAdmin, AutoCloseable {
         removesLocal |=
                 endpoints.local().isPresent()
                         && change.leaving() >= 0
-                        && change.leaving() % SIDS == client().sessionId() >>> SID_SHIFT;
+                        && Members.lastByte(change.leaving())
+                                == Members.creator(client().sessionId());
         try {
             client().reconfigure(null, null, change.request().members(), version).await();
 

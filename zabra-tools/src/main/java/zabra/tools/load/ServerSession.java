@@ -13,13 +13,11 @@ import zabra.client.Znode;
 import zabra.tools.connect.Connector;
 import zabra.tools.connect.Credential;
 import zabra.tools.connect.LocalTarget;
+import zabra.tools.connect.Members;
 
 /** A session with exactly one server. It connects again when that is needed. Thread-safe. */
 final class ServerSession implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
-
-    /** A session id begins with the last byte of its server's id. */
-    private static final int SID_SHIFT = 56;
 
     private final ConnectString address;
     private final String name;
@@ -63,10 +61,7 @@ final class ServerSession implements AutoCloseable {
                         && (client.isCompletedExceptionally()
                                 || client.join().state() != SessionState.CONNECTED))) {
             ZabraClient old = open();
-            client =
-                    CompletableFuture.supplyAsync(
-                            () -> connect(old),
-                            task -> Thread.ofVirtual().name("zabra-ask").start(task));
+            client = Members.ask(() -> connect(old));
         }
         return client;
     }
@@ -87,15 +82,14 @@ final class ServerSession implements AutoCloseable {
         return fresh;
     }
 
-    CompletableFuture<String> get(String path) {
+    CompletableFuture<Znode> get(String path) {
         return client().thenCompose(
-                        open -> open.get(path).whenComplete((_, _) -> identify(open.sessionId())))
-                .thenApply(ServerSession::text);
+                        open -> open.get(path).whenComplete((_, _) -> identify(open.sessionId())));
     }
 
     private void identify(long sessionId) {
         if (sessionId != 0) {
-            sid = sessionId >>> SID_SHIFT;
+            sid = Members.creator(sessionId);
         }
     }
 

@@ -15,25 +15,21 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import zabra.client.ClientException;
-import zabra.consensus.quorum.InvalidMembershipException;
-import zabra.consensus.quorum.Member;
+import zabra.client.Znode;
 import zabra.consensus.quorum.Membership;
 import zabra.json.JsonReader;
 import zabra.peer.port.AdminRequests;
 import zabra.protocol.ErrorCode;
 import zabra.tools.connect.Endpoints;
 import zabra.tools.connect.LocalTarget;
-import zabra.tools.connect.ServerAddress;
+import zabra.tools.connect.Members;
 
 /** Finds the members of an ensemble, and asks all of them at once. One thread. */
 public final class Servers implements AutoCloseable {
-    private static final String CONFIG = "/zookeeper/config";
     private static final int FIRST_ANSWER_SECONDS = 15;
 
     /** A silent server delays the result by this much. */
     private static final int ANSWER_SECONDS = 3;
-
-    private static final int SID_MASK = 0xff;
 
     private final Endpoints endpoints;
 
@@ -129,7 +125,9 @@ public final class Servers implements AutoCloseable {
     }
 
     private static CompletableFuture<String> request(ServerSession session, String path) {
-        return session.get(AdminRequests.PATH + path).orTimeout(ANSWER_SECONDS, TimeUnit.SECONDS);
+        return session.get(AdminRequests.PATH + path)
+                .thenApply(ServerSession::text)
+                .orTimeout(ANSWER_SECONDS, TimeUnit.SECONDS);
     }
 
     private Answer await(ServerSession session, CompletableFuture<String> reply)
@@ -145,49 +143,41 @@ public final class Servers implements AutoCloseable {
         }
         long sid =
                 members.keySet().stream()
-                        .filter(each -> (each & SID_MASK) == session.sid())
+                        .filter(each -> Members.lastByte(each) == session.sid())
                         .findFirst()
                         .orElse(session.sid());
         return new Answer(sid, session, report, problem);
     }
 
     private void findMembers() throws IOException, InterruptedException {
-        CompletableFuture<String> first = new CompletableFuture<>();
+        CompletableFuture<Znode> first = new CompletableFuture<>();
         CompletableFuture<?>[] all =
                 sessions.values().stream()
                         .filter(session -> local == null || session == local)
-                        .map(session -> session.get(CONFIG).thenAccept(first::complete))
+                        .map(session -> session.get(Members.CONFIG).thenAccept(first::complete))
                         .toArray(CompletableFuture<?>[]::new);
         try {
             CompletableFuture.anyOf(first, CompletableFuture.allOf(all))
                     .orTimeout(FIRST_ANSWER_SECONDS, TimeUnit.SECONDS)
                     .get();
             members.clear();
-            if (!first.join().isBlank()) {
-                add(Membership.parse(first.join()));
-            }
+            Members.read(first.join()).ifPresent(this::add);
         } catch (ExecutionException e) {
             throw new IOException(
                     "no server answers, or there is no quorum (zabra ensemble shows each server): "
                             + explain(e.getCause()),
                     e);
-        } catch (InvalidMembershipException e) {
-            throw new IOException(CONFIG + " cannot be read: " + e.getMessage(), e);
         }
     }
 
     private void add(Membership membership) {
-        boolean tls = endpoints.connector().usesTls();
-        for (Member member : membership.members().values()) {
-            if (local != null && (member.sid() & SID_MASK) == local.sid()) {
-                members.put(member.sid(), local);
-                continue;
+        Map<Long, InetSocketAddress> addresses = Members.addresses(membership, endpoints);
+        for (long sid : membership.members().keySet()) {
+            if (local != null && Members.lastByte(sid) == local.sid()) {
+                members.put(sid, local);
+            } else {
+                members.put(sid, addresses.containsKey(sid) ? session(addresses.get(sid)) : null);
             }
-            members.put(
-                    member.sid(),
-                    ServerAddress.isUnknown(member, membership, tls)
-                            ? null
-                            : session(ServerAddress.address(member, endpoints.clientPort(), tls)));
         }
     }
 
