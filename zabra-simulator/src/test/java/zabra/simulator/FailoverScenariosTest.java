@@ -176,6 +176,25 @@ final class FailoverScenariosTest {
     }
 
     @Test
+    void servesAgainIfItGivesUpItsClientsJustAfterItHasRejoined() {
+        ensemble.delay(first, QuorumMessage.Proposal.class);
+        client.set("/a");
+        ensemble.run(20);
+        ensemble.breakDelayedLink(first);
+        ensemble.delay(first, QuorumMessage.UpToDate.class);
+        ensemble.run(1_000);
+        ensemble.release();
+        ensemble.delay(first, QuorumMessage.Sync.class);
+        ensemble.run(9_300);
+        assertThat(ensemble.branches()).containsKey(RareBranch.SAME_EPOCH_REJOINED);
+        assertThat(client.isConnected()).isFalse();
+
+        ensemble.release();
+        ensemble.run(100);
+        ensemble.complete(ensemble.connect(first).set("/a"));
+    }
+
+    @Test
     void disconnectsClientsIfNoLeaderIsElected() {
         leader.kill();
         second.kill();

@@ -9,27 +9,15 @@ import zabra.peer.ensemble.RareBranch;
 import zabra.peer.exchange.ClientHandle;
 import zabra.peer.exchange.ClientRequest;
 import zabra.peer.exchange.Mailbox;
-import zabra.peer.exchange.OutputBatch;
 import zabra.peer.exchange.SharedState;
 import zabra.peer.exchange.TreeLock;
-import zabra.peer.limits.Account;
-import zabra.peer.limits.MemoryKind;
-import zabra.peer.limits.MemoryLimits;
-import zabra.peer.output.ReplyFrames;
-import zabra.peer.output.SharedPieces;
 import zabra.peer.port.Clock;
 import zabra.peer.port.PeerEvents;
 import zabra.peer.port.PeerPorts;
-import zabra.peer.read.ReadBuffers;
-import zabra.peer.read.ReadExecutor;
-import zabra.peer.read.ReplySizes;
 import zabra.peer.stats.DigestHistory;
 import zabra.peer.stats.ReplicaStats;
 import zabra.peer.tenant.TenantLimits;
 import zabra.protocol.ErrorCode;
-import zabra.protocol.JuteReader;
-import zabra.protocol.JuteWriter;
-import zabra.protocol.OpCode;
 import zabra.protocol.Zxid;
 import zabra.protocol.quorum.QuorumMessage.Proposal;
 import zabra.protocol.txn.LoggedTxn;
@@ -55,41 +43,36 @@ final class Applier {
      */
     private static final int APPLY_BATCH_MAX = 256;
 
-    /** A reply may stay in the batch if it is this much longer than the lane expected. */
-    private static final int UNRESERVED_BYTES_MAX = 512;
-
     private final DataTree tree;
     private final TreeLock treeLock;
     private final Watches watches;
+    private final ServingState serving;
     private final Preparer preparer;
     private final Sessions sessions;
-    private final ReadExecutor reads;
     private final PeerEvents events;
     private final Clock clock;
     private final ReplicaStats stats;
     private final ReplicaMemory memory;
     private final LongWork longWork;
-    private final Account replyBytes;
     private final Auditor audit;
     private final SlowRequests slow;
+    private final Responder responder;
     private final TenantLimits limits;
     private final DigestHistory digests = new DigestHistory();
     private final ArrayDeque<Proposal> logged = new ArrayDeque<>(4096);
     private final AppendTimes appendTimes = new AppendTimes();
     private final ArrayDeque<ClientRequest> pending = new ArrayDeque<>(4096);
-    private final List<Mailbox> lanes = new ArrayList<>();
-    private final ReadBuffers scratch;
-    private final ReplyWriter replies = new ReplyWriter();
-    private final JuteReader bodyReader = new JuteReader();
-    private long deliverable;
-    private boolean batchFull;
-    private boolean leaderGone;
+    private long committed;
 
-    /** While the leader is gone: a transaction of a later epoch ends the history before it. */
+    /** After {@link #committed} while this server joins an epoch that is not established. */
+    private long delivered;
+
+    /** The last epoch before whose first transaction the moves of held clients were checked. */
     private long movesCheckedEpoch;
 
     private long comparableAfter = Long.MIN_VALUE;
 
+    private long turnMillis;
     private long nowMicros;
     private long wallMillis;
     private volatile long lastZxid;
@@ -97,6 +80,7 @@ final class Applier {
     Applier(
             SharedState shared,
             PeerPorts ports,
+            ServingState serving,
             Preparer preparer,
             Sessions sessions,
             ReplicaStats stats,
@@ -105,31 +89,33 @@ final class Applier {
         this.tree = shared.tree();
         this.treeLock = shared.treeLock();
         this.watches = shared.watches();
+        this.serving = serving;
         this.preparer = preparer;
         this.sessions = sessions;
-        this.reads = new ReadExecutor(shared, ports.events());
         this.events = ports.events();
         this.clock = ports.clock();
         this.stats = stats;
-        this.scratch = new ReadBuffers(null, stats.namespaceReads(), shared.pieces());
         this.memory = memory;
         this.longWork = longWork;
-        this.replyBytes = memory.budget().of(MemoryKind.REPLIES);
         this.audit = new Auditor(events.auditTrail());
-        this.slow = new SlowRequests(shared.accounting().slow());
+        this.slow = new SlowRequests(shared.accounting().slow(), serving);
+        this.responder = new Responder(shared, events, stats, audit, slow);
         this.limits = shared.limits();
         limits.reload(tree, clock.monotonicMillis());
-        this.deliverable = tree.lastZxid();
+        this.committed = tree.lastZxid();
+        this.delivered = tree.lastZxid();
         this.lastZxid = tree.lastZxid();
     }
 
-    /** Adds a lane whose connections are answered here. */
-    void addLane(Mailbox lane) {
-        lanes.add(lane);
+    /** A turn of the replica begins at this monotonic time. */
+    void time(long millis, long micros) {
+        turnMillis = millis;
+        slow.time(micros);
     }
 
+    /** See {@link Responder#lanes}. */
     List<Mailbox> lanes() {
-        return lanes;
+        return responder.lanes();
     }
 
     /** The last applied transaction. Any thread. */
@@ -162,8 +148,30 @@ final class Applier {
 
     /** All transactions up to {@code zxid} are committed. */
     void deliver(long zxid) {
-        deliverable = zxid;
+        committed = zxid;
+        delivered = zxid;
         slow.committed(zxid);
+    }
+
+    /** These transactions may still be removed, so they are not applied while clients are held. */
+    void deliverEarly(long zxid) {
+        delivered = zxid;
+    }
+
+    /** All transactions that were delivered early are committed. */
+    void commitDelivered() {
+        if (delivered > committed) {
+            deliver(delivered);
+        }
+    }
+
+    /** Whether a transaction was delivered early, and is not applied. */
+    boolean hasUncommitted() {
+        return delivered > Math.max(committed, tree.lastZxid());
+    }
+
+    private long applicable() {
+        return serving.isHolding() ? committed : delivered;
     }
 
     /** The last transaction of the log, applied or not. */
@@ -172,8 +180,8 @@ final class Applier {
     }
 
     /** The last transaction that is committed, applied or not. */
-    long delivered() {
-        return deliverable;
+    long committed() {
+        return committed;
     }
 
     /** Transactions after {@code zxid} are removed, and will never be committed. */
@@ -182,7 +190,8 @@ final class Applier {
             memory.remove(logged.pollLast());
         }
         appendTimes.truncate(zxid);
-        deliverable = Math.min(deliverable, Math.max(zxid, tree.lastZxid()));
+        delivered = Math.min(delivered, Math.max(zxid, tree.lastZxid()));
+        committed = Math.min(committed, delivered);
     }
 
     /** Replaces the tree by another one. The transactions in the log do not continue it. */
@@ -192,7 +201,8 @@ final class Applier {
         logged.forEach(memory::remove);
         logged.clear();
         appendTimes.clear();
-        deliverable = tree.lastZxid();
+        committed = tree.lastZxid();
+        delivered = tree.lastZxid();
         lastZxid = tree.lastZxid();
     }
 
@@ -220,11 +230,10 @@ final class Applier {
 
     /**
      * Drops all requests without an answer, because it is not known what happened to the writes.
+     * Only for {@link ServingState}.
      */
     void abandon() {
-        for (ClientRequest waiting : pending) {
-            complete(waiting, OutputBatch.Kind.ABORT);
-        }
+        pending.forEach(responder::abort);
         pending.clear();
     }
 
@@ -263,35 +272,23 @@ final class Applier {
         return taken;
     }
 
-    /** The leader of that epoch is gone, and answers no more syncs. */
-    void leaderGone(long epoch) {
-        movesCheckedEpoch = epoch;
-        setLeaderGone(true);
-    }
-
-    /** This server has a leader again. */
-    void leaderFound() {
-        setLeaderGone(false);
-    }
-
-    private void setLeaderGone(boolean gone) {
-        leaderGone = gone;
-        slow.setLeaderGone(gone);
+    /** Applies and answers everything that is due, whatever it costs. */
+    void applyAll() {
+        run(false);
     }
 
     /**
-     * Applies and answers everything that is due.
+     * Applies and answers what is due.
      *
-     * @param now the monotonic clock, read once per turn
      * @param mayWait whether to stop while memory is short, and before {@link LongWork}
      */
-    void run(long now, boolean mayWait) {
+    void run(boolean mayWait) {
         boolean progress = true;
         while (progress && isSomethingDue() && (!mayWait || memory.mayApply())) {
             progress = false;
-            batchFull = false;
             nowMicros = clock.monotonicMicros();
             wallMillis = clock.wallMillis();
+            responder.beginBatch(nowMicros, wallMillis);
             long stamp = longWork.lockTree(mayWait);
             if (stamp == 0) {
                 return;
@@ -302,23 +299,23 @@ final class Applier {
                         break;
                     }
                     progress = true;
-                    if (batchFull || memory.isStale()) {
+                    if (responder.isBatchFull() || memory.isStale()) {
                         break;
                     }
                 }
                 lastZxid = tree.lastZxid();
                 if (!tree.isUnloaded()) {
-                    limits.update(tree, now);
+                    limits.update(tree, turnMillis);
                 }
                 // Before the lock is released: see TreeLock.
-                lanes.forEach(Mailbox::post);
+                lanes().forEach(Mailbox::post);
             } finally {
                 treeLock.unlockWrite(stamp);
             }
             // The lanes send these while the next transactions are applied.
             postOutput();
             preparer.applied(tree.lastZxid());
-            memory.measure(now);
+            memory.measure(turnMillis);
             progress &= !(mayWait && longWork.hasDeferred());
         }
     }
@@ -329,21 +326,22 @@ final class Applier {
             return true;
         }
         Proposal next = logged.peekFirst();
-        return next != null && next.zxid() <= deliverable;
+        return next != null && next.zxid() <= applicable();
     }
 
     private boolean step(boolean mayWait) {
         ClientRequest head = pending.peekFirst();
         if (head != null && head.isReady(tree.lastZxid())) {
-            answerInOrder(pending.pollFirst());
+            responder.answerInOrder(pending.pollFirst());
             return true;
         }
         Proposal next = logged.peekFirst();
-        if (next == null || next.zxid() > deliverable || (mayWait && longWork.defers(next))) {
+        if (next == null || next.zxid() > applicable() || (mayWait && longWork.defers(next))) {
             return false;
         }
         LoggedTxn txn = next.decoded();
-        if (leaderGone && Zxid.epoch(txn.zxid()) > movesCheckedEpoch) {
+        boolean leaderGone = serving.isHolding();
+        if (leaderGone && Zxid.epoch(txn.zxid()) > Math.max(serving.epoch(), movesCheckedEpoch)) {
             // After this transaction, the zxid of a lost move would seem to be applied.
             movesCheckedEpoch = Zxid.epoch(txn.zxid());
             closeUnrecordedMoves();
@@ -356,7 +354,7 @@ final class Applier {
         } else if (leaderGone && head.isSync() && isOfFirstWrite(txn)) {
             // All that was committed before the sync precedes this write.
             events.took(RareBranch.SYNC_ANSWERED_BY_LATER_WRITE);
-            answerInOrder(pending.pollFirst());
+            responder.answerInOrder(pending.pollFirst());
         } else if (!isOfLaterWrite(txn)) {
             apply(txn, null);
         } else if (!head.isSync()) {
@@ -364,7 +362,7 @@ final class Applier {
             abort(head);
         } else if (head.isReached() || leaderGone) {
             // The leader received the sync before this write, so all that it waited for is applied.
-            answerInOrder(pending.pollFirst());
+            responder.answerInOrder(pending.pollFirst());
         } else {
             // Its answer is on the way.
             return false;
@@ -399,7 +397,7 @@ final class Applier {
         return !isRefusedAsMoved(txn.txn()) && sessions.connection(txn.sessionId()) != null;
     }
 
-    private static boolean isRefusedAsMoved(Txn txn) {
+    static boolean isRefusedAsMoved(Txn txn) {
         return txn instanceof Txn.Failed(int error) && error == ErrorCode.SESSIONMOVED.code();
     }
 
@@ -410,7 +408,7 @@ final class Applier {
         long appendedMicros = appendTimes.take(next.zxid());
         stats.applied(nowMicros - appendedMicros, (wallMillis - txn.timeMillis()) * 1000);
         audit.applying(txn, tree);
-        tree.apply(txn, watches, asked == null ? null : replies.stats());
+        tree.apply(txn, watches, asked == null ? null : responder.stats());
         if (txn.zxid() > comparableAfter) {
             if (txn.hasDigest() && txn.digest() != tree.digest()) {
                 events.digestMismatch(txn.zxid(), txn.digest(), tree.digest());
@@ -418,18 +416,15 @@ final class Applier {
             digests.record(tree);
         }
         if (asked != null) {
-            answer(asked, txn.txn());
+            responder.answer(asked, txn.txn());
             slow.answered(asked, txn, appendedMicros, nowMicros, wallMillis);
         } else if (showsMove(txn)) {
             replaceOlderConnections(txn);
         }
         if (txn.txn() instanceof Txn.CreateSession(int timeoutMillis)) {
-            sessions.created(txn.sessionId(), timeoutMillis);
-            sessions.moveApplied(txn.sessionId(), txn.zxid());
-        }
-        if (txn.txn() instanceof Txn.CloseSession) {
-            sessions.recordEnd(txn.timeMillis(), txn.sessionId(), txn.cxid() != 0);
-            sessions.closed(txn.sessionId(), asked == null);
+            sessions.created(txn, timeoutMillis);
+        } else if (txn.txn() instanceof Txn.CloseSession) {
+            sessions.closed(txn, asked != null);
         }
     }
 
@@ -460,137 +455,9 @@ final class Applier {
                         && request.connection().ownerSince() < txn.zxid());
     }
 
-    private void answer(ClientRequest request, Txn txn) {
-        if (isRefusedAsMoved(txn)) {
-            events.took(RareBranch.SESSION_MOVED);
-            request.connection().abort();
-            complete(request, OutputBatch.Kind.ABORT);
-            return;
-        }
-        JuteWriter out = request.connection().batch().frames;
-        if (request.isKeeperWrite() && txn instanceof Txn.Multi multi && !multi.isFailed()) {
-            if (!KeeperReplies.answer(request, multi, tree.lastZxid(), audit, replies, out)) {
-                complete(request, OutputBatch.Kind.ABORT);
-                return;
-            }
-        } else {
-            audit.answered(request, txn);
-            replies.write(out, request.xid(), tree.lastZxid(), txn);
-        }
-        complete(
-                request,
-                request.op() == OpCode.CLOSE_SESSION
-                        ? OutputBatch.Kind.CLOSE
-                        : OutputBatch.Kind.REPLY);
-        stats.answered(request.op(), true, nowMicros - request.receivedMicros());
-    }
-
-    /** A read behind writes of its session, a sync, or a refused request: it has no transaction. */
-    private void answerInOrder(ClientRequest request) {
-        ErrorCode refusal = request.refusal();
-        OutputBatch batch = request.connection().batch();
-        if (refusal == ErrorCode.SESSIONMOVED || request.connection().isGone()) {
-            // The client is gone, so nothing is read: a watch that was set now would never be
-            // removed.
-            complete(request, OutputBatch.Kind.ABORT);
-            return;
-        }
-        if (refusal == ErrorCode.UNIMPLEMENTED) {
-            ReplyFrames.writeReply(batch.frames, request.xid(), -1, refusal);
-            complete(request, OutputBatch.Kind.CLOSE);
-            return;
-        }
-        if (refusal != null) {
-            audit.answered(request, null);
-            ReplyFrames.writeReply(batch.frames, request.xid(), tree.lastZxid(), refusal);
-            if (request.op() == OpCode.CLOSE_SESSION) {
-                complete(request, OutputBatch.Kind.CLOSE);
-                return;
-            }
-        } else if (request.op() == OpCode.SYNC) {
-            ReplyWriter.writeSync(
-                    batch.frames, request.xid(), tree.lastZxid(), request.body().bytes());
-        } else if (!read(request, batch.frames)) {
-            complete(request, OutputBatch.Kind.ABORT);
-            return;
-        }
-        complete(request, OutputBatch.Kind.REPLY);
-        stats.answered(request.op(), false, nowMicros - request.receivedMicros());
-        if (refusal == null) {
-            slow.answered(request, null, 0, nowMicros, wallMillis);
-        }
-    }
-
-    /**
-     * A read changes no state, so if it fails, only the connection of its client is closed, not the
-     * server.
-     */
-    private boolean read(ClientRequest request, JuteWriter out) {
-        int mark = out.position();
-        try {
-            JuteReader in = bodyReader.wrap(request.body().bytes());
-            int reserved = request.reservedBytes();
-            // The tree may have changed since the lane reserved room.
-            if (!ReplySizes.isAtMostOneZnode(request.op()) || replyBytes.isFull()) {
-                long size =
-                        reads.sizes()
-                                .ofRead(
-                                        request.sessionId(),
-                                        request.op(),
-                                        in,
-                                        request.identities(),
-                                        scratch);
-                if (size - reserved
-                        > Math.max(
-                                MemoryLimits.SMALL_BYTES,
-                                reads.replyBytesMax() - replyBytes.used())) {
-                    return reads.refuse(
-                            request.connection(), request.xid(), request.op(), size, out);
-                }
-            }
-            scratch.pieces.setInlineMax(
-                    Math.min(reserved + UNRESERVED_BYTES_MAX, SharedPieces.PIECE_BYTES));
-            return reads.execute(
-                    request.connection(),
-                    request.xid(),
-                    request.op(),
-                    in,
-                    request.identities(),
-                    scratch,
-                    out);
-        } catch (RuntimeException | Error e) {
-            scratch.pieces.discard();
-            out.truncate(mark);
-            events.connectionFailed(request.connection().remoteAddress(), e);
-            return false;
-        }
-    }
-
-    private void complete(ClientRequest request, OutputBatch.Kind kind) {
-        OutputBatch batch = request.connection().batch();
-        batch.mark(
-                request.connection(),
-                kind,
-                request.bodyLength(),
-                (int) ((nowMicros - request.receivedMicros()) / 1000),
-                scratch.pieces.take());
-        // The lanes read lastZxid for each reply. A write here would take it from their cores.
-        if (batch.isFull()) {
-            batchFull = true;
-        }
-    }
-
-    /**
-     * Gives the lanes what was written so far, also outside of {@link #run}. Returns whether there
-     * was anything.
-     */
+    /** See {@link Responder#postOutput}. */
     boolean postOutput() {
-        boolean any = false;
-        for (Mailbox lane : lanes) {
-            lane.post();
-            any |= lane.wake();
-        }
-        return any;
+        return responder.postOutput();
     }
 
     @Override
@@ -598,7 +465,7 @@ final class Applier {
         return "applied "
                 + Zxid.toString(tree.lastZxid())
                 + ", history up to "
-                + Zxid.toString(deliverable)
+                + Zxid.toString(applicable())
                 + ", logged after it "
                 + logged.size()
                 + ", pending "

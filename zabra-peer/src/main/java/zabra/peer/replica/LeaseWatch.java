@@ -17,7 +17,7 @@ final class LeaseWatch {
 
     LeaseWatch(ReplicaParts parts) {
         this.parts = parts;
-        lease = parts.lease();
+        lease = parts.shared().lease();
     }
 
     /** This server has joined an epoch. Its first lease is on the way. */

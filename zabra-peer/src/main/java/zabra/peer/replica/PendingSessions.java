@@ -1,15 +1,20 @@
 package zabra.peer.replica;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import zabra.peer.exchange.ClientHandle;
+import zabra.peer.exchange.OpenStep;
+import zabra.peer.exchange.OutputBatch;
 import zabra.peer.exchange.ReplicaMessage;
+import zabra.peer.port.PeerEvents;
+import zabra.protocol.ConnectResponse;
+import zabra.protocol.JuteWriter;
 import zabra.tree.session.LongMap;
+import zabra.tree.session.SessionPassword;
 
-/** Clients whose sessions are not open yet, and sessions that are being created. */
+/** The clients that wait for their ConnectResponse, and the writing of it. Replica thread only. */
 final class PendingSessions {
     /** Sessions whose createSession is proposed, but not applied yet. */
     private final Map<Long, ReplicaMessage.OpenSession> opening = new LinkedHashMap<>();
@@ -23,8 +28,23 @@ final class PendingSessions {
     /** For each of their sessions, the connection that came last. */
     private final LongMap<ClientHandle> newest = new LongMap<>();
 
-    void open(long sessionId, ReplicaMessage.OpenSession open) {
+    /** Clients that have returned, and are answered when their moves are applied. */
+    private final LongMap<ReplicaMessage.OpenSession> moving = new LongMap<>();
+
+    private final PeerEvents events;
+
+    PendingSessions(PeerEvents events) {
+        this.events = events;
+    }
+
+    /** The client is answered when its session is created. */
+    void awaitCreation(long sessionId, ReplicaMessage.OpenSession open) {
         opening.put(sessionId, open);
+    }
+
+    /** The client is answered when the move of its session is applied. */
+    void awaitMove(ReplicaMessage.OpenSession open) {
+        moving.put(open.sessionId(), open);
     }
 
     boolean isOpening(long sessionId) {
@@ -47,10 +67,24 @@ final class PendingSessions {
         return new LinkedHashMap<>(creating);
     }
 
-    /** The createSession was applied. Returns the client that waits for it, or null. */
-    ReplicaMessage.OpenSession created(long sessionId) {
+    /** A createSession was applied. Answers the client that waits for it. */
+    void applied(long sessionId, long zxid) {
         creating.remove(sessionId);
-        return opening.remove(sessionId);
+        ReplicaMessage.OpenSession created = opening.remove(sessionId);
+        if (created != null) {
+            answer(created, sessionId, false);
+        }
+        ReplicaMessage.OpenSession moved = moving.get(sessionId);
+        if (moved != null && moved.connection().ownerSince() <= zxid) {
+            moving.remove(sessionId);
+            if (!moved.connection().isAborted()) {
+                answer(moved, sessionId, false);
+            }
+        }
+    }
+
+    void closed(long sessionId) {
+        moving.remove(sessionId);
     }
 
     /** The leader cannot tell two connections of one server apart, so an older one is closed. */
@@ -87,12 +121,50 @@ final class PendingSessions {
         return taken;
     }
 
-    /** Removes and returns all clients. */
-    List<ReplicaMessage.OpenSession> takeAll() {
-        List<ReplicaMessage.OpenSession> taken = new ArrayList<>(opening.values());
-        taken.addAll(takeRevalidating());
+    /**
+     * Only for {@link Sessions#disconnectAll}, which also closes the connections that are moving.
+     */
+    void disconnectAll() {
+        opening.values().forEach(open -> open.connection().abort());
+        takeRevalidating().forEach(open -> open.connection().abort());
         opening.clear();
         creating.clear();
-        return taken;
+        moving.clear();
+    }
+
+    /** Gives the client its session. */
+    void answer(ReplicaMessage.OpenSession open, long sessionId, boolean readOnly) {
+        if (open.step() != OpenStep.AFTER_LOGIN) {
+            events.sessionOpened(sessionId, open.timeoutMillis());
+            write(
+                    open,
+                    new ConnectResponse(
+                            0,
+                            open.timeoutMillis(),
+                            sessionId,
+                            SessionPassword.of(sessionId),
+                            open.hasReadOnly(),
+                            readOnly));
+        }
+        open.connection().batch().mark(open.connection(), OutputBatch.Kind.OPENED);
+    }
+
+    /** Tells the client that its session has expired. */
+    void refuse(ReplicaMessage.OpenSession open, String why) {
+        events.sessionRefused(open.sessionId(), why);
+        if (open.step() == OpenStep.AFTER_LOGIN) {
+            // The client has its ConnectResponse. It gets the refusal when it connects again.
+            open.connection().abort();
+            return;
+        }
+        write(open, ConnectResponse.refused(open.hasReadOnly()));
+        open.connection().batch().mark(open.connection(), OutputBatch.Kind.CLOSE);
+    }
+
+    private static void write(ReplicaMessage.OpenSession open, ConnectResponse response) {
+        JuteWriter out = open.connection().batch().frames;
+        int frame = out.beginFrame();
+        response.write(out);
+        out.endFrame(frame);
     }
 }

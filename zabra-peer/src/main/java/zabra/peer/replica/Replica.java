@@ -72,7 +72,8 @@ public final class Replica implements ReplicaInbox {
     private final Applier applier;
     private final PendingSyncs barriers = new PendingSyncs();
     private final ReplicaStats stats;
-    private final RequestProcessor requests;
+    private final ServingState serving;
+    private final Requests requests;
     private final ReplicaMemory memory;
     private final LongWork longWork;
     private final Accounting accounting;
@@ -147,33 +148,31 @@ public final class Replica implements ReplicaInbox {
                         ports,
                         longWork,
                         alone ? null : ensemble.port());
-        applier = new Applier(shared, ports, preparer, sessions, stats, memory, longWork);
+        serving = new ServingState(ports, shared.lease(), options.tickMillis(), ensemble);
+        applier = new Applier(shared, ports, serving, preparer, sessions, stats, memory, longWork);
         ReplicaParts parts =
                 new ReplicaParts(
-                        tree,
-                        ports,
-                        preparer,
-                        sessions,
-                        applier,
-                        barriers,
-                        memory,
-                        stats,
-                        shared.lease(),
-                        shared.extensions());
-        member = alone ? null : new ZabAdapter(this, parts, ensemble);
-        consensus = alone ? new Alone(tree.lastZxid(), new Execution()) : member.zab();
-        requests = new RequestProcessor(parts, options, consensus, member, clients, longWork);
-        requests.setAwaitsCopy(!alone && ensemble.state().lastLogged() < 0);
-        restoration = alone ? new SnapshotRestore(this, (Alone) consensus, requests, parts) : null;
-        if (!alone) {
-            member.connect(requests, parts);
+                        shared, ports, serving, preparer, sessions, applier, barriers, memory,
+                        longWork, stats);
+        if (alone) {
+            Alone single = new Alone(tree.lastZxid(), new Execution());
+            consensus = single;
+            member = null;
+            requests = Requests.of(parts, options, single, null);
+            restoration = new SnapshotRestore(this, single, parts);
+        } else {
+            member = new ZabAdapter(this, parts, options, ensemble);
+            consensus = member.zab();
+            requests = member.requests();
+            restoration = null;
         }
+        serving.connect(parts, requests);
     }
 
     private MembershipChanges.Decision changeMembership(
             String joining, String leaving, String members, long version, long zxid) {
-        return member.changeMembership(
-                new MembershipRequest(joining, leaving, members), version, zxid);
+        return member.changes()
+                .decide(new MembershipRequest(joining, leaving, members), version, zxid);
     }
 
     // ---- any thread
@@ -257,8 +256,6 @@ public final class Replica implements ReplicaInbox {
             if (member != null) {
                 member.performed(step, outcome);
             } else {
-                // What was proposed before is on disk by now, and may have to be applied first.
-                settle();
                 restoration.performed((DurableStep.Install) step);
             }
         });
@@ -299,7 +296,7 @@ public final class Replica implements ReplicaInbox {
 
     /** What the server does with requests at the moment. */
     public ServingMode mode() {
-        return requests.mode();
+        return serving.mode();
     }
 
     /** The part that belongs to the ensemble; null for a single server. */
@@ -339,18 +336,18 @@ public final class Replica implements ReplicaInbox {
 
     private long untilNextMillis() {
         long next = Math.min(Math.min(nextTickMillis, reaper.nextMillis()), memory.nextMillis());
-        if (requests.isPrimary()) {
-            next = Math.min(next, sessions.expired().nextMillis());
+        if (requests.proposer().isPrimary()) {
+            next = Math.min(next, sessions.leader().expired().nextMillis());
         }
         if (member != null) {
-            next = Math.min(next, member.nextMillis());
+            next = Math.min(next, Math.min(member.zab().nextMillis(), serving.nextMillis()));
         }
         return Math.max(1, next - clock.monotonicMillis());
     }
 
     /** Adds a lane whose connections this replica answers. */
     public void addLane(Mailbox lane) {
-        applier.addLane(lane);
+        applier.lanes().add(lane);
     }
 
     /**
@@ -366,27 +363,29 @@ public final class Replica implements ReplicaInbox {
             events.tick(member == null ? Census.NONE : member.zab().census());
         }
         nowMicros = clock.monotonicMicros();
-        applier.slowRequests().time(nowMicros);
-        requests.time(nowMillis, nowMicros);
+        applier.time(nowMillis, nowMicros);
+        requests.clients().time(nowMicros);
+        requests.handshakes().time(nowMillis);
+        serving.time(nowMillis, nowMicros);
         if (member != null) {
             member.time(nowMillis);
         }
-        memory.setPrimary(requests.isPrimary());
+        memory.setPrimary(requests.proposer().isPrimary());
         memory.measure(nowMillis);
         int taken = takeMessages();
         removeWatches();
-        boolean primary = requests.isPrimary();
+        boolean primary = requests.proposer().isPrimary();
         if (tick) {
             accounting.expire(nowMillis);
             sessions.expireLocal(nowMillis);
             if (primary) {
-                sessions.expire(nowMillis);
+                sessions.leader().expire(nowMillis);
             }
         }
         if (primary) {
-            sessions.expired().close(nowMillis, requests::closeSession);
+            sessions.leader().expired().close(nowMillis, requests.own()::closeSession);
             if (!longWork.isHelping()) {
-                reaper.run(nowMillis, clock.wallMillis(), requests::deleteContainer);
+                reaper.run(nowMillis, clock.wallMillis(), requests.own()::deleteContainer);
             }
         } else {
             reaper.pass(nowMillis);
@@ -397,7 +396,7 @@ public final class Replica implements ReplicaInbox {
         }
         journal.flush();
         longWork.beginSlice();
-        settle(primary || requests.mode() == ServingMode.LEARNER);
+        apply(primary);
         memory.reclaim(nowMillis, applier.lanes());
         if (member != null) {
             member.readOn();
@@ -405,7 +404,7 @@ public final class Replica implements ReplicaInbox {
         boolean output = applier.postOutput();
         return taken > 0
                 || output
-                || requests.canContinue()
+                || requests.waiting().canContinue()
                 || !closed.isEmpty()
                 || longWork.hasDeferred();
     }
@@ -413,8 +412,8 @@ public final class Replica implements ReplicaInbox {
     /** Requests for which there is no time left only join those that wait. */
     private int takeMessages() {
         longWork.beginSlice();
-        while (requests.canContinue() && !longWork.defersStep(true)) {
-            requests.processWaiting(1);
+        while (requests.waiting().canContinue() && !longWork.defersStep(true)) {
+            requests.waiting().processFirst();
         }
         int taken = 0;
         ReplicaMessage message;
@@ -428,14 +427,10 @@ public final class Replica implements ReplicaInbox {
         return taken;
     }
 
-    /** Applies and answers everything that is due. */
-    void settle() {
-        settle(false);
-    }
-
-    private void settle(boolean mayWait) {
-        applier.run(nowMillis, mayWait);
-        if (requests.mode() != ServingMode.IDLE && requests.mode() != ServingMode.HOLDING) {
+    private void apply(boolean primary) {
+        ServingMode mode = serving.mode();
+        applier.run(primary || mode == ServingMode.LEARNER);
+        if (mode != ServingMode.IDLE && mode != ServingMode.HOLDING) {
             // A snapshot may only have committed transactions. Without a quorum, delivered
             // transactions may still be removed, or the log may be being truncated.
             snapshots.consider(tree, journal, nowMillis);
@@ -451,12 +446,12 @@ public final class Replica implements ReplicaInbox {
 
     private void handle(ReplicaMessage message) {
         switch (message) {
-            case ClientRequest request -> requests.request(request);
+            case ClientRequest request -> requests.clients().accept(request);
             case ReplicaMessage.Durable(long zxid) -> {
                 applier.slowRequests().durable(zxid);
                 consensus.durable(zxid);
             }
-            case ReplicaMessage.OpenSession open -> requests.open(open);
+            case ReplicaMessage.OpenSession open -> requests.handshakes().open(open);
             case ReplicaMessage.Disconnected(ClientHandle connection) -> onDisconnected(connection);
             case ReplicaMessage.Task(Runnable action) -> action.run();
         }
@@ -482,7 +477,7 @@ public final class Replica implements ReplicaInbox {
 
     /** Deletes the ephemerals of sessions that the recovered state does not know. */
     public void closeOrphans() {
-        requests.closeOrphans();
+        requests.own().closeOrphans();
     }
 
     /**
@@ -494,16 +489,16 @@ public final class Replica implements ReplicaInbox {
      * @param version the version of the membership that is changed
      */
     public void changeMembers(String joining, String leaving, long version) {
-        requests.changeMembers(joining, leaving, version);
+        requests.own().changeMembers(joining, leaving, version);
     }
 
     /**
      * Expires a session now. Returns false if this server does not lead, or has no such session.
      */
     public boolean expireSession(long sessionId) {
-        boolean known = requests.isPrimary() && tree.sessions().containsKey(sessionId);
+        boolean known = requests.proposer().isPrimary() && tree.sessions().containsKey(sessionId);
         if (known) {
-            requests.closeSession(sessionId);
+            requests.own().closeSession(sessionId);
         }
         return known;
     }

@@ -1,7 +1,6 @@
 package zabra.peer.replica;
 
-import zabra.peer.exchange.ClientLease;
-import zabra.peer.exchange.Extensions;
+import zabra.peer.exchange.SharedState;
 import zabra.peer.port.PeerPorts;
 import zabra.peer.stats.ReplicaStats;
 import zabra.tree.DataTree;
@@ -9,13 +8,22 @@ import zabra.tree.prepare.Preparer;
 
 /** The parts that a replica has with any kind of consensus. */
 record ReplicaParts(
-        DataTree tree,
+        SharedState shared,
         PeerPorts ports,
+        ServingState serving,
         Preparer preparer,
         Sessions sessions,
         Applier applier,
         PendingSyncs barriers,
         ReplicaMemory memory,
-        ReplicaStats stats,
-        ClientLease lease,
-        Extensions extensions) {}
+        LongWork longWork,
+        ReplicaStats stats) {
+
+    DataTree tree() {
+        return shared.tree();
+    }
+
+    LeaderSessions leaderSessions() {
+        return sessions.leader();
+    }
+}

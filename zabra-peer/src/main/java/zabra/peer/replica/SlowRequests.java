@@ -49,15 +49,15 @@ final class SlowRequests {
     }
 
     private final RecentList<SlowRequest> recorded;
+    private final ServingState serving;
     private final Progress durable = new Progress();
     private final Progress committed = new Progress();
     private long turnMicros;
-    private long electedMicros = Long.MIN_VALUE;
-    private boolean leaderGone;
     private long second;
     private int count;
 
-    SlowRequests(RecentList<SlowRequest> recorded) {
+    SlowRequests(RecentList<SlowRequest> recorded, ServingState serving) {
+        this.serving = serving;
         this.recorded = recorded;
     }
 
@@ -72,11 +72,6 @@ final class SlowRequests {
 
     void committed(long zxid) {
         committed.add(zxid, turnMicros);
-    }
-
-    void setLeaderGone(boolean gone) {
-        electedMicros = leaderGone ? turnMicros : electedMicros;
-        leaderGone = gone;
     }
 
     /**
@@ -122,7 +117,8 @@ final class SlowRequests {
             ClientRequest request, LoggedTxn txn, long appendedMicros, long nowMicros) {
         SortedMap<Stage, Long> stages = new TreeMap<>();
         long received = request.receivedMicros();
-        long elected = leaderGone ? nowMicros : Math.max(received, electedMicros);
+        long elected =
+                serving.isHolding() ? nowMicros : Math.max(received, serving.resumedMicros());
         long processed = Math.max(elected, received + request.queuedMillis() * 1000L);
         stages.put(Stage.ELECTION, elected - received);
         stages.put(Stage.QUEUE, processed - elected);

@@ -13,19 +13,18 @@ import zabra.tree.DataTree;
 public final class SnapshotRestore {
     private final Replica replica;
     private final Alone consensus;
-    private final RequestProcessor requests;
+    private final ServingState serving;
+    private final StateTransfer transfer;
     private final Applier applier;
-    private final Sessions sessions;
     private final Journal journal;
     private CompletableFuture<Void> running;
 
-    SnapshotRestore(
-            Replica replica, Alone consensus, RequestProcessor requests, ReplicaParts parts) {
+    SnapshotRestore(Replica replica, Alone consensus, ReplicaParts parts) {
         this.replica = replica;
         this.consensus = consensus;
-        this.requests = requests;
+        this.serving = parts.serving();
+        this.transfer = new StateTransfer(parts);
         this.applier = parts.applier();
-        this.sessions = parts.sessions();
         this.journal = parts.ports().journal();
     }
 
@@ -37,19 +36,20 @@ public final class SnapshotRestore {
     public CompletableFuture<Void> begin(DataTree state) {
         CompletableFuture<Void> done = new CompletableFuture<>();
         replica.execute(() -> {
-            requests.stopServing();
+            serving.on(ServingEvent.STOP);
             running = done;
             journal.perform(new DurableStep.Install(state.lastZxid(), state, true, false));
         });
         return done;
     }
 
-    /** It is on disk, and nothing waits to be applied any more. */
+    /** The state is on disk. */
     void performed(DurableStep.Install step) {
-        applier.replace(step.tree());
-        sessions.matchState();
+        // What was proposed before is on disk by now, and may have to be applied first.
+        applier.applyAll();
+        transfer.replaceTree(step.tree());
         consensus.restart(step.zxid());
-        requests.serve(ServingMode.PRIMARY);
+        serving.on(ServingEvent.LEAD);
         running.complete(null);
     }
 }

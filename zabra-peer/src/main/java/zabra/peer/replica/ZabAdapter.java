@@ -1,19 +1,11 @@
 package zabra.peer.replica;
 
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import zabra.consensus.quorum.InvalidMembershipException;
-import zabra.consensus.quorum.Membership;
-import zabra.consensus.quorum.MembershipRequest;
 import zabra.consensus.quorum.Memberships;
 import zabra.consensus.zab.EnsembleEffects;
 import zabra.consensus.zab.Link;
 import zabra.consensus.zab.LostLearner;
-import zabra.consensus.zab.MembershipRefusedException;
-import zabra.consensus.zab.ReplicaQuestions;
 import zabra.consensus.zab.Role;
 import zabra.consensus.zab.Zab;
 import zabra.consensus.zab.ZabOptions;
@@ -28,89 +20,79 @@ import zabra.peer.ensemble.PeerLink;
 import zabra.peer.ensemble.RareBranch;
 import zabra.peer.exchange.ClientLease;
 import zabra.peer.port.PeerEvents;
-import zabra.protocol.ErrorCode;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.quorum.SessionTouch;
-import zabra.protocol.txn.LoggedTxn;
-import zabra.protocol.txn.Txn;
 import zabra.tree.DataTree;
-import zabra.tree.prepare.DigestForecast;
-import zabra.tree.prepare.MembershipChanges;
 
 /**
  * Connects the Zab machine with the rest of a server: it passes on what comes from the other
- * servers and from the disk, and does what the machine asks for. Replica thread only, except for
- * {@link #inbox} and {@link #view}.
+ * servers and from the disk, and passes each effect to the part that owns it. Replica thread only,
+ * except for {@link #inbox} and {@link #view}.
  */
-public final class ZabAdapter implements EnsembleEffects, ReplicaQuestions, LeaderLink {
+public final class ZabAdapter implements EnsembleEffects {
     private final Replica replica;
-    private final KeeperMembers keeper;
-    private final DataTree tree;
+    private final long sid;
     private final Journal journal;
-    private final Sessions sessions;
-    private final Applier applier;
-    private final PendingSyncs barriers;
     private final EnsemblePort port;
     private final PeerEvents events;
+    private final ClientLease lease;
+    private final ReplicaParts parts;
+    private final ServingState serving;
+    private final Applier applier;
     private final Zab zab;
-    private final long sid;
-    private final boolean localSessions;
-
-    private final ReplicaMemory memory;
+    private final KeeperMembers keeper;
+    private final StateTransfer transfer;
+    private final MemberChanges changes;
+    private final Requests requests;
+    private final LearnerRequests learners;
     private final LeaderInput input;
     private final LeaseWatch leaseWatch;
-    private final ClientLease lease;
-    private final ZabOptions.Timing timing;
-
-    /** States that were received on links and are not installed yet. */
-    private final Map<Link, DataTree> received = new LinkedHashMap<>();
 
     private final CompletableFuture<Void> resigned = new CompletableFuture<>();
     private final CompletableFuture<Void> left = new CompletableFuture<>();
-    private RequestProcessor requests;
-    private HeldClients clients;
-    private Membership inForce;
-
-    /** Of the last epoch in which this server served. */
-    private long leader = -1;
-
     private boolean started;
 
     private volatile long failoverTimeoutMillis;
     private volatile MemberView view = MemberView.LOOKING;
 
-    ZabAdapter(Replica replica, ReplicaParts parts, Ensemble ensemble) {
+    ZabAdapter(
+            Replica replica, ReplicaParts parts, ReplicaOptions replicaOptions, Ensemble ensemble) {
         ZabOptions options = ensemble.options();
-
         this.replica = replica;
-        this.tree = parts.tree();
-        this.journal = parts.ports().journal();
-        this.sessions = parts.sessions();
-        this.applier = parts.applier();
-        this.barriers = parts.barriers();
-        this.port = ensemble.port();
-        this.memory = parts.memory();
-        this.lease = parts.lease();
-        this.leaseWatch = new LeaseWatch(parts);
-        this.timing = options.timing();
-        this.events = parts.ports().events();
         this.sid = options.sid();
-        this.localSessions = ensemble.clients().localSessions();
-        this.inForce = options.membership();
-        this.keeper = new KeeperMembers(parts.extensions(), sid, inForce);
-
-        this.zab = new Zab(options, ensemble.state(), this, this);
-        this.input = new LeaderInput(zab, memory);
+        this.journal = parts.ports().journal();
+        this.port = ensemble.port();
+        this.events = parts.ports().events();
+        this.lease = parts.shared().lease();
+        this.parts = parts;
+        this.serving = parts.serving();
+        this.applier = parts.applier();
+        this.keeper = new KeeperMembers(parts.shared().extensions(), sid, options.membership());
+        this.transfer = new StateTransfer(parts);
+        this.zab = new Zab(options, ensemble.state(), this, new ReplicaAnswers(parts, transfer));
+        this.changes = new MemberChanges(zab, ensemble, parts);
+        this.requests = Requests.of(parts, replicaOptions, zab, new LeaderLink(zab, keeper));
+        this.learners = new LearnerRequests(parts, requests);
+        this.input = new LeaderInput(zab, parts.memory());
+        this.leaseWatch = new LeaseWatch(parts);
     }
 
     public Zab zab() {
         return zab;
     }
 
-    void connect(RequestProcessor to, ReplicaParts parts) {
-        requests = to;
-        clients = new HeldClients(to, parts, this, replica::settle, timing);
+    Requests requests() {
+        return requests;
+    }
+
+    MemberChanges changes() {
+        return changes;
+    }
+
+    /** Receives what the port to the other servers reports. */
+    public EnsembleInbox inbox() {
+        return new ZabInbox(replica, keeper, zab, input, events, transfer);
     }
 
     /** See {@link Zab#failoverTimeoutMillis}. Any thread. */
@@ -123,34 +105,6 @@ public final class ZabAdapter implements EnsembleEffects, ReplicaQuestions, Lead
         return view;
     }
 
-    // ---- the replica's turn
-
-    void time(long nowMillis) {
-        zab.time(nowMillis);
-        if (!started) {
-            started = true;
-            requests.lookForLeader();
-            zab.start();
-        }
-        memory.setWindowBytes(zab.windowBytes());
-        clients.time(nowMillis);
-        leaseWatch.time(nowMillis);
-    }
-
-    /** See {@link LeaderInput#readOn}. */
-    void readOn() {
-        input.readOn();
-    }
-
-    long nextMillis() {
-        return Math.min(zab.nextMillis(), clients.nextMillis());
-    }
-
-    /** The turn is over. */
-    void flush() {
-        port.flush();
-    }
-
     /** Completes when leadership is handed over, or if it cannot be. Any thread. */
     public CompletableFuture<Void> resign() {
         replica.execute(zab::resign);
@@ -160,17 +114,33 @@ public final class ZabAdapter implements EnsembleEffects, ReplicaQuestions, Lead
     /** Completes when this server may stop. Any thread. */
     public CompletableFuture<Void> leave() {
         replica.execute(() -> {
-            if (requests.mode() != ServingMode.IDLE) {
-                requests.leave();
-            }
+            serving.on(ServingEvent.LEAVE);
             zab.leave();
         });
         return left;
     }
 
-    @Override
-    public void toLeader(QuorumMessage message) {
-        zab.toLeader(message);
+    // ---- the replica's turn
+
+    void time(long nowMillis) {
+        zab.time(nowMillis);
+        if (!started) {
+            started = true;
+            serving.startReadOnlyTimer();
+            zab.start();
+        }
+        parts.memory().setWindowBytes(zab.windowBytes());
+        leaseWatch.time(nowMillis);
+    }
+
+    /** See {@link LeaderInput#readOn}. */
+    void readOn() {
+        input.readOn();
+    }
+
+    /** The turn is over. */
+    void flush() {
+        port.flush();
     }
 
     void performed(DurableStep step, StepResult outcome) {
@@ -178,26 +148,20 @@ public final class ZabAdapter implements EnsembleEffects, ReplicaQuestions, Lead
             case DurableStep.AcceptedEpoch(long epoch) -> zab.onAcceptedEpochStored(epoch);
             case DurableStep.CurrentEpoch(long epoch) -> zab.onCurrentEpochStored(epoch);
             case DurableStep.Truncate(long zxid, _, _) -> {
-                if (outcome.done()) {
-                    clients.truncated(zxid);
-                }
-                if (outcome.reloaded() != null) {
-                    replaceTree(outcome.reloaded());
-                }
+                transfer.truncated(zxid, outcome);
                 zab.onTruncated(outcome.done());
             }
             case DurableStep.Install(long zxid, DataTree installed, _, _) -> {
-                replaceTree(installed);
+                transfer.replaceTree(installed);
                 zab.onSnapshotInstalled(zxid);
             }
             case DurableStep.Reload _ -> {
-                replaceTree(outcome.reloaded());
-                requests.lookForLeader();
+                transfer.replaceTree(outcome.reloaded());
+                serving.startReadOnlyTimer();
                 zab.onReloaded();
             }
             case DurableStep.Admit _ -> {
-                requests.setAwaitsCopy(false);
-                requests.lookForLeader();
+                serving.admitted();
                 zab.onAdmitted();
             }
             case DurableStep.Belongs _ -> {
@@ -206,17 +170,48 @@ public final class ZabAdapter implements EnsembleEffects, ReplicaQuestions, Lead
         }
     }
 
-    private void replaceTree(DataTree other) {
-        if (requests.mode() == ServingMode.READ_ONLY) {
-            // Its clients would miss events, or see an older state.
-            requests.stopServing();
-            applier.postOutput();
+    // ---- transactions
+
+    @Override
+    public void append(QuorumMessage.Proposal proposal) {
+        replica.append(proposal);
+        if (serving.mode() == ServingMode.PRIMARY) {
+            events.proposed(proposal.txn().length());
         }
-        applier.replace(other);
-        sessions.matchState();
     }
 
-    // ---- what the machine asks for
+    @Override
+    public void deliver(long zxid) {
+        applier.deliver(zxid);
+    }
+
+    @Override
+    public void deliverEarly(long zxid) {
+        applier.deliverEarly(zxid);
+        if (parts.memory().isTreeBehind()) {
+            serving.stopHolding("this server has missed too many transactions");
+        }
+    }
+
+    @Override
+    public void applyDelivered() {
+        if (applier.hasUncommitted()) {
+            serving.stopHolding("the synchronization needs uncommitted transactions in the tree");
+        }
+        applier.applyAll();
+    }
+
+    @Override
+    public void reached(long token) {
+        parts.barriers().reached(token);
+    }
+
+    @Override
+    public void comparableAfter(long zxid) {
+        applier.comparableAfter(zxid);
+    }
+
+    // ---- durable steps
 
     @Override
     public void admit() {
@@ -224,15 +219,38 @@ public final class ZabAdapter implements EnsembleEffects, ReplicaQuestions, Lead
     }
 
     @Override
+    public void storeAcceptedEpoch(long epoch) {
+        journal.perform(new DurableStep.AcceptedEpoch(epoch));
+    }
+
+    @Override
+    public void storeCurrentEpoch(long epoch) {
+        journal.perform(new DurableStep.CurrentEpoch(epoch));
+    }
+
+    @Override
+    public void reload(long lastLogged) {
+        journal.perform(new DurableStep.Reload(lastLogged));
+    }
+
+    @Override
+    public void truncate(long zxid, boolean savesCopy) {
+        transfer.truncate(zxid, savesCopy);
+    }
+
+    @Override
+    public void expectState() {
+        transfer.expectTree();
+    }
+
+    @Override
+    public void installSnapshot(Link link, long zxid, boolean containsOwn) {
+        transfer.install(zxid, containsOwn);
+    }
+
+    @Override
     public void membershipChanged(Memberships now) {
-        journal.perform(new DurableStep.Belongs(now));
-        if (now.current().version() != inForce.version()) {
-            inForce = now.current();
-            // The transaction that made the change has to be applied first.
-            clients.release("the members have changed");
-            replica.settle();
-            applier.describeEnsemble(inForce);
-        }
+        changes.changed(now);
         keeper.changed(now.current());
         if (view.serving()) {
             keeper.unheard().forEach(zab::tellVote);
@@ -240,75 +258,7 @@ public final class ZabAdapter implements EnsembleEffects, ReplicaQuestions, Lead
         events.membershipChanged(now);
     }
 
-    /** Decides on a client's request, if this server leads. */
-    MembershipChanges.Decision changeMembership(
-            MembershipRequest request, long version, long zxid) {
-        if (version == MembershipRequest.PROBE_VERSION) {
-            return MembershipChanges.Decision.refused(probe(request, zxid));
-        }
-        try {
-            return MembershipChanges.Decision.accepted(zab.change(request, version, zxid).text());
-        } catch (MembershipRefusedException e) {
-            events.membershipRefused(e.getMessage());
-            return MembershipChanges.Decision.refused(
-                    switch (e.reason()) {
-                        case IN_PROGRESS -> ErrorCode.RECONFIGINPROGRESS;
-                        case OTHER_VERSION -> ErrorCode.BADVERSION;
-                        case INVALID -> ErrorCode.BADARGUMENTS;
-                        case NO_QUORUM -> ErrorCode.NEWCONFIGNOQUORUM;
-                    });
-        }
-    }
-
-    /** See {@link MembershipRequest#PROBE_VERSION}. */
-    private ErrorCode probe(MembershipRequest request, long zxid) {
-        Membership next;
-        try {
-            next = request.apply(inForce, zxid);
-        } catch (InvalidMembershipException e) {
-            return ErrorCode.BADVERSION;
-        }
-        for (long voter : next.voters()) {
-            Optional<String> problem =
-                    inForce.isVoter(voter)
-                            ? Optional.empty()
-                            : port.probe(next.members().get(voter));
-            if (problem.isPresent()) {
-                problem.filter(why -> !why.equals(EnsemblePort.PROBING))
-                        .ifPresent(why ->
-                                events.membershipRefused(
-                                        "this leader cannot connect to server "
-                                                + voter
-                                                + " at "
-                                                + why));
-                return ErrorCode.NEWCONFIGNOQUORUM;
-            }
-        }
-        return ErrorCode.BADVERSION;
-    }
-
-    @Override
-    public void append(QuorumMessage.Proposal proposal) {
-        replica.append(proposal);
-        if (requests.mode() == ServingMode.PRIMARY) {
-            events.proposed(proposal.txn().length());
-        }
-    }
-
-    @Override
-    public void deliver(long zxid) {
-        clients.deliver(zxid);
-    }
-
-    @Override
-    public void deliverEarly(long zxid) {
-        clients.deliverEarly(zxid);
-    }
-
-    @Override
-    public void reached(long token) {
-        barriers.reached(token);
-    }
+    // ---- other servers
 
     @Override
     public void vote(long to, Notification notification) {
@@ -326,145 +276,15 @@ public final class ZabAdapter implements EnsembleEffects, ReplicaQuestions, Lead
     }
 
     @Override
-    public long sendSnapshot(Link link) {
-        replica.stats().sentState();
-        ((PeerLink) link).sendSnapshot(tree.image());
-        return tree.lastZxid();
-    }
-
-    @Override
-    public void historySent() {
-        replica.stats().sentHistory();
-    }
-
-    @Override
-    public void nextEpochReserved() {
-        events.took(RareBranch.NEXT_EPOCH_RESERVED);
-    }
-
-    @Override
     public void locate(Link link, long zxid) {
         port.locate((PeerLink) link, zxid);
     }
 
     @Override
-    public void applyDelivered() {
-        clients.applyDelivered();
-    }
-
-    @Override
-    public boolean dependsOnTree(QuorumMessage.Proposal next) {
-        return !(next.decoded().txn() instanceof Txn.Failed);
-    }
-
-    @Override
-    public boolean fits(QuorumMessage.Proposal next) {
-        LoggedTxn txn = next.decoded();
-        boolean comparable =
-                txn.hasDigest() && tree.digest() != 0 && txn.zxid() > applier.comparableAfter();
-        return !comparable || DigestForecast.matches(tree, txn);
-    }
-
-    @Override
-    public Comparison compareSnapshot(Link link, long committed, long lastLogged, boolean exact) {
-        StateComparison comparison =
-                new StateComparison(
-                        tree, received.get(link), committed, lastLogged, exact, localSessions);
-        return new Comparison(comparison.difference(), comparison.containsOwn());
-    }
-
-    @Override
-    public void leaderRefused(long leader, String why) {
-        events.leaderRefused(leader, why);
-    }
-
-    @Override
-    public void storeAcceptedEpoch(long epoch) {
-        journal.perform(new DurableStep.AcceptedEpoch(epoch));
-    }
-
-    @Override
-    public void storeCurrentEpoch(long epoch) {
-        journal.perform(new DurableStep.CurrentEpoch(epoch));
-    }
-
-    @Override
-    public void truncate(long zxid, boolean savesCopy) {
-        boolean reload = tree.lastZxid() > zxid || tree.isUnloaded();
-        if (reload) {
-            expectState();
-        }
-        journal.perform(new DurableStep.Truncate(zxid, reload, savesCopy));
-    }
-
-    @Override
-    public void expectState() {
-        clients.expectState();
-        if (memory.hasRoomForAnotherTree() || tree.isUnloaded() || tree.lastZxid() <= 0) {
-            return;
-        }
-        requests.stopServing();
-        replica.settle();
-        applier.unload();
-    }
-
-    @Override
-    public boolean isUnloaded() {
-        return tree.isUnloaded();
-    }
-
-    @Override
-    public void reload(long lastLogged) {
-        journal.perform(new DurableStep.Reload(lastLogged));
-    }
-
-    @Override
-    public void installSnapshot(Link link, long zxid, boolean containsOwn) {
-        DataTree installed = received.remove(link);
-        if (installed == null) {
-            throw new IllegalStateException("no state was received on " + link);
-        }
-        boolean exact = applier.comparableAfter() <= zxid;
-        journal.perform(new DurableStep.Install(zxid, installed, exact, containsOwn));
-    }
-
-    @Override
-    public void comparableAfter(long zxid) {
-        applier.comparableAfter(zxid);
-    }
-
-    @Override
-    public void role(Role role) {
-        clients.roleChanged(role);
-        if (role == Role.LOOKING && !tree.isUnloaded()) {
-            requests.lookForLeader();
-        }
-        show(new MemberView(role, false, zab.leader(), zab.currentEpoch()));
-    }
-
-    @Override
-    public void leaderRecordsMoves(boolean records) {
-        clients.setLeaderRecordsMoves(records);
-    }
-
-    @Override
-    public void serve(long leader, long epoch) {
-        sessions.reportAgain();
-        leaseWatch.serving();
-        this.leader = leader;
-        keeper.unheard().forEach(zab::tellVote);
-        clients.serve(leader == sid ? ServingMode.PRIMARY : ServingMode.LEARNER, epoch);
-        show(new MemberView(zab.role(), true, leader, epoch));
-    }
-
-    @Override
-    public boolean acceptsKeeperWrites() {
-        return keeper.isSharedWith(leader);
-    }
-
-    private void show(MemberView changed) {
-        view = changed;
-        events.memberChanged(changed, zab.lookingBecause());
+    public long sendSnapshot(Link link) {
+        parts.stats().sentState();
+        ((PeerLink) link).sendSnapshot(parts.tree().image());
+        return parts.tree().lastZxid();
     }
 
     @Override
@@ -472,11 +292,11 @@ public final class ZabAdapter implements EnsembleEffects, ReplicaQuestions, Lead
         switch (message) {
             case QuorumMessage.Request request -> {
                 ((PeerLink) link).stats().countRequest();
-                requests.forwarded((PeerLink) link, from, request, keeper.isSharedWith(from));
+                learners.accept((PeerLink) link, from, request, keeper.isSharedWith(from));
             }
             case QuorumMessage.Revalidate ask -> {
-                replica.stats().revalidated();
-                requests.revalidate(link, from, ask, zab.isZabra(link));
+                parts.stats().revalidated();
+                learners.revalidate(link, from, ask, zab.isZabra(link));
             }
             default -> throw new IllegalStateException(message + " from learner " + from);
         }
@@ -484,7 +304,55 @@ public final class ZabAdapter implements EnsembleEffects, ReplicaQuestions, Lead
 
     @Override
     public void touched(long learner, List<SessionTouch> touches) {
-        sessions.touched(sessions.learner(learner), touches);
+        parts.leaderSessions().touched(learner, touches);
+    }
+
+    @Override
+    public void learnerLost(Link link, LostLearner lost) {
+        learners.learnerLost(link, lost.sid());
+        events.learnerLost(lost, ((PeerLink) link).remoteAddress());
+    }
+
+    @Override
+    public void fromLeader(QuorumMessage message) {
+        switch (message) {
+            case QuorumMessage.Revalidated answer -> requests.handshakes().revalidated(answer);
+            case QuorumMessage.Sync _ -> requests.leader().synced(applier.committed());
+            default -> throw new IllegalStateException(message + " from the leader");
+        }
+    }
+
+    @Override
+    public List<SessionTouch> takeTouches() {
+        return parts.sessions().reports().take();
+    }
+
+    // ---- serving
+
+    @Override
+    public void role(Role role) {
+        requests.leader().closed();
+        serving.roleChanged(role);
+        show(new MemberView(role, false, zab.leader(), zab.currentEpoch()));
+    }
+
+    @Override
+    public void leaderRecordsMoves(boolean records) {
+        serving.setLeaderRecordsMoves(records);
+    }
+
+    @Override
+    public void serve(long leader, long epoch) {
+        parts.sessions().reports().reportAll();
+        leaseWatch.serving();
+        keeper.unheard().forEach(zab::tellVote);
+        serving.established(epoch, leader == sid);
+        show(new MemberView(zab.role(), true, leader, epoch));
+    }
+
+    private void show(MemberView changed) {
+        view = changed;
+        events.memberChanged(changed, zab.lookingBecause());
     }
 
     @Override
@@ -494,8 +362,19 @@ public final class ZabAdapter implements EnsembleEffects, ReplicaQuestions, Lead
     }
 
     @Override
-    public void failoverTimeoutRaised(long millis) {
-        events.failoverTimeoutRaised(millis);
+    public void hold() {
+        serving.on(ServingEvent.LOSE_LEADER);
+    }
+
+    @Override
+    public void leaderSilent() {
+        serving.expectLongWait();
+    }
+
+    @Override
+    public void handedOverForDisk(String why) {
+        events.diskTooSlow(why);
+        serving.expectLongWait();
     }
 
     @Override
@@ -503,51 +382,8 @@ public final class ZabAdapter implements EnsembleEffects, ReplicaQuestions, Lead
         if (zab.role() == Role.LEADING) {
             events.diskTooSlow(why);
         }
-        replica.settle();
-        requests.stopServing();
-    }
-
-    @Override
-    public void handedOverForDisk(String why) {
-        events.diskTooSlow(why);
-        clients.expectLongWait();
-    }
-
-    @Override
-    public long clientsCanWaitMillis() {
-        return clients.canWaitMillis();
-    }
-
-    @Override
-    public void leaderSilent() {
-        clients.expectLongWait();
-    }
-
-    /** The sessions of this learner live until another learner reports them, or they expire. */
-    @Override
-    public void learnerLost(Link link, LostLearner lost) {
-        requests.learnerLost(link);
-        sessions.learnerLost(lost.sid());
-        events.learnerLost(lost, ((PeerLink) link).remoteAddress());
-    }
-
-    @Override
-    public void fromLeader(QuorumMessage message) {
-        switch (message) {
-            case QuorumMessage.Revalidated answer -> requests.revalidated(answer);
-            case QuorumMessage.Sync _ -> requests.askedSyncs().answered(applier.delivered());
-            default -> throw new IllegalStateException(message + " from the leader");
-        }
-    }
-
-    @Override
-    public List<SessionTouch> takeTouches() {
-        return sessions.touches();
-    }
-
-    @Override
-    public void hold() {
-        clients.hold();
+        applier.applyAll();
+        serving.on(ServingEvent.STOP);
     }
 
     @Override
@@ -557,33 +393,29 @@ public final class ZabAdapter implements EnsembleEffects, ReplicaQuestions, Lead
 
     @Override
     public void left() {
-        requests.stopServing();
+        serving.on(ServingEvent.STOP);
         left.complete(null);
     }
 
-    /** The membership in a state of another server; empty if the ensemble never agreed on one. */
-    private static Optional<Membership> membershipIn(DataTree state) {
-        String text = state.ensemble();
-        if (text.isEmpty()) {
-            return Optional.empty();
-        }
-        try {
-            return Optional.of(Membership.parse(text));
-        } catch (InvalidMembershipException e) {
-            // The super user can write anything there, without effect.
-            return Optional.empty();
-        }
+    // ---- only for operators
+
+    @Override
+    public void historySent() {
+        parts.stats().sentHistory();
     }
 
-    /** Receives what the port to the other servers reports. */
-    public EnsembleInbox inbox() {
-        return new ZabInbox(replica, keeper, zab, input, events, this::snapshotReceived);
+    @Override
+    public void nextEpochReserved() {
+        events.took(RareBranch.NEXT_EPOCH_RESERVED);
     }
 
-    private void snapshotReceived(Link link, DataTree state) {
-        received.put(link, state);
-        zab.onSnapshotReceived(link, membershipIn(state));
-        // If the machine wanted the state, it has taken it.
-        received.remove(link);
+    @Override
+    public void leaderRefused(long leader, String why) {
+        events.leaderRefused(leader, why);
+    }
+
+    @Override
+    public void failoverTimeoutRaised(long millis) {
+        events.failoverTimeoutRaised(millis);
     }
 }

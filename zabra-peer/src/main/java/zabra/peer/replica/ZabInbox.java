@@ -1,9 +1,7 @@
 package zabra.peer.replica;
 
 import java.util.List;
-import java.util.function.BiConsumer;
 import zabra.consensus.election.Election;
-import zabra.consensus.zab.Link;
 import zabra.consensus.zab.Zab;
 import zabra.peer.ensemble.EnsembleInbox;
 import zabra.peer.ensemble.PeerLink;
@@ -20,7 +18,7 @@ record ZabInbox(
         Zab zab,
         LeaderInput input,
         PeerEvents events,
-        BiConsumer<Link, DataTree> states)
+        StateTransfer transfer)
         implements EnsembleInbox {
     @Override
     public void vote(long from, Notification notification) {
@@ -70,7 +68,7 @@ record ZabInbox(
 
     @Override
     public void snapshotReceived(PeerLink link, DataTree state) {
-        replica.execute(() -> states.accept(link, state));
+        replica.execute(() -> transfer.offer(zab, link, state));
     }
 
     @Override

@@ -1,0 +1,251 @@
+package zabra.peer.replica;
+
+import java.util.ArrayDeque;
+import zabra.peer.exchange.ClientHandle;
+import zabra.peer.exchange.OpenStep;
+import zabra.peer.exchange.ReplicaMessage;
+import zabra.peer.limits.Account;
+import zabra.peer.limits.Limit;
+import zabra.peer.limits.MemoryKind;
+import zabra.peer.port.PeerEvents;
+import zabra.protocol.quorum.QuorumMessage;
+import zabra.tree.DataTree;
+import zabra.tree.session.SessionPassword;
+import zabra.tree.session.SessionTracker;
+
+/**
+ * Decides what becomes of a client's ConnectRequest: it gets a new session, returns to its session,
+ * waits for a leader, or is refused. For a return, see "A session has one connection" in
+ * docs/zab.md. Replica thread only.
+ */
+final class Handshakes {
+    private static final String UNKNOWN = "it is unknown, expired or closed";
+
+    /** A client that connected while nobody was served. It waits a tick for a leader. */
+    private record Early(ReplicaMessage.OpenSession open, long untilMillis) {}
+
+    private final ServingState serving;
+    private final Sessions sessions;
+    private final PendingSessions pending;
+    private final Applier applier;
+    private final Proposer proposer;
+    private final WaitingRequests waiting;
+    private final OwnWrites own;
+    private final LeaderLink leader;
+    private final DataTree tree;
+    private final Account sessionBytes;
+    private final PeerEvents events;
+    private final int tickMillis;
+    private final ArrayDeque<Early> early = new ArrayDeque<>();
+    private long nowMillis;
+
+    /**
+     * @param leader null for a single server
+     */
+    Handshakes(
+            ReplicaParts parts,
+            ReplicaOptions options,
+            Proposer proposer,
+            WaitingRequests waiting,
+            OwnWrites own,
+            LeaderLink leader) {
+        this.serving = parts.serving();
+        this.sessions = parts.sessions();
+        this.pending = sessions.pending();
+        this.applier = parts.applier();
+        this.proposer = proposer;
+        this.waiting = waiting;
+        this.own = own;
+        this.leader = leader;
+        this.tree = parts.tree();
+        this.sessionBytes = parts.memory().budget().of(MemoryKind.SESSIONS);
+        this.events = parts.ports().events();
+        this.tickMillis = options.tickMillis();
+    }
+
+    /** A turn of the replica begins at this monotonic time. */
+    void time(long millis) {
+        nowMillis = millis;
+        while (!early.isEmpty() && early.getFirst().untilMillis() <= millis) {
+            early.removeFirst().open().connection().abort();
+        }
+    }
+
+    void open(ReplicaMessage.OpenSession open) {
+        if (open.sessionId() != 0 && leader != null && waiting.mustWait()) {
+            // The owner must change with the transaction that records it. Meanwhile the session
+            // must not expire.
+            if (isPasswordRight(open)) {
+                sessions.renew(open.sessionId());
+            }
+            waiting.add(() -> admit(open));
+        } else {
+            admit(open);
+        }
+    }
+
+    /** The server has begun to serve. */
+    void admitWaiting() {
+        for (int left = early.size(); left > 0; left--) {
+            open(early.removeFirst().open());
+        }
+    }
+
+    private void admit(ReplicaMessage.OpenSession open) {
+        ServingMode mode = serving.mode();
+        ClientHandle connection = open.connection();
+        boolean isNew = open.sessionId() == 0;
+        if (mode != ServingMode.LEARNER && mode != ServingMode.READ_ONLY && !proposer.isPrimary()) {
+            early.add(new Early(open, nowMillis + tickMillis));
+        } else if (!isNew && (connection.isGone() || connection.isAborted())) {
+            // It must not take the session from a connection that the client has made since.
+            return;
+        } else if (isNew && sessionBytes.isFull()) {
+            events.limitReached(Limit.SESSIONS, connection.remoteAddress());
+            connection.abort();
+        } else if (open.lastZxidSeen() > tree.lastZxid()) {
+            events.clientAhead(connection.remoteAddress(), open.lastZxidSeen(), tree.lastZxid());
+            connection.abort();
+        } else if (mode == ServingMode.READ_ONLY) {
+            openForReading(open);
+        } else if (isNew) {
+            openNew(open);
+        } else {
+            reopen(open, mode);
+        }
+    }
+
+    private static boolean isPasswordRight(ReplicaMessage.OpenSession open) {
+        return SessionPassword.matches(open.sessionId(), open.password());
+    }
+
+    /** Only local sessions: a global one could expire without this server knowing. */
+    private void openForReading(ReplicaMessage.OpenSession open) {
+        boolean isNew = open.sessionId() == 0;
+        if (open.readOnly()
+                && (isNew || (sessions.isLocal(open.sessionId()) && isPasswordRight(open)))) {
+            long sessionId = isNew ? sessions.nextId() : open.sessionId();
+            sessions.attach(sessionId, true, open);
+            pending.answer(open, sessionId, true);
+        } else {
+            open.connection().abort();
+        }
+    }
+
+    // ---- new sessions
+
+    private void openNew(ReplicaMessage.OpenSession open) {
+        long sessionId = sessions.nextId();
+        boolean local = sessions.options().localSessions();
+        sessions.attach(sessionId, local, open);
+        if (local) {
+            pending.answer(open, sessionId, false);
+        } else {
+            pending.awaitCreation(sessionId, open);
+            createInOrder(sessionId, open.timeoutMillis());
+        }
+    }
+
+    private void createInOrder(long sessionId, int timeoutMillis) {
+        waiting.inOrder(() -> create(sessionId, timeoutMillis));
+    }
+
+    /** Asks for the transaction that makes a session global. */
+    void create(long sessionId, int timeoutMillis) {
+        pending.creating(sessionId, timeoutMillis);
+        if (serving.mode() == ServingMode.LEARNER) {
+            leader.createSession(sessionId, timeoutMillis);
+        } else {
+            own.createSession(sessionId, timeoutMillis);
+        }
+    }
+
+    /** Asks the new leader for the sessions that the old one has not created. */
+    void createAgain() {
+        pending.creating().forEach(this::createInOrder);
+    }
+
+    // ---- clients that return
+
+    private void reopen(ReplicaMessage.OpenSession open, ServingMode mode) {
+        long sessionId = open.sessionId();
+        boolean local = sessions.isLocal(sessionId);
+        boolean known = sessions.isAlive(sessionId) && !pending.isOpening(sessionId);
+        if (!isPasswordRight(open)) {
+            // The present connection stays, because a wrong password must not disconnect it.
+            pending.refuse(open, known ? "the password is wrong" : UNKNOWN);
+        } else if (open.step() == OpenStep.BEFORE_LOGIN && (known || local)) {
+            // The client takes the answer for a renewal, and its login may take a while.
+            SessionTracker.Session session = sessions.touch(sessionId, !known);
+            if (mode == ServingMode.LEARNER && !local) {
+                sessions.reports().addUnattached(session);
+            }
+            pending.answer(open, sessionId, false);
+        } else if (local) {
+            move(open, true, false);
+            findOwnerSince(open.connection());
+        } else if (mode == ServingMode.LEARNER) {
+            // Only the leader knows, because this server's state may be behind.
+            sessions.disconnect(sessionId);
+            pending.revalidate(open);
+            leader.revalidate(sessionId, open.timeoutMillis());
+        } else if (known) {
+            // A single server records no moves: its clients reconnect after a restart.
+            move(
+                    open,
+                    false,
+                    leader != null
+                            && sessions.leader().raisesTimeout(sessionId, open.timeoutMillis()));
+            findOwnerSince(open.connection());
+        } else {
+            pending.refuse(open, UNKNOWN);
+        }
+    }
+
+    /** The leader has answered for the oldest client that has returned to this learner. */
+    void revalidated(QuorumMessage.Revalidated answer) {
+        ReplicaMessage.OpenSession open = pending.revalidated(answer.sessionId());
+        if (open.connection().isAborted()) {
+            return;
+        }
+        if (!answer.valid()) {
+            pending.refuse(open, UNKNOWN);
+            return;
+        }
+        move(open, false, answer.awaitsCommit());
+        if (answer.zxid() == QuorumMessage.Revalidated.NO_ZXID) {
+            findOwnerSince(open.connection());
+        } else {
+            open.connection().setOwnerSince(answer.zxid(), true);
+        }
+    }
+
+    /** Asks the new leader about the clients for which the old one has not answered. */
+    void revalidateAgain() {
+        pending.takeRevalidating().forEach(this::open);
+    }
+
+    private void move(ReplicaMessage.OpenSession open, boolean local, boolean awaitsCommit) {
+        sessions.disconnect(open.sessionId());
+        open.connection().setOwnerSince(ClientHandle.NOT_YET, false);
+        sessions.attach(open.sessionId(), local, open);
+        if (awaitsCommit) {
+            pending.awaitMove(open);
+        } else {
+            pending.answer(open, open.sessionId(), false);
+        }
+    }
+
+    /** Finds out where the writes of the session's older connections end. */
+    private void findOwnerSince(ClientHandle connection) {
+        if (serving.mode() == ServingMode.LEARNER) {
+            leader.sync(connection.sessionId(), zxid -> connection.setOwnerSince(zxid, false));
+        } else if (leader == null || connection.isLocal()) {
+            connection.setOwnerSince(applier.appended(), false);
+        } else {
+            connection.setOwnerSince(
+                    own.moveSession(connection.sessionId(), connection.session().timeoutMillis()),
+                    true);
+        }
+    }
+}

@@ -1,0 +1,151 @@
+package zabra.peer.replica;
+
+import java.util.List;
+import zabra.peer.exchange.ClientHandle;
+import zabra.peer.port.Clock;
+import zabra.peer.port.PeerEvents;
+import zabra.peer.port.PeerPorts;
+import zabra.protocol.JuteReader;
+import zabra.protocol.quorum.QuorumMessage;
+import zabra.protocol.quorum.SessionTouch;
+import zabra.tree.DataTree;
+import zabra.tree.session.LongMap;
+import zabra.tree.session.SessionReporter;
+import zabra.tree.session.SessionTracker;
+
+/**
+ * What only a leader or a single server knows about sessions: which server has each one, and when
+ * it expires. Replica thread only.
+ */
+final class LeaderSessions {
+    private final SessionTracker tracker;
+    private final DataTree tree;
+    private final Clock clock;
+    private final PeerEvents events;
+
+    /** Sessions that are marked as closing, but not closed by a transaction yet. */
+    private final ExpiredSessions expired = new ExpiredSessions();
+
+    /**
+     * Sessions whose timeout has grown, and the move that commits this. Until then, the next leader
+     * could expire a client that counts with the longer timeout.
+     */
+    private final LongMap<Long> timeoutRaised = new LongMap<>();
+
+    /** The learners by their numbers. A learner keeps its sessions when it reconnects. */
+    private final LongMap<SessionReporter> learners = new LongMap<>();
+
+    LeaderSessions(SessionTracker tracker, DataTree tree, PeerPorts ports) {
+        this.tracker = tracker;
+        this.tree = tree;
+        this.clock = ports.clock();
+        this.events = ports.events();
+    }
+
+    /**
+     * This server leads from now on. Every session gets its full timeout, as its last move has
+     * recorded it. Only the connection of that move can still write, so it is the first that does.
+     */
+    void begin() {
+        long now = clock.monotonicMillis();
+        tree.sessions().forEach((id, timeoutMillis) -> tracker.disown(id, timeoutMillis, now));
+        timeoutRaised.clear();
+        expired.clear();
+        learners.clear();
+        tracker.restart(clock.monotonicMillis());
+    }
+
+    /** The learner with that number, as the owner of its sessions. */
+    SessionReporter learner(long sid) {
+        SessionReporter learner = learners.get(sid);
+        if (learner == null) {
+            learner = new SessionReporter();
+            learner.reported(clock.monotonicMillis());
+            learners.put(sid, learner);
+        }
+        return learner;
+    }
+
+    /** A learner without a number gets another one each time that it connects. */
+    void learnerLost(long sid) {
+        if (sid < 0) {
+            learners.remove(sid);
+        }
+    }
+
+    /** A client of a learner asks for a new session. */
+    void openedAt(SessionReporter learner, QuorumMessage.Request request) {
+        int timeoutMillis =
+                request.body().length() >= Integer.BYTES
+                        ? new JuteReader(request.body().bytes()).readInt()
+                        : 0;
+        long now = clock.monotonicMillis();
+        tracker.add(request.sessionId(), timeoutMillis, now);
+        tracker.attach(request.sessionId(), learner, timeoutMillis, now);
+    }
+
+    /**
+     * A client has connected to a learner with its session, which is alive.
+     *
+     * @return whether it must wait for the commit of the move
+     */
+    boolean movedTo(SessionReporter learner, QuorumMessage.Revalidate ask) {
+        boolean raised = raisesTimeout(ask.sessionId(), ask.timeoutMillis());
+        tracker.attach(ask.sessionId(), learner, ask.timeoutMillis(), clock.monotonicMillis());
+        return raised;
+    }
+
+    /**
+     * Notes the timeout of a client that returns, and says whether it is more than is committed.
+     */
+    boolean raisesTimeout(long sessionId, int timeoutMillis) {
+        if (timeoutMillis > tracker.get(sessionId).timeoutMillis()) {
+            timeoutRaised.put(sessionId, ClientHandle.NOT_YET);
+        }
+        return timeoutRaised.containsKey(sessionId);
+    }
+
+    void moveProposed(long sessionId, long zxid) {
+        if (timeoutRaised.containsKey(sessionId)) {
+            timeoutRaised.put(sessionId, zxid);
+        }
+    }
+
+    void moveApplied(long sessionId, long zxid) {
+        if (Long.valueOf(zxid).equals(timeoutRaised.get(sessionId))) {
+            timeoutRaised.remove(sessionId);
+        }
+    }
+
+    void closed(long sessionId) {
+        timeoutRaised.remove(sessionId);
+    }
+
+    /** A learner has heard from these sessions. */
+    void touched(long sid, List<SessionTouch> touches) {
+        SessionReporter learner = learner(sid);
+        learner.reported(clock.monotonicMillis());
+        for (SessionTouch touch : touches) {
+            SessionTracker.Session session = tracker.get(touch.sessionId());
+            if (session != null) {
+                session.reportedBy(learner);
+            }
+        }
+    }
+
+    /** Marks the sessions whose timeout has passed. */
+    void expire(long nowMillis) {
+        tracker.expire(
+                nowMillis,
+                sessionId -> {
+                    SessionTracker.Session session = tracker.get(sessionId);
+                    events.sessionExpired(sessionId, session == null ? 0 : session.timeoutMillis());
+                    expired.add(sessionId);
+                });
+    }
+
+    /** Sessions that have expired and must be closed. */
+    ExpiredSessions expired() {
+        return expired;
+    }
+}

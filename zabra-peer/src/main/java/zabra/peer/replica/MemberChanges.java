@@ -1,0 +1,93 @@
+package zabra.peer.replica;
+
+import java.util.Optional;
+import zabra.consensus.quorum.InvalidMembershipException;
+import zabra.consensus.quorum.Membership;
+import zabra.consensus.quorum.MembershipRequest;
+import zabra.consensus.quorum.Memberships;
+import zabra.consensus.zab.MembershipRefusedException;
+import zabra.consensus.zab.Zab;
+import zabra.peer.durable.DurableStep;
+import zabra.peer.ensemble.Ensemble;
+import zabra.peer.ensemble.EnsemblePort;
+import zabra.peer.port.PeerEvents;
+import zabra.protocol.ErrorCode;
+import zabra.tree.prepare.MembershipChanges;
+
+/**
+ * Decides on requests to change the members, and puts the members in force into the tree. Replica
+ * thread only.
+ */
+final class MemberChanges {
+    private final Zab zab;
+    private final EnsemblePort port;
+    private final ReplicaParts parts;
+    private final PeerEvents events;
+    private Membership inForce;
+
+    MemberChanges(Zab zab, Ensemble ensemble, ReplicaParts parts) {
+        this.zab = zab;
+        this.port = ensemble.port();
+        this.parts = parts;
+        this.events = parts.ports().events();
+        this.inForce = ensemble.options().membership();
+    }
+
+    /** Consensus has learned of other members, proposed or in force. */
+    void changed(Memberships now) {
+        parts.ports().journal().perform(new DurableStep.Belongs(now));
+        if (now.current().version() != inForce.version()) {
+            inForce = now.current();
+            // The transaction that made the change has to be applied first.
+            parts.serving().stopHolding("the members have changed");
+            parts.applier().applyAll();
+            parts.applier().describeEnsemble(inForce);
+        }
+    }
+
+    /** Decides on a client's request, if this server leads. */
+    MembershipChanges.Decision decide(MembershipRequest request, long version, long zxid) {
+        if (version == MembershipRequest.PROBE_VERSION) {
+            return MembershipChanges.Decision.refused(probe(request, zxid));
+        }
+        try {
+            return MembershipChanges.Decision.accepted(zab.change(request, version, zxid).text());
+        } catch (MembershipRefusedException e) {
+            events.membershipRefused(e.getMessage());
+            return MembershipChanges.Decision.refused(
+                    switch (e.reason()) {
+                        case IN_PROGRESS -> ErrorCode.RECONFIGINPROGRESS;
+                        case OTHER_VERSION -> ErrorCode.BADVERSION;
+                        case INVALID -> ErrorCode.BADARGUMENTS;
+                        case NO_QUORUM -> ErrorCode.NEWCONFIGNOQUORUM;
+                    });
+        }
+    }
+
+    /** See {@link MembershipRequest#PROBE_VERSION}. */
+    private ErrorCode probe(MembershipRequest request, long zxid) {
+        Membership next;
+        try {
+            next = request.apply(inForce, zxid);
+        } catch (InvalidMembershipException e) {
+            return ErrorCode.BADVERSION;
+        }
+        for (long voter : next.voters()) {
+            Optional<String> problem =
+                    inForce.isVoter(voter)
+                            ? Optional.empty()
+                            : port.probe(next.members().get(voter));
+            if (problem.isPresent()) {
+                problem.filter(why -> !why.equals(EnsemblePort.PROBING))
+                        .ifPresent(why ->
+                                events.membershipRefused(
+                                        "this leader cannot connect to server "
+                                                + voter
+                                                + " at "
+                                                + why));
+                return ErrorCode.NEWCONFIGNOQUORUM;
+            }
+        }
+        return ErrorCode.BADVERSION;
+    }
+}

@@ -1,0 +1,116 @@
+package zabra.peer.replica;
+
+import java.util.ArrayList;
+import java.util.List;
+import zabra.protocol.Id;
+import zabra.protocol.JuteWriter;
+import zabra.protocol.OpCode;
+import zabra.protocol.txn.LoggedTxn;
+import zabra.protocol.txn.RequestRecord;
+import zabra.tree.DataTree;
+import zabra.tree.prepare.Prepared;
+import zabra.tree.prepare.WriteRequest;
+
+/**
+ * The writes that a leader or a single server makes by itself. A server that is not primary when a
+ * write has its turn drops it. Replica thread only.
+ */
+final class OwnWrites {
+    /** The identities of a write that no client has sent. */
+    static final List<Id> SERVER_ITSELF = List.of(new Id("super", ""));
+
+    static final RequestRecord NO_BODY = RequestRecord.copyOf(new byte[0]);
+
+    private final DataTree tree;
+    private final LeaderSessions sessions;
+    private final Proposer proposer;
+    private final WaitingRequests waiting;
+
+    OwnWrites(ReplicaParts parts, Proposer proposer, WaitingRequests waiting) {
+        this.tree = parts.tree();
+        this.sessions = parts.leaderSessions();
+        this.proposer = proposer;
+        this.waiting = waiting;
+    }
+
+    /** Proposes the session at once. The caller has waited for its turn. */
+    void createSession(long sessionId, int timeoutMillis) {
+        propose(sessionId, 0, OpCode.CREATE_SESSION, createSessionBody(timeoutMillis));
+    }
+
+    /**
+     * Proposes the move of a session at once: see "A session has one connection" in docs/zab.md.
+     *
+     * @return the zxid of the move
+     */
+    long moveSession(long sessionId, int timeoutMillis) {
+        long zxid = proposer.nextZxid();
+        sessions.moveProposed(sessionId, zxid);
+        propose(
+                sessionId,
+                LoggedTxn.MOVE_CXID,
+                OpCode.CREATE_SESSION,
+                createSessionBody(timeoutMillis));
+        return zxid;
+    }
+
+    static RequestRecord createSessionBody(int timeoutMillis) {
+        return record(new JuteWriter(4).writeInt(timeoutMillis));
+    }
+
+    void closeSession(long sessionId) {
+        if (waiting.mustWait(OpCode.CLOSE_SESSION, sessionId, 0, false)) {
+            waiting.add(() -> propose(sessionId, 0, OpCode.CLOSE_SESSION, NO_BODY));
+        } else {
+            propose(sessionId, 0, OpCode.CLOSE_SESSION, NO_BODY);
+        }
+    }
+
+    /**
+     * Deletes ephemerals without a session, which some snapshots of other servers have. It uses
+     * ordinary transactions, and never edits the tree directly.
+     */
+    void closeOrphans() {
+        List<Long> orphans = new ArrayList<>();
+        tree.forEachEphemeralOwner((sessionId, _) -> {
+            if (!tree.sessions().containsKey(sessionId)) {
+                orphans.add(sessionId);
+            }
+        });
+        orphans.sort(null);
+        orphans.forEach(this::closeSession);
+    }
+
+    void deleteContainer(String path) {
+        waiting.inOrder(() ->
+                propose(0, 0, OpCode.DELETE_CONTAINER, record(new JuteWriter().writeString(path))));
+    }
+
+    /** See {@link Replica#changeMembers}. */
+    void changeMembers(String joining, String leaving, long version) {
+        JuteWriter body =
+                new JuteWriter()
+                        .writeString(joining)
+                        .writeString(leaving)
+                        .writeString(null)
+                        .writeLong(version);
+        waiting.inOrder(() -> propose(0, 0, OpCode.RECONFIG, record(body)));
+    }
+
+    private static RequestRecord record(JuteWriter body) {
+        return RequestRecord.copyOf(body.array(), 0, body.position());
+    }
+
+    private void propose(long sessionId, int cxid, OpCode op, RequestRecord body) {
+        if (!proposer.isPrimary()) {
+            return;
+        }
+        Prepared made =
+                proposer.prepare(
+                        new WriteRequest.Indirect(sessionId, null, cxid, op, body, SERVER_ITSELF),
+                        false);
+        if (made.txn() != null) {
+            proposer.propose(made.txn());
+        }
+    }
+}

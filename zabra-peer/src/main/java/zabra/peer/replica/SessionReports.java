@@ -1,0 +1,62 @@
+package zabra.peer.replica;
+
+import java.util.ArrayList;
+import java.util.List;
+import zabra.peer.exchange.ClientHandle;
+import zabra.peer.port.Clock;
+import zabra.protocol.quorum.SessionTouch;
+import zabra.tree.session.LongMap;
+import zabra.tree.session.SessionTracker;
+
+/**
+ * On a learner: collects the active sessions for the answers to the leader's pings. Replica thread
+ * only.
+ */
+final class SessionReports {
+    private final SessionTracker tracker;
+    private final LongMap<ClientHandle> connections;
+    private final Clock clock;
+
+    /** Sessions whose clients have returned, and are logging in. */
+    private final LongMap<SessionTouch> unattached = new LongMap<>();
+
+    private boolean reportAll;
+
+    /**
+     * @param connections of this server by their sessions; only read here
+     */
+    SessionReports(SessionTracker tracker, LongMap<ClientHandle> connections, Clock clock) {
+        this.tracker = tracker;
+        this.connections = connections;
+        this.clock = clock;
+    }
+
+    /** The next report has this session, although it has no connection here yet. */
+    void addUnattached(SessionTracker.Session session) {
+        unattached.put(session.id(), new SessionTouch(session.id(), session.timeoutMillis()));
+    }
+
+    /** The next report has all active sessions, because earlier ones may have been lost. */
+    void reportAll() {
+        reportAll = true;
+    }
+
+    /** The sessions of this server's clients that were heard since the last call. */
+    List<SessionTouch> take() {
+        long now = clock.monotonicMillis();
+        List<SessionTouch> touches = new ArrayList<>();
+        for (long sessionId : connections.keys()) {
+            SessionTracker.Session session = tracker.get(sessionId);
+            if (session != null
+                    && (session.takeTouch()
+                            || (reportAll
+                                    && session.isHeardSince(now - session.timeoutMillis())))) {
+                touches.add(new SessionTouch(sessionId, session.timeoutMillis()));
+            }
+        }
+        unattached.forEach(touches::add);
+        unattached.clear();
+        reportAll = false;
+        return touches;
+    }
+}
