@@ -12,6 +12,11 @@
     <name>zabra-simulator</name>
     <description>Whole servers and clients on virtual time, disk and network, in one thread, from one seed</description>
 
+    <properties>
+        <!-- The simulations only compute. They use the full compiler, with the limits that bin/zabra gives it. -->
+        <test.jvm.flags>-XX:+UseParallelGC -Xms512m -XX:FreqInlineSize=150 -XX:InlineSmallCode=1000</test.jvm.flags>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.zabra</groupId>

@@ -35,7 +35,12 @@ jobs:
           cache: maven
       # .ci/lint gets its tools with micromamba.
       - uses: mamba-org/setup-micromamba@v2
-      - run: .ci/run
+      # Root can open every file, so this test needs an ordinary user.
+      - run: bin/fast-tests -B -Dtest=FileSystemDiskTest -pl zabra-storage -am
+      # Several tests and stages need root. Maven must still use the repository that is cached.
+      - run: sudo --preserve-env env "PATH=$PATH" "MAVEN_OPTS=-Dmaven.repo.local=$HOME/.m2/repository" .ci/run
+      - if: always()
+        run: sudo find . ~ -xdev -user root -exec chown --no-dereference "$(id -u):$(id -g)" {} +
       - if: github.event_name == 'schedule' || inputs.soak
         run: |
           sudo apt-get install -y --no-install-recommends clickhouse-server
@@ -44,10 +49,12 @@ jobs:
           mvn -B --no-transfer-progress --fail-at-end verify -Psoak
       - if: inputs.coverage
         run: bin/coverage -B -Dtest.groups.excluded=soak
-      - if: failure() || inputs.coverage
+      - if: always()
         uses: actions/upload-artifact@v6
         with:
           name: reports
           path: |
             */target/surefire-reports
+            target/ci/*.log
+            target/ci/*.txt
             target/coverage

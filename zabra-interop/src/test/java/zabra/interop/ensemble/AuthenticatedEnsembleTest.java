@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import zabra.interop.server.Await;
@@ -140,7 +139,6 @@ final class AuthenticatedEnsembleTest {
     }
 
     /** The way from an ensemble that asks nobody to one that asks all, one server at a time. */
-    @Tag("soak")
     @Test
     void authenticationIsSwitchedOnWhileClientsWork() throws Exception {
         ServerOptions options = passwords("s3cret");

@@ -6,7 +6,6 @@ import static zabra.interop.server.ServerKind.ZABRA;
 
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import zabra.interop.server.Authority;
@@ -52,7 +51,6 @@ final class EncryptedEnsembleTest {
     }
 
     /** The way from plain text to TLS alone, one server at a time. */
-    @Tag("soak")
     @Test
     void tlsIsSwitchedOnWhileClientsWork() throws Exception {
         ServerOptions before = stores();

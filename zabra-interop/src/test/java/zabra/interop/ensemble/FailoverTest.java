@@ -18,6 +18,7 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ZKClientConfig;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import zabra.interop.server.Await;
@@ -29,6 +30,7 @@ import zabra.interop.server.ServerOptions;
  * -Dinterop.failovers} times.
  */
 @SuppressWarnings("try") // ZooKeeper.close throws InterruptedException.
+@Tag("alone")
 final class FailoverTest {
     private static final int WRITES_BETWEEN = 300;
     private static final long PAUSE_NANOS = 20_000_000;

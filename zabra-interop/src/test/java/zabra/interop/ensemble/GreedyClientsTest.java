@@ -16,6 +16,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import zabra.interop.hostile.GreedyClient;
@@ -35,6 +36,7 @@ import zabra.protocol.OpCode;
  *
  * <p>{@code -Dinterop.greedy.seconds} and {@code -Dinterop.greedy.seed} choose another run.
  */
+@Tag("alone")
 final class GreedyClientsTest {
     private static final int SECONDS = Integer.getInteger("interop.greedy.seconds", 45);
     private static final int SEED = Integer.getInteger("interop.greedy.seed", 1);

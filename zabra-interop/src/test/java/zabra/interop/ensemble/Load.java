@@ -119,7 +119,8 @@ final class Load implements AutoCloseable {
             // The reference counts some when killed under load, and so does who learns from it: its
             // snapshots hold parts of transactions that follow them.
             if (ensemble.isAll(ServerKind.ZABRA) && !"0".equals(mismatches)) {
-                throw new AssertionError(member + " has digest mismatches: " + mismatches);
+                throw new AssertionError(
+                        member + " has digest mismatches: " + mismatches + "\n" + member.log());
             }
         }
         return summary(first.size());

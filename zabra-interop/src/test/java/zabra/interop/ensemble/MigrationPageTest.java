@@ -18,6 +18,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +29,7 @@ import zabra.interop.server.OwnPorts;
 import zabra.interop.server.ServerKind;
 
 /** Types the commands of {@code docs/migration.md} on servers of ZooKeeper that are in use. */
+@Tag("alone")
 final class MigrationPageTest {
     private static final Map<ServerKind, String> LABELS =
             Map.of(ZABRA, "forward", REFERENCE, "back");

@@ -35,7 +35,6 @@ final class OldEnsembleTest {
     }
 
     @Test
-    @Tag("soak")
     void thePreviousReleaseIsReplacedAndPutBack() throws Exception {
         replaceAndPutBack("3.9.5");
     }

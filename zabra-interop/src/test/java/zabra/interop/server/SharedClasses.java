@@ -12,7 +12,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import zabra.tools.dev.FreePorts;
 
 /**
  * An archive of the classes that a server loads. These tests start hundreds of processes, and each
@@ -63,7 +62,7 @@ final class SharedClasses {
         Path home = Files.createTempDirectory(Files.createDirectories(DIRECTORY), "training");
         Path made = home.resolve("archive");
         Path log = home.resolve("log");
-        List<Integer> ports = FreePorts.find("127.0.0.1", 3, List.of());
+        List<Integer> ports = List.of(OwnPorts.next(), OwnPorts.next(), OwnPorts.next());
         Files.writeString(home.resolve("myid"), "1\n");
         Path config =
                 Files.writeString(
@@ -107,7 +106,7 @@ final class SharedClasses {
         } finally {
             server.destroyForcibly();
         }
-        // Another build may have made it meanwhile.
-        Files.move(made, archive, StandardCopyOption.REPLACE_EXISTING);
+        // Another JVM may have made it meanwhile.
+        Files.move(made, archive, StandardCopyOption.ATOMIC_MOVE);
     }
 }
