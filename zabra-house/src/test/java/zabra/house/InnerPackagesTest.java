@@ -73,7 +73,7 @@ final class InnerPackagesTest {
                             "isGone",
                             "setGone"),
                     Bans.in("zabra.consensus.", ASK_REPLICA),
-                    Bans.in("zabra.peer.port.Journal", ASK_REPLICA),
+                    Bans.in("zabra.peer.durable.Journal", ASK_REPLICA),
                     Bans.in("zabra.peer.port.SnapshotPort", ASK_REPLICA),
                     Bans.in("zabra.peer.stats.ReplicaStats", ASK_REPLICA));
 

@@ -109,8 +109,8 @@ public class TreeBenchmark {
     private void write(OpCode op, byte[] body, TreeListener listener) {
         WriteRequest request =
                 new WriteRequest.Indirect(
-                        Samples.SESSION, this, 1, op, RequestRecord.copyOf(body), List.of());
-        Prepared prepared = preparer.prepare(request, ++zxid, Samples.NOW_MILLIS);
+                        Samples.SESSION, this, 1, op, RequestRecord.copyOf(body), List.of(), false);
+        Prepared prepared = preparer.prepare(request, ++zxid, Samples.NOW_MILLIS, false);
         if (prepared.txn() == null || prepared.txn().txn() instanceof Txn.Failed) {
             throw new IllegalStateException(op + " was refused: " + prepared);
         }

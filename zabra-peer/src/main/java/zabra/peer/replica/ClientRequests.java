@@ -164,7 +164,7 @@ final class ClientRequests {
     }
 
     private void propose(ClientRequest request) {
-        Prepared made = proposer.prepare(request, request.isKeeperWrite());
+        Prepared made = proposer.prepare(request);
         if (made.txn() == null) {
             applier.add(request.refused(made.refusal()));
             return;

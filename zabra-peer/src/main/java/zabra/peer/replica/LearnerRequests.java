@@ -106,8 +106,8 @@ final class LearnerRequests {
                                 request.cxid(),
                                 op,
                                 request.body(),
-                                identities),
-                        keeper);
+                                identities,
+                                keeper));
         if (made.txn() == null) {
             refuse(sid, request.sessionId(), request.cxid(), made.refusal());
         } else {

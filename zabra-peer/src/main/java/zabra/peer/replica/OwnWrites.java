@@ -107,8 +107,8 @@ final class OwnWrites {
         }
         Prepared made =
                 proposer.prepare(
-                        new WriteRequest.Indirect(sessionId, null, cxid, op, body, SERVER_ITSELF),
-                        false);
+                        new WriteRequest.Indirect(
+                                sessionId, null, cxid, op, body, SERVER_ITSELF, false));
         if (made.txn() != null) {
             proposer.propose(made.txn());
         }

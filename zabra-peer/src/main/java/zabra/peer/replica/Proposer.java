@@ -61,19 +61,14 @@ final class Proposer {
         return consensus.nextZxid();
     }
 
-    /**
-     * Checks a write. The caller must propose its transaction, if it has one.
-     *
-     * @param keeper whether it may have ClickHouse Keeper's writes
-     */
-    Prepared prepare(WriteRequest request, boolean keeper) {
+    /** Checks a write. The caller must propose its transaction, if it has one. */
+    Prepared prepare(WriteRequest request) {
         // Any other transaction could be taken for the answer to the newer connection.
         if (sessions.check(request.sessionId(), request.attachment()) == ErrorCode.SESSIONMOVED) {
             return new Prepared(null, ErrorCode.SESSIONMOVED);
         }
-        preparer.setKeeper(keeper);
-        preparer.setFull(memory.isFull() && !changesLimits(request));
-        Prepared made = preparer.prepare(request, consensus.nextZxid(), clock.wallMillis());
+        boolean full = memory.isFull() && !changesLimits(request);
+        Prepared made = preparer.prepare(request, consensus.nextZxid(), clock.wallMillis(), full);
         if (made.txn() != null
                 && made.txn().txn() instanceof Txn.Failed(int error)
                 && error == ErrorCode.QUOTAEXCEEDED.code()) {

@@ -56,7 +56,6 @@ public final class Preparer {
 
     private final ArrayDeque<Decoded> decoded = new ArrayDeque<>();
     private long decodedBytes;
-    private boolean keeper;
 
     public Preparer(
             DataTree tree,
@@ -89,15 +88,18 @@ public final class Preparer {
      * Txn.Failed}; a refused request of the server itself consumes none.
      *
      * @param nowMillis the wall clock
+     * @param full whether there is no memory for more. What would make the tree larger is then
+     *     refused with SYSTEMERROR
      * @throws IllegalStateException where the request is no write, or while {@link #isBlocked}
      */
-    public Prepared prepare(WriteRequest request, long zxid, long nowMillis) {
+    public Prepared prepare(WriteRequest request, long zxid, long nowMillis, boolean full) {
         if (isBlocked()) {
             throw new IllegalStateException(
                     "a write before " + Zxid.toString(blockedUntilZxid) + " is applied");
         }
         request.body().readBy(in);
         tree.begin(zxid, nowMillis);
+        quotas.setFull(full);
         Txn txn;
         try {
             txn = txn(request, zxid, nowMillis);
@@ -158,7 +160,7 @@ public final class Preparer {
     private Txn multi(WriteRequest request, long nowMillis) {
         List<WriteOp> ops = MultiRequest.partsOf(request.op(), in);
         boolean extended = KeeperWrites.areIn(ops);
-        if (extended && !keeper) {
+        if (extended && !request.isKeeperWrite()) {
             throw new MarshallingException("a request of ClickHouse Keeper");
         }
         writes.begin(request, nowMillis);
@@ -262,19 +264,6 @@ public final class Preparer {
             count++;
         }
         return List.copyOf(paths.subList(0, count));
-    }
-
-    /**
-     * Whether there is no memory for more. Then what would make the tree larger is refused with
-     * SYSTEMERROR.
-     */
-    public void setFull(boolean full) {
-        quotas.setFull(full);
-    }
-
-    /** Whether the next requests may have ClickHouse Keeper's writes. */
-    public void setKeeper(boolean accepted) {
-        keeper = accepted;
     }
 
     /** All up to {@code zxid} are applied to the tree: what was remembered of them is dropped. */

@@ -25,6 +25,9 @@ public interface WriteRequest {
     /** Those of the connection when the request was read. */
     List<Id> identities();
 
+    /** Whether it may have ClickHouse Keeper's writes. */
+    boolean isKeeperWrite();
+
     /** One that did not come from a client of this server. */
     record Indirect(
             long sessionId,
@@ -32,6 +35,7 @@ public interface WriteRequest {
             int xid,
             OpCode op,
             RequestRecord body,
-            List<Id> identities)
+            List<Id> identities,
+            boolean isKeeperWrite)
             implements WriteRequest {}
 }

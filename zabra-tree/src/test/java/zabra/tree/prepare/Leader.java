@@ -48,6 +48,7 @@ final class Leader {
     List<Id> identities = List.of();
     long sessionId = SESSION;
     long zxid;
+    boolean full;
     long nowMillis = 1_000_000;
 
     Leader(PrepareOptions options) {
@@ -83,9 +84,11 @@ final class Leader {
                                 5,
                                 op,
                                 RequestRecord.copyOf(body),
-                                identities),
+                                identities,
+                                false),
                         zxid + 1,
-                        nowMillis);
+                        nowMillis,
+                        full);
         if (prepared.txn() == null) {
             assertThat(prepared.refusal()).isNotNull();
             return prepared;

@@ -74,13 +74,13 @@ class PreparerQuotaTest {
     void withoutMemoryForMoreNothingGrows() {
         Leader plain = new Leader(new PrepareOptions(false, false, true, true));
         plain.given("/a");
-        plain.preparer.setFull(true);
+        plain.full = true;
         assertThat(plain.ask(OpCode.CREATE, Bodies.create("/b", new byte[1], Acl.OPEN, 0)))
                 .isEqualTo(ErrorCode.SYSTEMERROR);
         assertThat(plain.setData("/a", new byte[5], -1)).isEqualTo(ErrorCode.SYSTEMERROR);
         assertThat(plain.delete("/a")).isEqualTo(ErrorCode.OK);
         plain.applyAll();
-        plain.preparer.setFull(false);
+        plain.full = false;
         assertThat(plain.ask(OpCode.CREATE, Bodies.create("/b", new byte[1], Acl.OPEN, 0)))
                 .isEqualTo(ErrorCode.OK);
     }
