@@ -93,6 +93,7 @@ public final class AotCache {
                 server.awaitAnswer(member);
             }
             TrainingLoad.runAll(members);
+            TrainingLoad.failOver(members, new LeaderKill(server, members));
             TrainingLoad.askStatus(server.clients(), server.pages());
             int code = server.stop();
             if (code != 0 || !Files.isRegularFile(cache)) {

@@ -1,18 +1,21 @@
 package zabra.tools.aot;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import zabra.server.ZabraServer;
 import zabra.server.config.ConfigException;
 import zabra.server.config.ConfigReader;
 import zabra.server.config.ServerConfig;
+import zabra.server.run.ServerExit;
 import zabra.tools.dev.EnsembleLayout;
 
 /**
  * Runs an ensemble inside the training process, beside the standalone server. A cache comes from
- * one process, and must also cover leaders and followers.
+ * one process, and must also cover leaders, followers and a failover.
  */
 public final class TrainedMembers {
     /** The system property that names their configurations. */
@@ -23,20 +26,36 @@ public final class TrainedMembers {
     private TrainedMembers() {}
 
     /**
-     * Starts them; they run until the process ends.
+     * Starts them; they run until the process ends. A byte on standard input kills the member with
+     * that index.
      *
      * @param files what {@link #FILES} says
      */
     public static void start(String files) throws IOException {
+        List<ZabraServer> members = new ArrayList<>();
         for (String file : List.of(files.split(SEPARATOR))) {
             try {
                 ServerConfig config =
                         ConfigReader.ofThisProcess().read(Path.of(file), List.of()).withFile();
                 config.dirs().create();
-                ZabraServer.start(config);
+                members.add(ZabraServer.start(config));
             } catch (ConfigException e) {
                 throw new IOException(file + ": " + e.getMessage(), e);
             }
+        }
+        Thread.ofPlatform().name("standard input").daemon().start(() -> killOnRequest(members));
+    }
+
+    private static void killOnRequest(List<ZabraServer> members) {
+        try {
+            int index = System.in.read();
+            if (index >= 0) {
+                // A failed server does not hand over, and does not wait for its clients.
+                members.get(index).exitCode().complete(ServerExit.FAILED.number());
+                members.get(index).close();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 

@@ -59,6 +59,12 @@ final class TrainingLoad {
         }
     }
 
+    /** Writes at each member, before and after the cue has killed the leader. */
+    static void failOver(List<InetSocketAddress> members, Cue kill) {
+        BenchTarget target = new BenchTarget(members, TIMEOUT);
+        CrowdScenario.GAP.run(new CrowdOptions(target, members.size(), 1, 1, 1, TIMEOUT), kill);
+    }
+
     private static void load(
             List<InetSocketAddress> servers, Workload load, Duration duration, boolean keep) {
         BenchOptions options =

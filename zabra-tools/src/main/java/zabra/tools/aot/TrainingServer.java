@@ -118,6 +118,12 @@ final class TrainingServer implements AutoCloseable {
         }
     }
 
+    /** Tells the process to kill one of its {@link TrainedMembers}. */
+    void killMember(int index) throws IOException {
+        process.getOutputStream().write(index);
+        process.getOutputStream().flush();
+    }
+
     /** Stops the server, and returns its exit code. */
     int stop() throws IOException, InterruptedException {
         process.destroy();
