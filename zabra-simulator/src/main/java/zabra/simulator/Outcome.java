@@ -1,6 +1,8 @@
 package zabra.simulator;
 
 import java.util.List;
+import java.util.Set;
+import zabra.peer.ensemble.RareBranch;
 import zabra.simulator.check.Violation;
 
 /**
@@ -15,6 +17,7 @@ import zabra.simulator.check.Violation;
  * @param answered requests that clients got answers to
  * @param acknowledged writes among them that went well
  * @param starts of server processes
+ * @param branches the rare branches that servers took
  * @param tail the end of the trace
  */
 public record Outcome(
@@ -27,6 +30,7 @@ public record Outcome(
         long answered,
         long acknowledged,
         long starts,
+        Set<RareBranch> branches,
         List<String> tail) {
 
     public boolean isGood() {

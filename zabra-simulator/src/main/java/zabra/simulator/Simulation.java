@@ -2,10 +2,8 @@ package zabra.simulator;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
-import zabra.peer.ensemble.RareBranch;
 import zabra.simulator.application.Applications;
 import zabra.simulator.check.Checks;
 import zabra.simulator.check.Violation;
@@ -149,12 +147,8 @@ public final class Simulation {
                         + (applications == null ? 0 : applications.completed()),
                 clients.stream().mapToLong(SimulatedClient::acknowledged).sum(),
                 machines.stream().mapToLong(Machine::starts).sum(),
+                checks.branches().keySet(),
                 trace.tail());
-    }
-
-    /** See {@link Checks#branches}. */
-    Map<RareBranch, Long> branches() {
-        return checks.branches();
     }
 
     private void live() {

@@ -1,7 +1,5 @@
 package zabra.simulator;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,83 +14,76 @@ import zabra.simulator.machine.Tampering;
 class PlantedClientBugsTest {
     @Test
     void anEventThatIsNotToldIsFound() {
-        assertThat(
-                        found(() ->
-                                frame ->
-                                        xid(frame) == ReplyHeader.NOTIFICATION_XID
-                                                ? List.of()
-                                                : List.of(frame)))
-                .containsExactly("a watch fires before the new state is seen");
+        found(() ->
+                        frame ->
+                                xid(frame) == ReplyHeader.NOTIFICATION_XID
+                                        ? List.of()
+                                        : List.of(frame))
+                .by("a watch fires before the new state is seen");
     }
 
     @Test
     void aZxidOfThePastIsFound() {
-        assertThat(
-                        found(() ->
-                                frame -> {
-                                    if (xid(frame) == RequestHeader.PING_XID) {
-                                        frame.putLong(8, 0);
-                                    }
-                                    return List.of(frame);
-                                }))
-                .containsExactly("a session's time never runs back");
+        found(() ->
+                        frame -> {
+                            if (xid(frame) == RequestHeader.PING_XID) {
+                                frame.putLong(8, 0);
+                            }
+                            return List.of(frame);
+                        })
+                .by("a session's time never runs back");
     }
 
     @Test
     void repliesOutOfOrderAreFound() {
-        assertThat(
-                        found(() ->
-                                new Function<>() {
-                                    private ByteBuffer held;
-                                    private int replies;
+        found(() ->
+                        new Function<>() {
+                            private ByteBuffer held;
+                            private int replies;
 
-                                    @Override
-                                    public List<ByteBuffer> apply(ByteBuffer frame) {
-                                        if (xid(frame) > 0 && ++replies % 20 == 0) {
-                                            held = frame;
-                                            return List.of();
-                                        }
-                                        List<ByteBuffer> out =
-                                                held == null
-                                                        ? List.of(frame)
-                                                        : List.of(frame, held);
-                                        held = null;
-                                        return out;
-                                    }
-                                }))
-                .containsExactly("replies are in the order of requests");
+                            @Override
+                            public List<ByteBuffer> apply(ByteBuffer frame) {
+                                if (xid(frame) > 0 && ++replies % 20 == 0) {
+                                    held = frame;
+                                    return List.of();
+                                }
+                                List<ByteBuffer> out =
+                                        held == null ? List.of(frame) : List.of(frame, held);
+                                held = null;
+                                return out;
+                            }
+                        })
+                .by("replies are in the order of requests");
     }
 
     /** A read that is answered from the state before the one that its reply names. */
     @Test
     void staleDataIsFound() {
-        assertThat(
-                        found(() ->
-                                new Function<>() {
-                                    private byte[] first;
+        found(() ->
+                        new Function<>() {
+                            private byte[] first;
 
-                                    // Header, length, data, stat; a create has a path in place of
-                                    // data.
-                                    @Override
-                                    public List<ByteBuffer> apply(ByteBuffer frame) {
-                                        int dataAt = 24;
-                                        boolean getData =
-                                                xid(frame) > 0
-                                                        && frame.limit() > dataAt
-                                                        && frame.getInt(20) > 0
-                                                        && frame.get(dataAt) != '/'
-                                                        && frame.limit()
-                                                                == dataAt + frame.getInt(20) + 68;
-                                        if (getData && first == null) {
-                                            first = new byte[frame.getInt(20)];
-                                            frame.get(dataAt, first);
-                                        } else if (getData && first.length == frame.getInt(20)) {
-                                            frame.put(dataAt, first);
-                                        }
-                                        return List.of(frame);
-                                    }
-                                }))
-                .containsExactly("a read shows the state of its zxid");
+                            // Header, length, data, stat; a create has a path in place of
+                            // data.
+                            @Override
+                            public List<ByteBuffer> apply(ByteBuffer frame) {
+                                int dataAt = 24;
+                                boolean getData =
+                                        xid(frame) > 0
+                                                && frame.limit() > dataAt
+                                                && frame.getInt(20) > 0
+                                                && frame.get(dataAt) != '/'
+                                                && frame.limit() == dataAt + frame.getInt(20) + 68;
+                                if (getData && first == null) {
+                                    first = new byte[frame.getInt(20)];
+                                    frame.get(dataAt, first);
+                                } else if (getData && first.length == frame.getInt(20)) {
+                                    frame.put(dataAt, first);
+                                }
+                                return List.of(frame);
+                            }
+                        })
+                .by("a read shows the state of its zxid");
     }
 
     private static int xid(ByteBuffer frame) {
@@ -107,8 +98,8 @@ class PlantedClientBugsTest {
      * @param forgers for each connection what becomes of each frame, its length in front, that the
      *     server sends
      */
-    private static List<String> found(Forgers forgers) {
-        return PlantedDiskBugsTest.found(
+    private static BugSearch found(Forgers forgers) {
+        return new BugSearch(
                 new Tampering() {
                     @Override
                     public Transport transport(Transport transport) {

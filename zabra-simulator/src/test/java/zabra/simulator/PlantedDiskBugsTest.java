@@ -1,8 +1,5 @@
 package zabra.simulator;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import java.util.List;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
@@ -19,43 +16,26 @@ class PlantedDiskBugsTest {
 
     @Test
     void acknowledgingBeforeTheSyncIsFound() {
-        assertThat(found(new EarlyAcknowledgement(), 1, 10)).contains(LOST);
+        found(new EarlyAcknowledgement(), 10).by(LOST);
     }
 
     @Test
     void aSyncOfTheLogThatDoesNothingIsFound() {
-        assertThat(found(lying(name -> name.startsWith("log.")), 1, 10))
-                .containsAnyOf(LOST, STARTS);
+        found(lying(name -> name.startsWith("log.")), 10).by(LOST, STARTS);
     }
 
     @Test
     void aSyncOfSnapshotsThatDoesNothingIsFound() {
-        assertThat(found(lying(name -> name.startsWith("snapshot.")), 1, 60))
-                .containsAnyOf(LOST, STARTS);
+        found(lying(name -> name.startsWith("snapshot.")), 60).by(LOST, STARTS);
     }
 
     @Test
     void aSyncOfTheDirectoryThatDoesNothingIsFound() {
-        assertThat(found(lying(name -> name.isEmpty()), 1, 10)).containsAnyOf(LOST, STARTS);
+        found(lying(name -> name.isEmpty()), 10).by(LOST, STARTS);
     }
 
-    /** The rules that the first {@code seeds} seeds break; the search ends with the first. */
-    static List<String> found(Tampering tampering, int servers, int seeds) {
-        for (long seed = 1; seed <= seeds; seed++) {
-            Outcome outcome =
-                    new Simulation(
-                                    SimulationOptions.of(seed)
-                                            .withServers(servers)
-                                            .withTampering(tampering))
-                            .run();
-            if (!outcome.isGood()) {
-                return List.of(outcome.violation().rule());
-            }
-            if (tampering instanceof TamperedLinks tampered) {
-                tampered.forgetLinks();
-            }
-        }
-        return List.of();
+    private static BugSearch found(Tampering tampering, int seeds) {
+        return new BugSearch(tampering, 1, seeds);
     }
 
     private static Tampering lying(Predicate<String> about) {

@@ -1,6 +1,5 @@
 package zabra.simulator;
 
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
@@ -32,12 +31,12 @@ class PlantedEnsembleBugsTest {
 
     @Test
     void aFollowerThatAcknowledgesBeforeItsSyncIsFound() {
-        assertThat(found(TamperedLinks.acknowledgingEarly(_ -> true), 5)).contains(HONEST);
+        found(TamperedLinks.acknowledgingEarly(_ -> true), 5).by(HONEST);
     }
 
     @Test
     void aLeaderThatCommitsWithoutAQuorumIsFound() {
-        assertThat(found(TamperedLinks.committingEarly(_ -> true), 10)).contains("history stays");
+        found(TamperedLinks.committingEarly(_ -> true), 10).by("history stays");
     }
 
     @Test
@@ -54,8 +53,7 @@ class PlantedEnsembleBugsTest {
                                         .toList());
                     }
                 };
-        assertThat(found(longLeases, 100))
-                .containsExactly("a client is disconnected before its session expires");
+        found(longLeases, 100).by("a client is disconnected before its session expires");
     }
 
     @Test
@@ -87,17 +85,17 @@ class PlantedEnsembleBugsTest {
                         link.hear(messages);
                     }
                 };
-        assertThat(found(repeating, 10)).containsExactly("a request is one transaction at most");
+        found(repeating, 10).by("a request is one transaction at most");
     }
 
     @Test
     void forgettingWhatWasPromisedIsFound() {
-        assertThat(found(forgetting("acceptedEpoch"), 5)).contains(HONEST);
+        found(forgetting("acceptedEpoch"), 5).by(HONEST);
     }
 
     @Test
     void forgettingWhatWasJoinedIsFound() {
-        assertThat(found(forgetting("currentEpoch"), 5)).contains(HONEST);
+        found(forgetting("currentEpoch"), 5).by(HONEST);
     }
 
     /** Followers that understate what they have let anybody lead. */
@@ -124,7 +122,7 @@ class PlantedEnsembleBugsTest {
                         link.pass(promise ? new QuorumMessage.AckEpoch(0, 0) : message);
                     }
                 };
-        assertThat(found(modest, 30)).contains(HONEST);
+        found(modest, 30).by(HONEST);
     }
 
     @Test
@@ -179,7 +177,7 @@ class PlantedEnsembleBugsTest {
                         }
                     }
                 };
-        assertThat(found(forgetful, 3)).containsExactly("a request is one transaction at most");
+        found(forgetful, 3).by("a request is one transaction at most");
     }
 
     /**
@@ -199,18 +197,18 @@ class PlantedEnsembleBugsTest {
                         link.hear(messages);
                     }
                 };
-        assertThat(found(hasty, 10)).contains(HONEST);
+        found(hasty, 10).by(HONEST);
     }
 
     @Test
     void joiningAnEpochBeforeItsHistoryIsLoggedIsFound() {
-        assertThat(found(new EpochFirst(), 20)).contains("history stays");
+        found(new EpochFirst(), 20).by("history stays");
     }
 
     /** What is applied counts as logged: memory is ahead of the disk. */
     @Test
     void applyingBeforeLoggingIsFound() {
-        assertThat(found(new PlantedDiskBugsTest.EarlyAcknowledgement(), 10)).contains(HONEST);
+        found(new PlantedDiskBugsTest.EarlyAcknowledgement(), 10).by(HONEST);
     }
 
     /** Nothing wrong is ever said: followers only never learn that anything is committed. */
@@ -233,7 +231,7 @@ class PlantedEnsembleBugsTest {
                         }
                     }
                 };
-        assertThat(found(silent, 3)).containsAnyOf("healed servers serve", "healed servers agree");
+        found(silent, 3).by("healed servers serve", "healed servers agree");
     }
 
     /**
@@ -262,7 +260,7 @@ class PlantedEnsembleBugsTest {
                     }
                 };
         // The server itself stops where its history is not the one it was told.
-        assertThat(found(keeping, 60)).contains("no bug shows itself");
+        found(keeping, 60).by("no bug shows itself");
     }
 
     private static String newestSnapshot(Disk disk) throws IOException {
@@ -349,7 +347,7 @@ class PlantedEnsembleBugsTest {
         };
     }
 
-    private static List<String> found(Tampering tampering, int seeds) {
-        return PlantedDiskBugsTest.found(tampering, 3, seeds);
+    private static BugSearch found(Tampering tampering, int seeds) {
+        return new BugSearch(tampering, 3, seeds);
     }
 }

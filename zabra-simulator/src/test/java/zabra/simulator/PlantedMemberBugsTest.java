@@ -1,7 +1,5 @@
 package zabra.simulator;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -31,14 +29,13 @@ class PlantedMemberBugsTest {
     @Test
     void forgettingTheMembersIsFound() {
         // The old members elect a leader that lacks what the new ones have committed.
-        assertThat(found(forgetting(name -> name.startsWith(FILES)))).contains("history stays");
+        found(forgetting(name -> name.startsWith(FILES))).by("history stays");
     }
 
     @Test
     void forgettingTheProposedMembersIsFound() {
         // A quorum that forgets a committed change also locks out the servers that remember it.
-        assertThat(found(forgetting(NEXT::equals)))
-                .containsAnyOf("history stays", "healed servers agree");
+        found(forgetting(NEXT::equals)).by("history stays", "healed servers agree");
     }
 
     /** Servers that were away while the members changed never learn of it. */
@@ -61,8 +58,8 @@ class PlantedMemberBugsTest {
                                 vote.keeper());
                     }
                 };
-        assertThat(found(silent))
-                .containsAnyOf(
+        found(silent)
+                .by(
                         "healed servers agree",
                         "healed servers serve",
                         "every server serves soon after a start");
@@ -70,14 +67,13 @@ class PlantedMemberBugsTest {
 
     @Test
     void aLeaderThatChangesTheMembersWithoutAQuorumIsFound() {
-        assertThat(found(TamperedLinks.committingEarly(PlantedMemberBugsTest::isChange)))
-                .contains("history stays");
+        found(TamperedLinks.committingEarly(PlantedMemberBugsTest::isChange)).by("history stays");
     }
 
     @Test
     void acknowledgingAChangeBeforeItsSyncIsFound() {
-        assertThat(found(TamperedLinks.acknowledgingEarly(PlantedMemberBugsTest::isChange)))
-                .contains("acknowledged means durable");
+        found(TamperedLinks.acknowledgingEarly(PlantedMemberBugsTest::isChange))
+                .by("acknowledged means durable");
     }
 
     private static boolean isChange(Proposal proposal) {
@@ -105,7 +101,7 @@ class PlantedMemberBugsTest {
         };
     }
 
-    private static List<String> found(Tampering tampering) {
-        return PlantedDiskBugsTest.found(tampering, 3, SEEDS);
+    private static BugSearch found(Tampering tampering) {
+        return new BugSearch(tampering, 3, SEEDS);
     }
 }

@@ -2,16 +2,9 @@ package zabra.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.File;
-import java.net.URL;
-import java.net.URLClassLoader;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
-import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,37 +35,12 @@ final class PlantedRecipeBugsTest {
                     """)
     void isFound(String bug, String file, String right, String wrong, String rule)
             throws Exception {
-        Path original = SOURCES.resolve(file + ".java");
-        String source = Files.readString(original);
-        assertThat(source).containsOnlyOnce(right);
-        Path changed =
-                Files.writeString(
-                        directory.resolve(original.getFileName()), source.replace(right, wrong));
-        assertThat(
-                        ToolProvider.getSystemJavaCompiler()
-                                .run(
-                                        null,
-                                        null,
-                                        null,
-                                        "-d",
-                                        directory.toString(),
-                                        changed.toString()))
-                .isZero();
-
-        List<URL> classPath = new ArrayList<>(List.of(directory.toUri().toURL()));
-        for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
-            classPath.add(Path.of(entry).toUri().toURL());
-        }
-        try (var loader =
-                new URLClassLoader(
-                        classPath.toArray(URL[]::new), ClassLoader.getPlatformClassLoader())) {
-            var search =
-                    (Supplier<?>)
-                            loader.loadClass(Search.class.getName()).getConstructor().newInstance();
-            String report = search.get().toString();
-            System.out.println(bug + ": " + report);
-            assertThat(report).containsPattern(rule);
-        }
+        String report =
+                new ChangedSource(SOURCES.resolve(file + ".java"))
+                        .replace(right, wrong)
+                        .run(Search.class, directory);
+        System.out.println(bug + ": " + report);
+        assertThat(report).containsPattern(rule);
     }
 
     /** Reports the first seed that breaks a rule. */

@@ -1,7 +1,5 @@
 package zabra.simulator;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -37,8 +35,7 @@ class PlantedStateBugsTest {
                         }
                     }
                 };
-        assertThat(PlantedDiskBugsTest.found(keeping, 1, 10))
-                .containsExactly("ephemerals end with their session");
+        new BugSearch(keeping, 1, 10).by("ephemerals end with their session");
     }
 
     private static void createAgain(DataTree tree, long session, String path) {

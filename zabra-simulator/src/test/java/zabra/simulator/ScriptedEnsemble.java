@@ -64,6 +64,14 @@ class ScriptedEnsemble extends TamperedLinks {
     }
 
     ScriptedEnsemble(long seed, MemberOptions sessions, boolean shortOfMemory) {
+        this(seed, sessions, shortOfMemory, MachineOptions.WriterLimits.REAL);
+    }
+
+    ScriptedEnsemble(
+            long seed,
+            MemberOptions sessions,
+            boolean shortOfMemory,
+            MachineOptions.WriterLimits writer) {
         Dice dice = new Dice(seed);
         Trace trace = new Trace(time, null);
         world = new World(time, trace, dice, new Network(time, dice, trace, 100, 500));
@@ -73,6 +81,7 @@ class ScriptedEnsemble extends TamperedLinks {
                         TICK_MILLIS,
                         1_000,
                         new TxnLogOptions(0, 0, true),
+                        writer,
                         Snapshots.Compression.NONE,
                         500,
                         new MachineOptions.Window(2, 0),

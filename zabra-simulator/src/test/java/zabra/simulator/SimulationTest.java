@@ -24,6 +24,7 @@ class SimulationTest {
     @Test
     void aServerAloneHoldsItsPromises() {
         hold(1, 200, options -> options.withServers(1));
+        assertThat(reached).containsKey(RareBranch.DISK_BEHIND);
     }
 
     @Tag("slow")
@@ -35,6 +36,7 @@ class SimulationTest {
                         RareBranch.TRUNCATION,
                         RareBranch.TRUNCATION_WITH_RELOAD,
                         RareBranch.SNAPSHOT_SYNC,
+                        RareBranch.DISK_BEHIND,
                         RareBranch.READ_ONLY_UNTIL_ESTABLISHED);
     }
 
@@ -117,6 +119,7 @@ class SimulationTest {
                     drawn.tickMillis(),
                     drawn.snapCount(),
                     drawn.log(),
+                    drawn.writer(),
                     drawn.compression(),
                     3 * drawn.syncMicrosMax(),
                     new MachineOptions.Window(2, 0),
@@ -132,14 +135,10 @@ class SimulationTest {
         LongStream.range(from, from + seeds)
                 .parallel()
                 .forEach(seed -> {
-                    Simulation simulation = new Simulation(mix.apply(SimulationOptions.of(seed)));
-                    Outcome outcome = simulation.run();
+                    Outcome outcome = new Simulation(mix.apply(SimulationOptions.of(seed))).run();
                     String tampering = outcome.options().tampering().getClass().getSimpleName();
                     assertThat(outcome.isGood()).as("%s %s", tampering, outcome.report()).isTrue();
-                    simulation
-                            .branches()
-                            .keySet()
-                            .forEach(branch -> reached.merge(branch, 1, Integer::sum));
+                    outcome.branches().forEach(branch -> reached.merge(branch, 1, Integer::sum));
                 });
         System.out.println(seeds + " seeds hold. Seeds for each rare branch so far: " + reached);
     }

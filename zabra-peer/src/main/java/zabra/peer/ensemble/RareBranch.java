@@ -19,6 +19,8 @@ public enum RareBranch {
     SAME_EPOCH_REJOINED,
     /** A leader steps down because of its disk. */
     DISK_TOO_SLOW,
+    /** So much waits for the disk that a leader proposes nothing, or a learner reads nothing. */
+    DISK_BEHIND,
     /** A server became read-only while its epoch was being established. */
     READ_ONLY_UNTIL_ESTABLISHED,
     /** A leader runs out of zxids after it has tried to reserve the next epoch for a successor. */

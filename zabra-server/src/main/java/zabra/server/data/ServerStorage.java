@@ -12,6 +12,7 @@ import zabra.consensus.quorum.Membership;
 import zabra.consensus.zab.ZabState;
 import zabra.peer.durable.DurableStep;
 import zabra.peer.durable.DurableSteps;
+import zabra.peer.durable.LogWriter;
 import zabra.peer.durable.RecoveredMembership;
 import zabra.peer.durable.RecoveredState;
 import zabra.peer.durable.Repair;
@@ -287,8 +288,8 @@ public final class ServerStorage {
         return tree;
     }
 
-    public JournalThread journal() {
-        return journal;
+    public LogWriter journal() {
+        return journal.writer();
     }
 
     public SnapshotThread snapshots() {

@@ -26,6 +26,7 @@ import zabra.network.tls.Handshakes;
 import zabra.network.tls.PortMode;
 import zabra.network.tls.TlsContext;
 import zabra.network.tls.TlsPort;
+import zabra.peer.durable.LogWriter;
 import zabra.peer.replica.Replica;
 import zabra.server.admin.AdminPages;
 import zabra.server.config.AdminConfig;
@@ -40,7 +41,6 @@ import zabra.server.health.VoterLists;
 import zabra.server.health.VoterPages;
 import zabra.server.prometheus.PrometheusReport;
 import zabra.server.run.Fatal;
-import zabra.server.run.JournalThread;
 import zabra.server.status.ServerStatus;
 
 /**
@@ -204,8 +204,7 @@ public final class HttpPorts implements AutoCloseable {
     }
 
     /** The server has its data, and its threads run. */
-    public void running(
-            EventLoops lanes, Replica replica, JournalThread journal, ServerStatus known) {
+    public void running(EventLoops lanes, Replica replica, LogWriter journal, ServerStatus known) {
         Map<String, Executor> loops = new LinkedHashMap<>(lanes.executors());
         loops.put("the replica", replica::execute);
         health.running(

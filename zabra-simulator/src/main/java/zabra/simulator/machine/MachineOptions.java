@@ -5,8 +5,11 @@ import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.zab.ZabOptions;
 import zabra.peer.PeerOptions;
+import zabra.peer.durable.LogWriter;
 import zabra.peer.ensemble.MemberOptions;
 import zabra.peer.exchange.Extensions;
+import zabra.peer.limits.MemoryBudget;
+import zabra.peer.limits.MemoryKind;
 import zabra.peer.limits.MemoryLimits;
 import zabra.peer.replica.ReplicaOptions;
 import zabra.simulator.check.ReadsAreLinearizable;
@@ -20,6 +23,7 @@ import zabra.storage.TxnLogOptions;
  * @param tickMillis the servers' time unit
  * @param snapCount transactions between snapshots, roughly; small, so that there are many
  * @param log how the log is written
+ * @param writer the limits of the log writer
  * @param compression of snapshots
  * @param syncMicrosMax the usual most that a sync takes; one in two hundred takes up to a hundred
  *     times as long
@@ -33,6 +37,7 @@ public record MachineOptions(
         int tickMillis,
         int snapCount,
         TxnLogOptions log,
+        WriterLimits writer,
         Snapshots.Compression compression,
         long syncMicrosMax,
         Window window,
@@ -87,6 +92,25 @@ public record MachineOptions(
     /** A leader keeps at least this many transactions in memory, and more up to that size. */
     public record Window(int txns, long bytes) {}
 
+    /**
+     * Simulated transactions are too small to reach the limits of a real server, so some seeds have
+     * lower ones.
+     *
+     * @param syncBytesMax the most bytes per sync
+     * @param queuedBytesMax the disk is behind when about this much heap waits for it
+     */
+    public record WriterLimits(int syncBytesMax, long queuedBytesMax) {
+        /** Those of a real server. */
+        public static final WriterLimits REAL =
+                new WriterLimits(LogWriter.SYNC_BYTES_MAX, Long.MAX_VALUE);
+
+        private static WriterLimits draw(Dice dice) {
+            return new WriterLimits(
+                    dice.oneIn(3) ? dice.between(200, 4_000) : REAL.syncBytesMax,
+                    dice.oneIn(3) ? dice.between(500L, 20_000L) : REAL.queuedBytesMax);
+        }
+    }
+
     /** As the dice say. */
     public static MachineOptions draw(Dice dice) {
         return new MachineOptions(
@@ -96,6 +120,7 @@ public record MachineOptions(
                         dice.oneIn(3) ? 0 : dice.between(4096L, 65_536L),
                         dice.oneIn(3) ? dice.between(2000L, 50_000L) : 0,
                         true),
+                WriterLimits.draw(dice.named("writer")),
                 dice.oneIn(4) ? Snapshots.Compression.GZ : Snapshots.Compression.NONE,
                 dice.between(200L, 20_000L),
                 new Window(
@@ -123,6 +148,7 @@ public record MachineOptions(
                 tickMillis,
                 snapCount,
                 log,
+                writer,
                 compression,
                 syncMicrosMax,
                 window,
@@ -135,6 +161,15 @@ public record MachineOptions(
     /** After which questions on an election connection had no answer for too long. */
     int silenceMillis() {
         return tickMillis * SYNC_LIMIT;
+    }
+
+    /**
+     * How many times a byte counts in the queue of the log. A server derives the size of that queue
+     * from its memory budget, and a budget for so small a queue would have no room for the tree.
+     */
+    long queueWeight() {
+        long realBytesMax = new MemoryBudget(peer().memory()).of(MemoryKind.LOG).max();
+        return Math.max(1, realBytesMax / writer.queuedBytesMax);
     }
 
     /** What the servers' peers are told. */

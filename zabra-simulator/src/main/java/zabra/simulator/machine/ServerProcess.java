@@ -19,6 +19,7 @@ import zabra.peer.ensemble.LiveMembership;
 import zabra.peer.ensemble.MemberView;
 import zabra.peer.ensemble.RareBranch;
 import zabra.peer.exchange.TreeLock;
+import zabra.peer.limits.Wait;
 import zabra.peer.network.DiskSyncStorage;
 import zabra.peer.port.Clock;
 import zabra.peer.port.PeerEvents;
@@ -125,14 +126,12 @@ final class ServerProcess {
         Memberships memberships = alone ? null : memberships(place, members, recovered.lastZxid());
         membership =
                 alone ? null : new LiveMembership(place.self(), memberships.current(), memberships);
-        DiskFailure failure = machine::diskFailed;
         TxnLog log = new TxnLog(files, options.log());
         ReplacedData replaced = new ReplacedData(files, files, files, machine::trace);
         DurableSteps steps =
                 new DurableSteps(
                         log, snapshots, replaced, epochs, members, recovery, true, this::newTree);
-        SimulatedJournal journal =
-                new SimulatedJournal(life, log, steps, machine::syncMicros, this::synced, failure);
+        Journal journal = journal(log, steps);
         SimulatedSnapshots saving =
                 new SimulatedSnapshots(life, snapshots, () -> dice.between(100L, 2_000_000L));
         SimulatedConnections connections = connections(files, snapshots, network);
@@ -144,9 +143,8 @@ final class ServerProcess {
                                 state(found.epochs(), memberships),
                                 tampering.port(place.sid(), connections.port()),
                                 options.clients());
-        peer = peer(ensemble, new Watched(tampering.journal(journal, this::durable)), saving);
+        peer = peer(ensemble, journal, saving);
         lane = peer.newLane(this::wakeLane);
-        journal.start(tampering.durable(this::durable), this::beginning, this::performed);
         peer.replica().runBy(new Host());
         if (alone) {
             if (recovered.txnCount() > 0 && recovered.snapshotZxid() >= 0) {
@@ -333,6 +331,13 @@ final class ServerProcess {
             }
 
             @Override
+            public void waited(Wait wait, long millis, long totalMillis) {
+                if (wait == Wait.LOG) {
+                    took(RareBranch.DISK_BEHIND);
+                }
+            }
+
+            @Override
             public void clientsDisconnected(String why) {
                 machine.trace("disconnects its clients: " + why);
             }
@@ -360,13 +365,19 @@ final class ServerProcess {
 
     // ---- the journal
 
-    /**
-     * The log was synced; whether its disk did what it was asked is not this class's to believe.
-     */
-    private void synced(long zxid) {
-        if (!machine.disk().hasUnsynced("log.")) {
-            checks.synced(name, zxid);
-        }
+    private Journal journal(TxnLog log, DurableSteps steps) {
+        SimulatedLogThread thread =
+                new SimulatedLogThread(
+                        machine,
+                        life,
+                        log,
+                        step -> {
+                            beginning(step);
+                            return steps.perform(step);
+                        },
+                        tampering.durable(this::durable),
+                        this::performed);
+        return new Watched(tampering.journal(thread.writer(), this::durable));
     }
 
     private void durable(long zxid) {
@@ -516,9 +527,10 @@ final class ServerProcess {
         }
     }
 
-    /** Tells the checks what goes to the log. */
+    /** Tells the checks what goes to the log, and lets small transactions fill its queue. */
     private final class Watched implements Journal {
         private final Journal journal;
+        private final long weight = machine.options().queueWeight();
 
         Watched(Journal journal) {
             this.journal = journal;
@@ -535,7 +547,7 @@ final class ServerProcess {
 
         @Override
         public long queuedBytes() {
-            return journal.queuedBytes();
+            return journal.queuedBytes() * weight;
         }
 
         @Override

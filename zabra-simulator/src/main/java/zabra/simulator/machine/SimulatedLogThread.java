@@ -1,0 +1,110 @@
+package zabra.simulator.machine;
+
+import java.io.IOException;
+import java.util.function.BiConsumer;
+import java.util.function.LongConsumer;
+import zabra.peer.durable.DurableStep;
+import zabra.peer.durable.LogHost;
+import zabra.peer.durable.LogWriter;
+import zabra.peer.durable.StepResult;
+import zabra.simulator.world.Incarnation;
+import zabra.storage.TxnLog;
+
+/**
+ * Runs the server's {@link LogWriter} in simulated time. Each sync and each step waits for the disk
+ * first, and anything may happen meanwhile. A failure of the disk ends the process.
+ */
+final class SimulatedLogThread implements LogHost {
+    /** The time to wake up, and to go on after the disk has answered. */
+    private static final long SWITCH_MICROS = 10;
+
+    private final Machine machine;
+    private final Incarnation process;
+    private final LogWriter writer;
+    private final LongConsumer durable;
+    private final BiConsumer<DurableStep, StepResult> performed;
+    private boolean awake;
+
+    /**
+     * @param durable receives the last durable zxid after each sync
+     * @param performed receives each completed step
+     */
+    SimulatedLogThread(
+            Machine machine,
+            Incarnation process,
+            TxnLog log,
+            LogWriter.Steps steps,
+            LongConsumer durable,
+            BiConsumer<DurableStep, StepResult> performed) {
+        this.machine = machine;
+        this.process = process;
+        this.writer = new LogWriter(log, steps, machine.options().writer().syncBytesMax(), this);
+        this.durable = durable;
+        this.performed = performed;
+    }
+
+    LogWriter writer() {
+        return writer;
+    }
+
+    /** Works until the writer needs the disk, or has nothing to do. */
+    private void run() {
+        while (writer.next() != LogWriter.Work.SYNC && writer.next() != LogWriter.Work.TASK) {
+            if (!work()) {
+                awake = false;
+                return;
+            }
+        }
+        process.after(
+                machine.syncMicros(),
+                () -> {
+                    if (work()) {
+                        process.after(SWITCH_MICROS, this::run);
+                    }
+                });
+    }
+
+    /** Returns false if there was no work, or if the disk has failed. */
+    private boolean work() {
+        try {
+            return writer.work();
+        } catch (IOException e) {
+            machine.diskFailed("the log cannot be written", e);
+            return false;
+        }
+    }
+
+    @Override
+    public long nanoTime() {
+        return machine.time().nowMicros() * 1000;
+    }
+
+    @Override
+    public void wakeUp() {
+        if (!awake) {
+            awake = true;
+            process.after(SWITCH_MICROS, this::run);
+        }
+    }
+
+    @Override
+    public void waited(long nanos) {}
+
+    /** The checks believe the disk itself, not the server. */
+    @Override
+    public void synced(long nanos, int txns, long lastZxid) {
+        if (!machine.disk().hasUnsynced("log.")) {
+            machine.checks().synced(machine.name(), lastZxid);
+        }
+    }
+
+    @Override
+    public void durable(long zxid) {
+        durable.accept(zxid);
+    }
+
+    @Override
+    public void performed(DurableStep step, StepResult result) {
+        performed.accept(step, result);
+    }
+}

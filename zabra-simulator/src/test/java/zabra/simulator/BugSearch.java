@@ -1,0 +1,34 @@
+package zabra.simulator;
+
+import static org.assertj.core.api.Assertions.fail;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import zabra.simulator.machine.Tampering;
+
+/** Looks for a planted bug in the seeds from 1 to {@code seeds}. */
+record BugSearch(Tampering bug, int servers, int seeds) {
+    /**
+     * Fails unless a seed breaks one of these rules. A seed that breaks another rule does not
+     * count, and does not end the search: which one comes first changes with every new fault.
+     */
+    void by(String... rules) {
+        Map<Long, String> others = new TreeMap<>();
+        for (long seed = 1; seed <= seeds; seed++) {
+            SimulationOptions options =
+                    SimulationOptions.of(seed).withServers(servers).withTampering(bug);
+            Outcome outcome = new Simulation(options).run();
+            if (!outcome.isGood()) {
+                if (List.of(rules).contains(outcome.violation().rule())) {
+                    return;
+                }
+                others.put(seed, outcome.violation().rule());
+            }
+            if (bug instanceof TamperedLinks tampered) {
+                tampered.forgetLinks();
+            }
+        }
+        fail("None of %d seeds breaks %s. Other broken rules: %s", seeds, List.of(rules), others);
+    }
+}
