@@ -1,5 +1,7 @@
 package zabra.consensus.zab;
 
+import zabra.consensus.zab.handover.DiskLag;
+import zabra.consensus.zab.handover.LeaderChange;
 import zabra.protocol.Slice;
 import zabra.protocol.Zxid;
 import zabra.protocol.quorum.Notification;
@@ -12,6 +14,7 @@ import zabra.protocol.quorum.QuorumMessage.Heartbeats;
 import zabra.protocol.quorum.QuorumMessage.Inform;
 import zabra.protocol.quorum.QuorumMessage.InformAndActivate;
 import zabra.protocol.quorum.QuorumMessage.Lease;
+import zabra.protocol.quorum.QuorumMessage.Leaving;
 import zabra.protocol.quorum.QuorumMessage.Ping;
 import zabra.protocol.quorum.QuorumMessage.PingReply;
 import zabra.protocol.quorum.QuorumMessage.Prepare;
@@ -35,7 +38,7 @@ final class Following implements Phase {
     private final boolean observes;
     private final Proposals proposals;
     private final Acknowledgements acknowledgements;
-    private final Succession succession;
+    private final LeaderChange leaderChange;
     private final LeaderTimeout hearing;
     private final LeaderWatch watch;
     private final DiskLag diskLag;
@@ -65,10 +68,10 @@ final class Following implements Phase {
         this.proposals = proposals;
         acknowledgements =
                 new Acknowledgements(link, epoch, ranges, observes, history.lastLogged());
-        succession = new Succession(member, leader);
+        leaderChange = new LeaderChange(member, leader, epoch);
         hearing = new LeaderTimeout(member);
         watch = new LeaderWatch(member, leader, epoch);
-        diskLag = new DiskLag(member);
+        diskLag = member.newDiskLag();
     }
 
     /**
@@ -83,7 +86,7 @@ final class Following implements Phase {
         member.voting().established(epoch);
         member.effects().serve(leader, epoch);
         proposals.goLive();
-        member.departure().resigned();
+        member.shutdown().resigned();
     }
 
     private void fail(String why) {
@@ -97,8 +100,15 @@ final class Following implements Phase {
 
     @Override
     public void close() {
-        if (!broken) {
-            member.departure().part(link, ranges);
+        if (broken) {
+            return;
+        }
+        if (member.shutdown().hasBegun() && ranges) {
+            // Tells a Zabra leader that this is a planned stop.
+            link.send(new Leaving());
+            member.closingLinks().add(link);
+        } else {
+            link.close();
         }
     }
 
@@ -185,8 +195,17 @@ final class Following implements Phase {
             case Lease m -> watch.leased(m);
             case Heartbeats m -> watch.configure(m);
             case Sync _, Revalidated _ -> member.effects().fromLeader(message);
-            case Prepare m when ranges -> succession.prepare(m, epoch);
-            case HandOver m when ranges -> succession.handOver(m);
+            case Prepare m when ranges -> {
+                if (!leaderChange.prepare(m)) {
+                    throw new Breach("it sent " + m + " in epoch " + epoch);
+                }
+            }
+            case HandOver m when ranges -> {
+                if (!leaderChange.handOver(m)) {
+                    throw new Breach(
+                            "it sent " + m + " after " + Zxid.toString(history.lastLogged()));
+                }
+            }
             default -> throw Breach.unexpected(message, LearningStage.SERVING);
         }
     }
@@ -238,7 +257,7 @@ final class Following implements Phase {
 
     @Override
     public void resign() {
-        member.departure().resigned();
+        member.shutdown().resigned();
     }
 
     @Override

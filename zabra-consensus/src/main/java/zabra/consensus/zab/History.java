@@ -3,6 +3,7 @@ package zabra.consensus.zab;
 import java.util.ArrayDeque;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.quorum.Roster;
+import zabra.consensus.zab.handover.Server;
 import zabra.protocol.Zxid;
 import zabra.protocol.quorum.QuorumMessage.Proposal;
 import zabra.protocol.txn.MembershipTxn;
@@ -15,7 +16,7 @@ import zabra.protocol.txn.MembershipTxn;
  * is in progress; {@code currentEpoch <= acceptedEpoch}. The epochs here are those on disk, so a
  * crash cannot undo anything that was said about them.
  */
-final class History {
+final class History implements Server.Log {
     /** One durable step. */
     private sealed interface Step {
         record Accepted(long epoch) implements Step {}
@@ -73,7 +74,8 @@ final class History {
     }
 
     /** The last transaction in the log; -1 without any history, not even an empty one. */
-    long lastLogged() {
+    @Override
+    public long lastLogged() {
         return lastLogged;
     }
 
@@ -141,18 +143,21 @@ final class History {
     }
 
     /** Everything up to here survives a crash. */
-    long durable() {
+    @Override
+    public long durable() {
         return durable;
     }
 
     /**
      * Everything up to here is delivered. What was delivered before serving may still be removed.
      */
-    long delivered() {
+    @Override
+    public long delivered() {
         return delivered;
     }
 
-    long acceptedEpoch() {
+    @Override
+    public long acceptedEpoch() {
         return acceptedEpoch;
     }
 
@@ -170,12 +175,14 @@ final class History {
     }
 
     /** Whether a durable step is in progress. */
-    boolean hasSteps() {
+    @Override
+    public boolean hasSteps() {
         return !steps.isEmpty();
     }
 
     /** Whether all transactions are on disk. */
-    boolean isDurable() {
+    @Override
+    public boolean isDurable() {
         return durable == lastLogged;
     }
 
@@ -259,7 +266,8 @@ final class History {
 
     // ---- durable steps
 
-    void storeAcceptedEpoch(long epoch) {
+    @Override
+    public void storeAcceptedEpoch(long epoch) {
         if (epoch <= acceptedEpoch) {
             throw new IllegalStateException("accept " + epoch + " after " + acceptedEpoch);
         }

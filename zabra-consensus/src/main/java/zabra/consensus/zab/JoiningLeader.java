@@ -95,7 +95,7 @@ final class JoiningLeader implements Phase {
         dialAnew();
     }
 
-    /** Connects, and waits until the leader really leads; see {@link Prospect}. */
+    /** Connects, and waits until the leader really leads; see {@link NextLeader}. */
     void prepare() {
         prospective = true;
         dialAnew();
@@ -115,7 +115,7 @@ final class JoiningLeader implements Phase {
 
     private void fail(String why) {
         if (prospective) {
-            member.prospects().expectNobody();
+            member.nextLeader().expectNobody();
         } else {
             member.look("leader " + leader + why);
         }

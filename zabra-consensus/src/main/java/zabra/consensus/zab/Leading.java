@@ -2,13 +2,18 @@ package zabra.consensus.zab;
 
 import static zabra.consensus.zab.Learners.NEVER;
 
+import java.util.Collection;
 import java.util.List;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.quorum.MembershipRequest;
+import zabra.consensus.zab.handover.DiskLag;
+import zabra.consensus.zab.handover.Leader;
+import zabra.consensus.zab.handover.StepDown;
 import zabra.protocol.Zxid;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.quorum.QuorumMessage.AckEpoch;
+import zabra.protocol.quorum.QuorumMessage.HandOver;
 import zabra.protocol.quorum.QuorumMessage.Leaving;
 import zabra.protocol.quorum.QuorumMessage.Prepared;
 import zabra.protocol.quorum.QuorumMessage.Proposal;
@@ -18,13 +23,13 @@ import zabra.protocol.quorum.QuorumMessage.Proposal;
  * quorum has its history, it is primary. If it loses its quorum it steps down at once, so that the
  * others can elect.
  */
-final class Leading implements Phase {
+final class Leading implements Phase, Leader {
     private final PhaseContext member;
     private final History history;
     private final long sid;
     private final Discovery discovery;
     private final Learners learners;
-    private final Ending ending;
+    private final StepDown stepDown;
     private final Desertion desertion;
     private final LearnerHandshake handshake;
     private final DiskLag diskLag;
@@ -50,8 +55,8 @@ final class Leading implements Phase {
         history = member.history();
         sid = member.options().sid();
         learners = new Learners(member);
-        ending = new Ending(member, learners);
-        diskLag = new DiskLag(member);
+        stepDown = new StepDown(member, this);
+        diskLag = member.newDiskLag();
         discovery = new Discovery(member, greatestEpoch);
         desertion = new Desertion(member, learners, predecessor >= 0);
         handshake = new LearnerHandshake(this, member, learners, desertion);
@@ -150,7 +155,7 @@ final class Leading implements Phase {
             broadcast.remove(learner);
         }
         learners.report(learner, why, expected, stage == LeadingStage.ESTABLISHED);
-        ending.gone(learner);
+        stepDown.lost(learner);
         if (stage == LeadingStage.ESTABLISHED
                 && !learners.hasQuorum(LearnerState.Stage.SYNCHRONIZED)) {
             member.look("too few followers are left for a quorum");
@@ -177,7 +182,7 @@ final class Leading implements Phase {
         } else if (message instanceof Leaving) {
             drop(learner, "it was asked to stop", true);
         } else if (message instanceof Prepared(long promised)) {
-            ending.prepared(learner, promised);
+            stepDown.prepared(learner, promised);
         } else {
             broadcast.message(learner, message);
             afterCommits();
@@ -238,7 +243,7 @@ final class Leading implements Phase {
                 started = true;
                 checkEstablished();
             }
-            case ESTABLISHED -> ending.preparedHere();
+            case ESTABLISHED -> stepDown.preparedHere();
             default -> throw new IllegalStateException("a durable step was done while " + stage);
         }
     }
@@ -282,7 +287,7 @@ final class Leading implements Phase {
             return;
         }
         enter(LeadingStage.ESTABLISHED);
-        ending.established(broadcast, epoch);
+        stepDown.established(epoch);
         history.lead();
         history.commit(history.lastLogged());
         member.roster().committed(Zxid.of(epoch, 0));
@@ -297,7 +302,7 @@ final class Leading implements Phase {
     // ---- broadcast
 
     boolean isPrimary() {
-        return stage == LeadingStage.ESTABLISHED && !ending.hasBegun();
+        return stage == LeadingStage.ESTABLISHED && !stepDown.hasStoppedProposing();
     }
 
     long nextZxid() {
@@ -309,7 +314,7 @@ final class Leading implements Phase {
         checkPrimary();
         broadcast.propose(proposal);
         if (broadcast.isExhausted()) {
-            ending.exhausted();
+            stepDown.exhausted();
         }
     }
 
@@ -349,21 +354,57 @@ final class Leading implements Phase {
         synchronizer.committed(learners);
         diskLag.committed();
         if (stage == LeadingStage.ESTABLISHED && !member.roster().votes()) {
-            ending.removed();
+            stepDown.removed();
         }
-        ending.check();
+        stepDown.checkCommits();
     }
 
     // ---- stopping
 
     @Override
     public void resign() {
-        ending.resign();
+        stepDown.resign();
     }
 
     @Override
     public void leave() {
-        ending.leave();
+        stepDown.leave();
+    }
+
+    @Override
+    public Collection<LearnerState> learners() {
+        return learners.all();
+    }
+
+    @Override
+    public boolean isAllCommitted() {
+        return broadcast.isAllCommitted();
+    }
+
+    @Override
+    public long electionRound() {
+        return member.voting().round();
+    }
+
+    @Override
+    public long syncMillis() {
+        return member.options().timing().syncMillis();
+    }
+
+    @Override
+    public long clientsCanWaitMillis() {
+        return member.replica().clientsCanWaitMillis();
+    }
+
+    @Override
+    public void sendLast(HandOver message) {
+        for (LearnerState learner : learners.copy()) {
+            if (learner.supportsHandover()) {
+                learners.remove(learner.link());
+                learner.send(message);
+                member.closingLinks().add(learner.link());
+            }
+        }
     }
 
     // ---- time
@@ -437,12 +478,12 @@ final class Leading implements Phase {
                             + " ms");
         } else if (nextQuery() <= member.now()) {
             desertion.query();
-        } else if (!ending.time()) {
+        } else if (!stepDown.time()) {
             learners.silent().forEach(silent -> drop(silent, learners.complaint(silent), false));
             if (nextPing() <= member.now()) {
                 broadcast.pingRegularly();
                 remindAbsentVoters();
-                ending.checkDisk(diskLag);
+                stepDown.checkDisk(diskLag);
             }
         }
     }
@@ -467,7 +508,7 @@ final class Leading implements Phase {
         long starting =
                 Math.min(Math.min(stageEnd(), desertedAt()), Math.min(promiseEnd(), nextQuery()));
         return Math.min(
-                Math.min(starting, ending.nextMillis()),
+                Math.min(starting, stepDown.nextMillis()),
                 Math.min(nextPing(), learners.nextSilentAt()));
     }
 

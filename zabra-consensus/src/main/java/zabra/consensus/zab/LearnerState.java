@@ -2,10 +2,11 @@ package zabra.consensus.zab;
 
 import java.util.ArrayDeque;
 import zabra.consensus.quorum.Roster;
+import zabra.consensus.zab.handover.Leader;
 import zabra.protocol.quorum.QuorumMessage;
 
 /** One learner as its leader sees it: its stage, and what it has. */
-final class LearnerState {
+final class LearnerState implements Leader.Learner {
     /** The stages of a learner, in their order. */
     enum Stage {
         /** It has not introduced itself. */
@@ -85,6 +86,26 @@ final class LearnerState {
         return stage.compareTo(other) >= 0;
     }
 
+    @Override
+    public boolean isIntroduced() {
+        return isAtLeast(Stage.INTRODUCED);
+    }
+
+    @Override
+    public boolean isServing() {
+        return stage == Stage.SERVING;
+    }
+
+    @Override
+    public boolean supportsHandover() {
+        return isServing() && hasRanges();
+    }
+
+    @Override
+    public void send(QuorumMessage message) {
+        link.send(message);
+    }
+
     void heard(long now) {
         heardAt = now;
     }
@@ -113,7 +134,8 @@ final class LearnerState {
         return Breach.unexpected(message, stage);
     }
 
-    long sid() {
+    @Override
+    public long sid() {
         return introduction.sid();
     }
 
@@ -121,8 +143,8 @@ final class LearnerState {
         return introduction.follower();
     }
 
-    /** Whether its acknowledgements count, at present. */
-    boolean isVoter() {
+    @Override
+    public boolean isVoter() {
         return introduction.follower() && roster.isVoter(introduction.sid());
     }
 
@@ -181,8 +203,8 @@ final class LearnerState {
         return sent;
     }
 
-    /** Everything up to here is on its disk. */
-    long acked() {
+    @Override
+    public long acked() {
         return acked;
     }
 

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import zabra.consensus.quorum.InvalidMembershipException;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.quorum.MembershipRequest;
@@ -78,12 +77,14 @@ final class Learners {
 
     /** The same without one learner. */
     boolean hasQuorum(LearnerState.Stage least, LearnerState without) {
-        return isQuorum(true, learner -> learner != without && learner.isAtLeast(least));
-    }
-
-    /** Whether the voters that it serves are a quorum without this server. */
-    boolean canDoWithoutThis() {
-        return isQuorum(false, learner -> learner.stage() == LearnerState.Stage.SERVING);
+        Set<Long> sids = new TreeSet<>();
+        sids.add(member.options().sid());
+        for (LearnerState learner : byLink.values()) {
+            if (learner != without && learner.isAtLeast(least) && learner.isVoter()) {
+                sids.add(learner.sid());
+            }
+        }
+        return isQuorum(sids);
     }
 
     /** See {@link Zab#change}. */
@@ -158,52 +159,6 @@ final class Learners {
         return next.quorums().containsQuorum(sids);
     }
 
-    /**
-     * The serving voter with the longest history; null if there is none.
-     *
-     * @param capable whether only Zabra servers count, which can take over
-     */
-    LearnerState bestSuccessor(boolean capable) {
-        LearnerState best = null;
-        for (LearnerState learner : byLink.values()) {
-            boolean electable =
-                    learner.stage() == LearnerState.Stage.SERVING
-                            && learner.isVoter()
-                            && roster.quorums().weight(learner.sid()) > 0
-                            && (!capable || Handover.isCapable(learner));
-            if (electable && (best == null || isBetter(learner, best))) {
-                best = learner;
-            }
-        }
-        return best;
-    }
-
-    private static boolean isBetter(LearnerState one, LearnerState other) {
-        return one.acked() == other.acked() ? one.sid() > other.sid() : one.acked() > other.acked();
-    }
-
-    /**
-     * Whether the voters that support a handover are a quorum.
-     *
-     * @param withThis whether to count this server
-     */
-    boolean isQuorumCapable(boolean withThis) {
-        return isQuorum(withThis, Handover::isCapable);
-    }
-
-    private boolean isQuorum(boolean withThis, Predicate<LearnerState> counts) {
-        Set<Long> sids = new TreeSet<>();
-        if (withThis) {
-            sids.add(member.options().sid());
-        }
-        for (LearnerState learner : byLink.values()) {
-            if (counts.test(learner) && learner.isVoter()) {
-                sids.add(learner.sid());
-            }
-        }
-        return isQuorum(sids);
-    }
-
     boolean isQuorum(Set<Long> sids) {
         return roster.quorums().containsQuorum(sids);
     }
@@ -261,7 +216,7 @@ final class Learners {
                         known ? learner.sid() : -1,
                         known && learner.isVoter(),
                         why,
-                        expected || member.departure().hasBegun(),
+                        expected || member.shutdown().hasBegun(),
                         census(established));
         member.effects().learnerLost(learner.link(), lost);
     }

@@ -160,7 +160,7 @@ final class Looking implements Phase {
 
     @Override
     public void resign() {
-        member.departure().resigned();
+        member.shutdown().resigned();
     }
 
     @Override

@@ -6,7 +6,7 @@ import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.QuorumMessage;
 
 /** What a member does at present. A phase owns the links, and ends with {@link #close}. */
-sealed interface Phase permits Looking, Leading, JoiningLeader, Following, Resigned {
+sealed interface Phase permits Looking, Leading, JoiningLeader, Following, Stopped {
     /** Closes all links, and does nothing afterwards. */
     void close();
 

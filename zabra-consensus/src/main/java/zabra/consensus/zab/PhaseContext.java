@@ -1,36 +1,39 @@
 package zabra.consensus.zab;
 
 import java.util.List;
-import zabra.consensus.quorum.Roster;
+import zabra.consensus.zab.handover.DiskLag;
+import zabra.consensus.zab.handover.Server;
 
 /** What the phases of a member have in common. */
-interface PhaseContext {
-    /** Epochs are signed 32-bit numbers in ZooKeeper's arithmetic. */
-    long EPOCH_MAX = Integer.MAX_VALUE;
-
+interface PhaseContext extends Server {
     ZabOptions options();
 
+    @Override
     EnsembleEffects effects();
 
     ReplicaQuestions replica();
 
+    @Override
     History history();
-
-    /** Who belongs to the ensemble now. */
-    Roster roster();
 
     Pace pace();
 
     Voting voting();
 
-    Prospects prospects();
+    NextLeader nextLeader();
 
-    Departure departure();
+    ClosingLinks closingLinks();
 
     Refusals refusals();
 
     Failover failover();
 
+    @Override
+    default long sid() {
+        return options().sid();
+    }
+
+    @Override
     default long now() {
         return pace().now();
     }
@@ -42,8 +45,19 @@ interface PhaseContext {
         return pace().isOver(deadline);
     }
 
+    @Override
     default long ticks(int ticks) {
         return (long) ticks * options().timing().tickMillis();
+    }
+
+    /** Begins to measure the disk, for one phase. */
+    default DiskLag newDiskLag() {
+        return new DiskLag(history(), pace()::running, options().timing().failoverMillis());
+    }
+
+    @Override
+    default void expectLeader(long leader, long epoch) {
+        nextLeader().expect(leader, epoch);
     }
 
     /** Begins an election. */
@@ -63,33 +77,10 @@ interface PhaseContext {
     void joined(Following following);
 
     /**
-     * Ends the calling phase, which must not do anything afterwards, and looks for a leader.
-     *
-     * @param why the reason, for operators
-     */
-    void look(String why);
-
-    /**
-     * Ends the calling phase, which must not do anything afterwards: the present leader has named
-     * that server as the next one. Everything that it proposed is delivered.
-     *
-     * @param round the round of election in which the new leader counts as elected
-     */
-    void change(long leader, long round);
-
-    /**
      * Ends the calling phase, which must not do anything afterwards, and follows that server, or
      * leads, without an election. Clients have to connect again.
      */
     void turnTo(long leader);
-
-    /**
-     * Ends the calling phase for good, because this server stops.
-     *
-     * @param successor the server to vote for; -1 for none
-     * @param zxid the last transaction that the successor is known to have
-     */
-    void leave(long successor, long zxid);
 
     /** A voter has accepted this epoch. If this server leads later, it will use a greater one. */
     void sawEpoch(long epoch);

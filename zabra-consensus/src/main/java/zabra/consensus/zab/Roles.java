@@ -4,6 +4,7 @@ import java.util.List;
 import zabra.consensus.election.Election;
 import zabra.consensus.quorum.Memberships;
 import zabra.consensus.quorum.Roster;
+import zabra.consensus.zab.handover.Shutdown;
 import zabra.protocol.quorum.PeerState;
 
 /** The present phase of a member, and the ways from one phase to the next. */
@@ -16,8 +17,9 @@ final class Roles implements PhaseContext {
     private final Pace pace = new Pace();
     private final Voting voting;
     private final Failover failover;
-    private final Departure departure = new Departure(this);
-    private final Prospects prospects = new Prospects(this);
+    private final Shutdown shutdown;
+    private final ClosingLinks closingLinks = new ClosingLinks(this);
+    private final NextLeader nextLeader = new NextLeader(this);
     private final Refusals refusals = new Refusals(this);
     private final Looking first;
     private Phase phase;
@@ -33,6 +35,7 @@ final class Roles implements PhaseContext {
         this.options = options;
         this.replica = replica;
         this.effects = effects;
+        shutdown = new Shutdown(effects);
         roster =
                 new Roster(
                         options.sid(),
@@ -102,13 +105,18 @@ final class Roles implements PhaseContext {
     }
 
     @Override
-    public Prospects prospects() {
-        return prospects;
+    public ClosingLinks closingLinks() {
+        return closingLinks;
     }
 
     @Override
-    public Departure departure() {
-        return departure;
+    public NextLeader nextLeader() {
+        return nextLeader;
+    }
+
+    @Override
+    public Shutdown shutdown() {
+        return shutdown;
     }
 
     @Override
@@ -180,12 +188,12 @@ final class Roles implements PhaseContext {
 
     @Override
     public void look(String why) {
-        if (departure.hasBegun()) {
+        if (shutdown.hasBegun()) {
             leave(-1, 0);
             return;
         }
         reason = why;
-        prospects.expectNobody();
+        nextLeader.expectNobody();
         phase.close();
         Looking looking = new Looking(this);
         phase = looking;
@@ -197,7 +205,7 @@ final class Roles implements PhaseContext {
     @Override
     public void change(long leader, long electionRound) {
         long predecessor = phase.leader() == leader ? -1 : phase.leader();
-        Prospect coming = prospects.take(leader);
+        NextLeader.Expected coming = nextLeader.take(leader);
         effects.hold();
         phase.close();
         long epoch = history.currentEpoch();
@@ -207,8 +215,8 @@ final class Roles implements PhaseContext {
             enter(leading, Role.LEADING, PeerState.LEADING);
             leading.startWith(
                     epoch + 1,
-                    coming != null && coming.isReserved(),
-                    coming == null ? List.of() : coming.takeCallers());
+                    coming != null && coming.isReservedIn(history),
+                    coming == null ? List.of() : coming.callers().take());
         } else if (coming != null) {
             join(coming.joining());
             coming.joining().begin();
@@ -224,7 +232,7 @@ final class Roles implements PhaseContext {
             look("the members have changed");
             return;
         }
-        prospects.expectNobody();
+        nextLeader.expectNobody();
         phase.close();
         voting.election()
                 .appoint(leader, history.lastLogged(), history.currentEpoch(), voting.round());
@@ -238,14 +246,14 @@ final class Roles implements PhaseContext {
     @Override
     public void leave(long successor, long zxid) {
         reason = "this server stops";
-        prospects.expectNobody();
+        nextLeader.expectNobody();
         phase.close();
-        phase = new Resigned(departure);
+        phase = new Stopped(shutdown);
         if (role != Role.LOOKING) {
             role = Role.LOOKING;
             effects.role(Role.LOOKING);
         }
         voting.leave(successor, zxid);
-        departure.left();
+        shutdown.left();
     }
 }

@@ -23,8 +23,8 @@ public final class Zab implements Consensus {
     private final History history;
     private final Pace pace;
     private final Election election;
-    private final Departure departure;
-    private final Prospects prospects;
+    private final ClosingLinks closingLinks;
+    private final NextLeader nextLeader;
     private boolean started;
 
     /** Nothing happens before {@link #start}. */
@@ -38,8 +38,8 @@ public final class Zab implements Consensus {
         history = roles.history();
         pace = roles.pace();
         election = roles.voting().election();
-        departure = roles.departure();
-        prospects = roles.prospects();
+        closingLinks = roles.closingLinks();
+        nextLeader = roles.nextLeader();
     }
 
     // ---- time
@@ -60,14 +60,14 @@ public final class Zab implements Consensus {
         election.tick(nowMillis);
         roles.takeDecision();
         roles.phase().time();
-        prospects.time();
-        departure.time();
+        nextLeader.time();
+        closingLinks.time();
     }
 
     /** The latest time at which {@link #time} must be called. */
     public long nextMillis() {
-        long next = Math.min(roles.phase().nextMillis(), prospects.nextMillis());
-        next = Math.min(next, departure.nextMillis());
+        long next = Math.min(roles.phase().nextMillis(), nextLeader.nextMillis());
+        next = Math.min(next, closingLinks.nextMillis());
         long earliest = pace.patientUntil();
         if (roles.failover().isEnabled()) {
             // Timeouts wait after a pause, but heartbeats must not.
@@ -116,8 +116,8 @@ public final class Zab implements Consensus {
 
     /** A server connected to this server's quorum port. */
     public void onAccepted(Link link) {
-        if (prospects.isHere()) {
-            prospects.accepted(link);
+        if (nextLeader.isHere()) {
+            nextLeader.accepted(link);
         } else {
             roles.phase().accepted(link);
         }
@@ -125,7 +125,7 @@ public final class Zab implements Consensus {
 
     /** The phase that connects to that leader: a prepared one, or the present one. */
     private Phase dialer(long leader) {
-        JoiningLeader coming = prospects.joining(leader);
+        JoiningLeader coming = nextLeader.joining(leader);
         return coming == null ? roles.phase() : coming;
     }
 
@@ -141,7 +141,7 @@ public final class Zab implements Consensus {
 
     /** A message came on a link. Messages of closed links are ignored. */
     public void onMessage(Link link, QuorumMessage message) {
-        prospects.message(link, message);
+        nextLeader.message(link, message);
         roles.phase().message(link, message);
     }
 
@@ -171,8 +171,8 @@ public final class Zab implements Consensus {
 
     /** A link broke, was closed by the other side, or brought invalid bytes. */
     public void onClosed(Link link) {
-        departure.closed(link);
-        prospects.closed(link);
+        closingLinks.closed(link);
+        nextLeader.closed(link);
         roles.phase().closed(link);
     }
 
@@ -311,7 +311,7 @@ public final class Zab implements Consensus {
      * a tick, and follows it. {@code resigned} follows, for other roles at once.
      */
     public void resign() {
-        departure.begin();
+        roles.shutdown().begin();
         roles.phase().resign();
     }
 
@@ -321,7 +321,7 @@ public final class Zab implements Consensus {
      * Then {@code left} is called, for other roles at once. After that it does nothing.
      */
     public void leave() {
-        departure.begin();
+        roles.shutdown().begin();
         roles.phase().leave();
     }
 

@@ -1,13 +1,15 @@
-package zabra.consensus.zab;
+package zabra.consensus.zab.handover;
+
+import java.util.function.LongSupplier;
 
 /**
  * Measures how long this server's disk lags behind the commits. A transaction that is committed
  * without this disk proves that the disks of a quorum are faster. So a leader never steps down when
  * all disks are slow.
  */
-final class DiskLag {
+public final class DiskLag {
     /** A disk hangs if it lags by this many failover timeouts. */
-    static final int HANGING_TIMEOUTS = 6;
+    public static final int HANGING_TIMEOUTS = 6;
 
     /** A disk is slow if it lags by half a timeout in every sample, for this many timeouts. */
     private static final int SLOW_TIMEOUTS = 10;
@@ -17,8 +19,8 @@ final class DiskLag {
     /** The queued batches, the two epochs with their directory, and the missed transactions. */
     private static final int SYNCS_TO_JOIN = 8;
 
-    private final History history;
-    private final Pace pace;
+    private final Server.Log history;
+    private final LongSupplier runningMillis;
     private final long timeoutMillis;
 
     /** A committed transaction that is not on this disk; 0 for none. */
@@ -29,22 +31,26 @@ final class DiskLag {
     private int slowSamples;
     private long slowSince;
 
-    DiskLag(PhaseContext member) {
-        history = member.history();
-        pace = member.pace();
-        timeoutMillis = member.options().timing().failoverMillis();
+    /**
+     * @param runningMillis a clock that stands still while this process does not run
+     * @param timeoutMillis the failover timeout; 0 for none
+     */
+    public DiskLag(Server.Log history, LongSupplier runningMillis, long timeoutMillis) {
+        this.history = history;
+        this.runningMillis = runningMillis;
+        this.timeoutMillis = timeoutMillis;
     }
 
     /** More may be committed. */
-    void committed() {
+    public void committed() {
         if (sample == 0 && history.durable() < history.delivered()) {
             sample = history.delivered();
-            sampledAt = pace.running();
+            sampledAt = runningMillis.getAsLong();
         }
     }
 
     /** More is on this disk. */
-    void durable() {
+    public void durable() {
         if (history.durable() < sample) {
             return;
         }
@@ -59,7 +65,7 @@ final class DiskLag {
 
     /** For how long a committed transaction has been waiting for this disk. */
     long lagMillis() {
-        return sample == 0 ? 0 : pace.running() - sampledAt;
+        return sample == 0 ? 0 : runningMillis.getAsLong() - sampledAt;
     }
 
     /** Whether the disk hangs or stays slow. Never without a failover timeout. */
@@ -81,11 +87,11 @@ final class DiskLag {
                 slowSamples == 0 ? 0 : SYNCS_TO_JOIN * lastLagMillis);
     }
 
-    boolean isHanging() {
+    public boolean isHanging() {
         return timeoutMillis > 0 && lagMillis() >= HANGING_TIMEOUTS * timeoutMillis;
     }
 
-    String describe() {
+    public String describe() {
         return "the disk of this server is "
                 + Math.max(lagMillis(), lastLagMillis)
                 + " ms behind those of the quorum";

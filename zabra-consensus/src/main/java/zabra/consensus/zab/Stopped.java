@@ -1,16 +1,17 @@
 package zabra.consensus.zab;
 
+import zabra.consensus.zab.handover.Shutdown;
 import zabra.protocol.quorum.QuorumMessage;
 
 /**
  * This server is about to stop, and takes part in nothing. The election casts the vote for its
  * successor.
  */
-final class Resigned implements Phase {
-    private final Departure departure;
+final class Stopped implements Phase {
+    private final Shutdown shutdown;
 
-    Resigned(Departure departure) {
-        this.departure = departure;
+    Stopped(Shutdown shutdown) {
+        this.shutdown = shutdown;
     }
 
     @Override
@@ -43,12 +44,12 @@ final class Resigned implements Phase {
 
     @Override
     public void resign() {
-        departure.resigned();
+        shutdown.resigned();
     }
 
     @Override
     public void leave() {
-        departure.left();
+        shutdown.left();
     }
 
     @Override

@@ -1,0 +1,48 @@
+package zabra.consensus.zab.handover;
+
+import java.util.Collection;
+import zabra.protocol.quorum.QuorumMessage;
+import zabra.protocol.quorum.QuorumMessage.HandOver;
+
+/** What {@link StepDown} needs from this server while it leads. */
+public interface Leader {
+    /** A server that is connected to this leader. Each connection is another object. */
+    interface Learner {
+        /** Whether it has said who it is. Until then, only {@link #isServing} may be asked. */
+        boolean isIntroduced();
+
+        /** Whether it was sent UPTODATE. */
+        boolean isServing();
+
+        /** Whether it serves, and is a Zabra server. ZooKeeper knows no handover. */
+        boolean supportsHandover();
+
+        long sid();
+
+        /** Whether its acknowledgements count, at present. */
+        boolean isVoter();
+
+        /** Everything up to here is on its disk. */
+        long acked();
+
+        void send(QuorumMessage message);
+    }
+
+    /** In the order in which they connected. */
+    Collection<? extends Learner> learners();
+
+    /** Whether all proposals are committed. Only in an established epoch. */
+    boolean isAllCommitted();
+
+    /** The round of the last election. */
+    long electionRound();
+
+    /** The syncLimit. */
+    long syncMillis();
+
+    /** For how long the clients of this server could do without a leader. */
+    long clientsCanWaitMillis();
+
+    /** Sends the last message to all learners that support a handover, and forgets them. */
+    void sendLast(HandOver message);
+}

@@ -1,0 +1,280 @@
+package zabra.consensus.zab.handover;
+
+import zabra.consensus.zab.handover.Leader.Learner;
+import zabra.protocol.quorum.QuorumMessage.HandOver;
+
+/**
+ * Ends the epoch of a leader in order: it prepares a successor, stops proposing, waits for the last
+ * commits, and names the next leader. Whatever happens, the epoch ends one tick after the last
+ * proposal at the latest.
+ */
+public final class StepDown {
+    static final long NEVER = Long.MAX_VALUE;
+
+    private final Server server;
+    private final Leader leader;
+    private final Voters voters;
+    private final Preparation preparation;
+
+    /** 0 until it is established. */
+    private long epoch;
+
+    /** When the epoch ends in any case; never while this leader proposes. */
+    private long deadline = NEVER;
+
+    /** When the epoch ends because nothing is left to wait for; never until that is so. */
+    private long finishedAt = NEVER;
+
+    /** Whether another server must lead next. Otherwise this one only needs a new epoch. */
+    private boolean givesUpRole;
+
+    /** What is wrong with the disk, if that is why this server steps down; otherwise null. */
+    private String diskProblem;
+
+    /** Whether the disk was syncLimit behind then. Clients need not wait for it. */
+    private boolean diskGivenUp;
+
+    public StepDown(Server server, Leader leader) {
+        this.server = server;
+        this.leader = leader;
+        voters = new Voters(server, leader);
+        preparation = new Preparation(server, leader);
+    }
+
+    /** This server is primary from now on. */
+    public void established(long ofEpoch) {
+        epoch = ofEpoch;
+    }
+
+    public boolean hasStoppedProposing() {
+        return deadline != NEVER;
+    }
+
+    // ---- the reasons to step down
+
+    /** The epoch has no zxids left. */
+    public void exhausted() {
+        stopProposing();
+    }
+
+    /** This server is about to stop. It hands over if it can, and otherwise goes on leading. */
+    public void resign() {
+        if (epoch == 0 || hasStoppedProposing() || !preparation.begin(epoch + 1, true)) {
+            server.shutdown().resigned();
+        }
+    }
+
+    /** This server stops now, with or without a successor. */
+    public void leave() {
+        if (epoch == 0) {
+            server.leave(-1, 0);
+            return;
+        }
+        giveUpRole();
+        checkCommits();
+    }
+
+    /** This server is no voter any more, after a change of the members. */
+    public void removed() {
+        if (!isUnderWay() && !preparation.begin(epoch + 1, true)) {
+            giveUpRole();
+        }
+    }
+
+    /**
+     * Steps down if the disk is too slow. This server cannot follow before its disk has caught up,
+     * so it stays while its clients could not wait that long. Without a handover all clients have
+     * to reconnect, so that waits for syncLimit.
+     */
+    public void checkDisk(DiskLag disk) {
+        if (epoch == 0 || isUnderWay()) {
+            return;
+        }
+        long limit = leader.syncMillis();
+        diskGivenUp = disk.lagMillis() > limit;
+        if (disk.isTooSlow()
+                && (diskGivenUp || disk.catchUpMillis(limit) <= leader.clientsCanWaitMillis())
+                && voters.areQuorumWithoutLeader(Learner::supportsHandover)
+                && preparation.begin(epoch + 1, false)) {
+            diskProblem = disk.describe();
+        } else if (diskGivenUp && voters.areQuorumWithoutLeader(Learner::isServing)) {
+            diskProblem = disk.describe();
+            giveUpRole();
+        }
+    }
+
+    private boolean isUnderWay() {
+        return hasStoppedProposing() || preparation.isUnderWay();
+    }
+
+    // ---- preparing the successor
+
+    /** A learner has stored that epoch for the successor. Must be the last call in an event. */
+    public void prepared(Learner learner, long stored) {
+        preparation.prepared(learner, stored);
+        checkPrepared();
+    }
+
+    /** This server has stored the epoch of the successor. */
+    public void preparedHere() {
+        preparation.preparedHere();
+        checkPrepared();
+    }
+
+    /** The connection to that learner is closed. */
+    public void lost(Learner learner) {
+        boolean wasUnderWay = preparation.isUnderWay();
+        preparation.lost(learner);
+        if (wasUnderWay && !preparation.isUnderWay()) {
+            preparationFailed();
+        }
+    }
+
+    private void checkPrepared() {
+        if (preparation.isReady() && !hasStoppedProposing()) {
+            giveUpRole();
+            checkCommits();
+        }
+    }
+
+    /** A server that stops leads until {@link #leave}. For other reasons it steps down now. */
+    private void preparationFailed() {
+        server.shutdown().resigned();
+        if (!server.roster().votes() || diskProblem != null) {
+            giveUpRole();
+        }
+    }
+
+    // ---- waiting for the last commits
+
+    private void giveUpRole() {
+        givesUpRole = true;
+        stopProposing();
+    }
+
+    private void stopProposing() {
+        if (!hasStoppedProposing()) {
+            deadline = server.now() + server.ticks(1);
+        }
+    }
+
+    /** More is committed, or more servers have it. Must be the last call in an event. */
+    public void checkCommits() {
+        if (!hasStoppedProposing()) {
+            return;
+        }
+        if (!isFinished() && leader.isAllCommitted() && (!givesUpRole || successorHasAll())) {
+            // The last commits must leave first, because closing a link loses what is queued on it.
+            finishedAt = server.now() + 1;
+        }
+        if (nextLeader() >= 0) {
+            end();
+        }
+    }
+
+    private boolean isFinished() {
+        return finishedAt != NEVER;
+    }
+
+    private boolean successorHasAll() {
+        Learner successor =
+                preparation.isReady() ? preparation.successor() : voters.best(Learner::isServing);
+        return successor == null || successor.acked() == server.history().lastLogged();
+    }
+
+    // ---- time
+
+    /**
+     * Does everything that is due. Returns whether there was anything; the phase may then be over.
+     */
+    public boolean time() {
+        if (Math.min(deadline, finishedAt) <= server.now()) {
+            end();
+            return true;
+        }
+        if (preparation.deadline() <= server.now()) {
+            preparation.timedOut();
+            if (!preparation.isReady()) {
+                preparationFailed();
+            }
+            checkPrepared();
+            return true;
+        }
+        return false;
+    }
+
+    /** The time at which something is due. */
+    public long nextMillis() {
+        return Math.min(Math.min(deadline, finishedAt), preparation.deadline());
+    }
+
+    // ---- the end of the epoch
+
+    /** The server that this leader can name now; -1 for none. */
+    private long nextLeader() {
+        if (!isFinished()) {
+            return -1;
+        }
+        if (preparation.isReady()) {
+            // The members may have changed since it was chosen.
+            return preparation.successor().isVoter() ? preparation.successor().sid() : -1;
+        }
+        // After a preparation, the next epoch may be reserved for another server.
+        return wouldLeadAgain() && !preparation.wasTried() ? server.sid() : -1;
+    }
+
+    private boolean wouldLeadAgain() {
+        return !givesUpRole
+                && epoch < Server.EPOCH_MAX
+                && voters.areQuorumWithLeader(Learner::supportsHandover);
+    }
+
+    private void end() {
+        long next = nextLeader();
+        if (next >= 0) {
+            handOverTo(next);
+            return;
+        }
+        if (isFinished() && !preparation.isReady() && wouldLeadAgain()) {
+            server.effects().nextEpochReserved();
+        }
+        if (server.shutdown().hasBegun()) {
+            leaveWithVote();
+        } else if (diskProblem != null) {
+            server.effects().diskTooSlow(diskProblem);
+            server.look(diskProblem);
+        } else if (givesUpRole) {
+            server.look("this server does not vote any more");
+        } else {
+            server.look("the counter of epoch " + epoch + " is used up");
+        }
+    }
+
+    /**
+     * Votes for the best follower, if the others are a quorum. Otherwise it would be elected by
+     * this vote, and lead alone until initLimit.
+     */
+    private void leaveWithVote() {
+        Learner best =
+                voters.areQuorumWithoutLeader(Learner::isServing)
+                        ? voters.best(Learner::isServing)
+                        : null;
+        server.leave(best == null ? -1 : best.sid(), best == null ? 0 : best.acked());
+    }
+
+    /** ZooKeeper servers get no message. They notice that this leader is gone. */
+    private void handOverTo(long next) {
+        long round = leader.electionRound() + 1;
+        leader.sendLast(new HandOver(next, server.history().lastLogged(), round));
+        if (diskProblem == null) {
+            server.change(next, round);
+            return;
+        }
+        if (diskGivenUp) {
+            server.effects().diskTooSlow(diskProblem);
+        } else {
+            server.effects().handedOverForDisk(diskProblem);
+        }
+        server.look(diskProblem);
+    }
+}

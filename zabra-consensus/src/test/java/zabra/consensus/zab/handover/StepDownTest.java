@@ -1,0 +1,162 @@
+package zabra.consensus.zab.handover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static zabra.consensus.zab.handover.FakeServer.EPOCH;
+import static zabra.consensus.zab.handover.FakeServer.LAST;
+import static zabra.consensus.zab.handover.FakeServer.TICK;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import zabra.protocol.quorum.QuorumMessage.Prepare;
+
+final class StepDownTest {
+    private static final long NEXT = EPOCH + 1;
+
+    private final FakeServer server = new FakeServer();
+    private final StepDown stepDown = new StepDown(server, server);
+
+    @BeforeEach
+    void establish() {
+        stepDown.established(EPOCH);
+    }
+
+    private void resign() {
+        server.shutdown().begin();
+        stepDown.resign();
+    }
+
+    private void prepared(int... sids) {
+        for (int sid : sids) {
+            stepDown.prepared(server.follower(sid), NEXT);
+        }
+    }
+
+    private void storeEpoch() {
+        server.acceptedEpoch = NEXT;
+        stepDown.preparedHere();
+    }
+
+    private void waitUntilDue() {
+        server.now = stepDown.nextMillis();
+        assertThat(stepDown.time()).isTrue();
+    }
+
+    private static String prepare(int successor, int to) {
+        return new Prepare(successor, NEXT) + " to " + to;
+    }
+
+    @Test
+    void asksTheFollowerWithTheLongestHistoryBeforeTheOthers() {
+        server.follower(5).acked = LAST - 1;
+        server.follower(2).zabra = false;
+        resign();
+        assertThat(server.asked()).containsExactly(prepare(4, 4), "store 5");
+        prepared(4);
+        assertThat(server.asked()).containsExactly(prepare(4, 3), prepare(4, 5), "expect 4 in 5");
+    }
+
+    @Test
+    void proposesUntilAllVotersAndItsOwnDiskArePrepared() {
+        resign();
+        prepared(5, 4, 3, 2);
+        assertThat(stepDown.hasStoppedProposing()).isFalse();
+        storeEpoch();
+        assertThat(server.asked()).endsWith("name 5", "change to 5");
+    }
+
+    @Test
+    void namesTheSuccessorOnlyWhenAllIsCommittedAndItHasAll() {
+        resign();
+        storeEpoch();
+        server.delivered = LAST - 1;
+        prepared(5, 4, 3, 2);
+        assertThat(stepDown.hasStoppedProposing()).isTrue();
+
+        server.delivered = LAST;
+        server.follower(5).acked = LAST - 1;
+        stepDown.checkCommits();
+        assertThat(server.asked()).doesNotContain("name 5");
+
+        server.follower(5).acked = LAST;
+        stepDown.checkCommits();
+        assertThat(server.asked()).containsExactly("name 5", "change to 5");
+    }
+
+    @Test
+    void aQuorumIsEnoughAfterHalfATick() {
+        resign();
+        storeEpoch();
+        prepared(5, 4, 3);
+        assertThat(stepDown.hasStoppedProposing()).isFalse();
+        waitUntilDue();
+        assertThat(server.now).isEqualTo(TICK / 2);
+        assertThat(server.asked()).endsWith("name 5", "change to 5");
+    }
+
+    @Test
+    void aLostFollowerDoesNotCountAsPrepared() {
+        resign();
+        storeEpoch();
+        prepared(5, 4, 3);
+        stepDown.lost(server.follower(3));
+        waitUntilDue();
+        assertThat(server.asked()).endsWith("resigned");
+        assertThat(stepDown.hasStoppedProposing()).isFalse();
+    }
+
+    @Test
+    void leavesWithAVoteIfTooFewVotersAreZabraServers() {
+        server.follower(4).zabra = false;
+        server.follower(5).zabra = false;
+        resign();
+        assertThat(server.asked()).containsExactly("resigned");
+        stepDown.leave();
+        waitUntilDue();
+        assertThat(server.asked()).containsExactly("leave for 5");
+    }
+
+    @Test
+    void waitsOneTickForTheLastCommits() {
+        server.delivered = LAST - 1;
+        stepDown.exhausted();
+        waitUntilDue();
+        assertThat(server.now).isEqualTo(TICK);
+        assertThat(server.asked()).containsExactly("look: the counter of epoch 4 is used up");
+    }
+
+    @Test
+    void aLeaderWithoutZxidsNamesItself() {
+        stepDown.exhausted();
+        stepDown.checkCommits();
+        assertThat(server.asked()).containsExactly("name 1", "change to 1");
+    }
+
+    @Test
+    void aLeaderWithoutZxidsDoesNotTakeTheEpochOfItsSuccessor() {
+        resign();
+        stepDown.exhausted();
+        stepDown.checkCommits();
+        waitUntilDue();
+        assertThat(server.asked())
+                .endsWith("next epoch reserved", "leave for 5")
+                .doesNotContain("name 1");
+    }
+
+    @Test
+    void aHangingDiskStartsAHandoverOnceTheClientsCanWait() {
+        DiskLag disk = new DiskLag(server, server::now, 500);
+        server.durable = LAST - 1;
+        disk.committed();
+        server.now = DiskLag.HANGING_TIMEOUTS * 500;
+        server.clientsCanWaitMillis = FakeServer.SYNC_MILLIS - server.now - 1;
+        stepDown.checkDisk(disk);
+        assertThat(server.asked()).isEmpty();
+
+        server.now++;
+        stepDown.checkDisk(disk);
+        assertThat(server.asked()).as("it does not use its disk").containsExactly(prepare(5, 5));
+        prepared(5, 4, 3, 2);
+        assertThat(server.asked())
+                .endsWith("name 5", "handed over for disk", "look: " + disk.describe());
+    }
+}
