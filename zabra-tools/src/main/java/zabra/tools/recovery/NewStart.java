@@ -62,12 +62,17 @@ public record NewStart(PastTree<DataTree> past, long zxid, int sessions, int eph
         return start;
     }
 
-    /** Writes the state into empty directories, and reads it back. */
+    /** Writes the state of a member into empty directories, and reads it back. */
     void write(Disk snapshots, Disk logs) throws IOException {
+        writeSnapshot(snapshots, logs);
+        new EpochFiles(snapshots).load(zxid);
+    }
+
+    /** The same without the epoch files, which mark a directory as that of a member. */
+    void writeSnapshot(Disk snapshots, Disk logs) throws IOException {
         Snapshots files = new Snapshots(snapshots, logs, Snapshots.Compression.NONE);
         files.write(past.tree().image());
         SnapshotReader.read(snapshots, files.fileName(zxid), new EmptyVisitor());
-        new EpochFiles(snapshots).load(zxid);
     }
 
     public String text() {

@@ -9,6 +9,7 @@ import java.util.OptionalLong;
 import zabra.protocol.Zxid;
 import zabra.server.config.DataDirs;
 import zabra.storage.Disk;
+import zabra.storage.EpochFiles;
 import zabra.storage.FileSystemDisk;
 import zabra.storage.StorageException;
 import zabra.storage.StoredHistory;
@@ -126,11 +127,25 @@ public record Rewind(RestoreTool target) {
     public Optional<Path> apply(NewStart start) throws IOException {
         return target.install(
                         (snapshots, logs) -> {
-                            start.write(snapshots, logs);
+                            if (hasRunAlone()) {
+                                start.writeSnapshot(snapshots, logs);
+                            } else {
+                                start.write(snapshots, logs);
+                            }
                             return start;
                         },
                         _ -> {})
                 .saved();
+    }
+
+    /**
+     * Whether the server has a state, but no epoch files. A member with a restored archive looks
+     * the same, and makes these files when it starts.
+     */
+    private boolean hasRunAlone() throws IOException {
+        Path files = target.location().dirs().snapshotFiles();
+        return DataLocation.holds(files, "snapshot.")
+                && !EpochFiles.exist(FileSystemDisk.forReading(files));
     }
 
     /**

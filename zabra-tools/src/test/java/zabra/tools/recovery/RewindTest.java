@@ -1,0 +1,65 @@
+package zabra.tools.recovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Properties;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import zabra.server.config.ConfigReader;
+import zabra.tools.data.DataLocation;
+import zabra.tools.data.RestoreTool;
+import zabra.tools.history.Moment;
+import zabra.tools.history.Replay;
+import zabra.tools.history.ScriptedServer;
+import zabra.tools.history.Source;
+
+final class RewindTest {
+    @TempDir Path data;
+    private ScriptedServer server;
+
+    @BeforeEach
+    void write() throws IOException {
+        server = new ScriptedServer(data, 0);
+        server.commit(1, 3);
+        Files.writeString(data.resolve("myid"), "1");
+    }
+
+    private void rewind(Path target) throws IOException {
+        Rewind rewind = new Rewind(new RestoreTool(new DataLocation(target, null), true, true));
+        try (Source source = Source.open(data.toString(), null, null)) {
+            rewind.apply(
+                    rewind.prepare(
+                            source,
+                            new Moment(Moment.Kind.ZXID, 2),
+                            OptionalLong.empty(),
+                            new Replay(false, _ -> {}, _ -> {})));
+        }
+    }
+
+    /** The usual images write a myid for a single server, too. */
+    @Test
+    void aSingleServerWithAMyidIsNotTakenForAMemberAfterwards() throws Exception {
+        rewind(data);
+        assertThat(
+                        ConfigReader.of(Map.of(), new Properties())
+                                .read(null, List.of("dataDir=" + data, "clientPort=2181"))
+                                .warnings())
+                .isEmpty();
+    }
+
+    @Test
+    void aMemberAndANewDirectoryGetTheNewEpoch(@TempDir Path empty) throws IOException {
+        Files.writeString(server.file("acceptedEpoch"), "0");
+        for (Path target : List.of(empty, data)) {
+            rewind(target);
+            assertThat(target.resolve("version-2/currentEpoch")).hasContent("2000");
+        }
+    }
+}
