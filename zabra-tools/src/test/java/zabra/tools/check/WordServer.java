@@ -9,25 +9,25 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Answers four-letter words as a test says, and refuses sessions. */
-final class WordServer implements AutoCloseable {
+public final class WordServer implements AutoCloseable {
     private static final int WORD = 4;
 
     private final Map<String, String> probe = new ConcurrentHashMap<>();
     private final ServerSocket socket;
 
-    WordServer() throws IOException {
+    public WordServer() throws IOException {
         socket = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
         Thread.ofVirtual().start(this::serve);
     }
 
     /** From now on the answer to this word; every other one is not allowed. */
-    WordServer says(String word, String answer) {
+    public WordServer says(String word, String answer) {
         probe.put(word, answer);
         return this;
     }
 
     /** The usual answers of a member of an ensemble of three. */
-    WordServer is(int sid, String version, String mode, long zxid) {
+    public WordServer is(int sid, String version, String mode, long zxid) {
         return says(
                         "srvr",
                         "Zookeeper version: %s, built on 2026-02-11 20:18 UTC\nZxid: 0x%x\nMode: %s\n"
@@ -46,7 +46,7 @@ final class WordServer implements AutoCloseable {
                                 .formatted(sid));
     }
 
-    String address() {
+    public String address() {
         return "127.0.0.1:" + socket.getLocalPort();
     }
 

@@ -1,0 +1,78 @@
+package zabra.tools.load;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import zabra.json.JsonReader;
+
+final class LoadTextTest {
+    private static Row report(String json) throws IOException {
+        return Row.of(JsonReader.read(json.replace('\'', '"')));
+    }
+
+    @Test
+    void anEmptyReportHasEveryView() {
+        for (View view : View.values()) {
+            assertThat(new LoadText(Row.empty()).view(view)).as("%s", view).endsWith("(none)");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0,0 B",
+        "0.4,0 B",
+        "1023,1023 B",
+        "1024,1.0 KiB",
+        "1572864,1.5 MiB",
+        "2199023255552,2048.0 GiB"
+    })
+    void bytesHaveAUnit(String bytes, String text) throws IOException {
+        assertThat(
+                        new LoadText(
+                                        report(
+                                                "{'seconds':9.6,'total':{'requests':1234.4,'writes':0.5,'bytes':"
+                                                        + bytes
+                                                        + "}}"))
+                                .summary())
+                .isEqualTo("Last 10 s: 1,234 requests/s, 0.50 writes/s, " + text + "/s");
+    }
+
+    @Test
+    void aTableIsSortedBeforeItIsCut() throws IOException {
+        Row report =
+                report(
+                        "{'paths':[{'path':'/often','requests':9,'bytes':1},{'path':'/large','requests':1,'bytes':9}]}");
+        assertThat(new LoadText(report, 1, false).view(View.PATHS).toString())
+                .contains("/often")
+                .doesNotContain("/large");
+        assertThat(new LoadText(report, 1, true).view(View.PATHS).toString())
+                .contains("/large")
+                .doesNotContain("/often");
+    }
+
+    @Test
+    void ordinaryEndsOfSessionsComeLast() throws IOException {
+        List<String> lines =
+                new LoadText(
+                                report(
+                                        "{'ended':[{'session':'0x1','reason':'closed'},{'session':'0x2','reason':'expired'}]}"))
+                        .view(View.ENDED);
+        assertThat(lines.getLast()).contains("0x1");
+    }
+
+    @Test
+    void controlCharactersOfClientsDoNotReachTheTerminal() throws IOException {
+        LoadText text =
+                new LoadText(
+                        report(
+                                "{'identities':[{'identity':'digest:a\\u001b[2J'}],'problems':['b\\u001b[2J']}"));
+        assertThat(text.view(View.CLIENTS).toString())
+                .contains("digest:a")
+                .doesNotContain("\u001b");
+        assertThat(text.warnings().toString()).contains("2J").doesNotContain("\u001b");
+    }
+}

@@ -1,0 +1,183 @@
+package zabra.tools.load;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import zabra.client.CreateMode;
+import zabra.client.ZabraClient;
+import zabra.peer.tenant.LimitRule;
+import zabra.protocol.Acl;
+import zabra.server.ZabraServer;
+import zabra.server.config.ConfigReader;
+import zabra.tools.connect.Connector;
+import zabra.tools.connect.Credential;
+import zabra.tools.connect.Endpoints;
+import zabra.tools.dev.FreePorts;
+import zabra.tree.acl.DigestAuthProvider;
+
+/** Reports of an ensemble in which the servers 1 and 258 run, and 3 is down. */
+@Timeout(120)
+final class ServersTest {
+    private static final List<Integer> SIDS = List.of(1, 258, 3);
+    private static final List<ZabraServer> RUNNING = new ArrayList<>();
+
+    @TempDir static Path home;
+    private static List<Integer> ports;
+    private static ZabraClient first;
+    private static ZabraClient second;
+    private static Servers servers;
+
+    @BeforeAll
+    static void start() throws Exception {
+        // Without the fast failover, a slow machine does not cost the two servers their quorum.
+        ports = FreePorts.find("127.0.0.1", 9, List.of());
+        for (int sid : SIDS.subList(0, 2)) {
+            Path data = Files.createDirectory(home.resolve("s" + sid));
+            Files.writeString(data.resolve("myid"), sid + "\n");
+            List<String> lines =
+                    new ArrayList<>(
+                            List.of(
+                                    "dataDir=" + data,
+                                    "initLimit=10",
+                                    "syncLimit=5",
+                                    "preAllocSize=64",
+                                    "forceSync=no",
+                                    "admin.enableServer=false",
+                                    "failover.timeoutMs=0",
+                                    "load.administrators=digest:"
+                                            + DigestAuthProvider.digest("SHA1", "admin:secret")));
+            for (int i = 0; i < 3; i++) {
+                lines.add(
+                        "server.%d=127.0.0.1:%d:%d;127.0.0.1:%d"
+                                .formatted(
+                                        SIDS.get(i),
+                                        ports.get(i + 3),
+                                        ports.get(i + 6),
+                                        ports.get(i)));
+            }
+            RUNNING.add(
+                    ZabraServer.start(
+                            ConfigReader.of(Map.of(), new Properties())
+                                    .read(null, lines)
+                                    .config()));
+        }
+        first = connect(0);
+        second = connect(1);
+        servers = askingTheFirst(List.of(new Credential("digest", "admin:secret")));
+    }
+
+    private static ZabraClient connect(int index) throws InterruptedException {
+        ZabraClient client = ZabraClient.to("127.0.0.1:" + ports.get(index)).connect();
+        client.sync("/").await();
+        return client;
+    }
+
+    private static Servers askingTheFirst(List<Credential> credentials) {
+        return new Servers(
+                new Endpoints(
+                        List.of(InetSocketAddress.createUnresolved("127.0.0.1", ports.getFirst())),
+                        new Connector(Socket::new, false, Optional.empty()),
+                        credentials,
+                        Optional.empty()));
+    }
+
+    @AfterAll
+    static void stop() {
+        servers.close();
+        first.close();
+        second.close();
+        RUNNING.forEach(ZabraServer::close);
+    }
+
+    private static String id(ZabraClient client) {
+        return "0x" + Long.toHexString(client.sessionId());
+    }
+
+    @Test
+    void findsAllMembersAndNamesTheOneThatIsDown() throws Exception {
+        Row report = new Limits(servers).list();
+        assertThat(report.rows("servers"))
+                .map(row -> row.text("server"))
+                .containsExactly("1", "3", "258");
+        assertThat(report.is("complete")).isFalse();
+        assertThat(new LoadText(report).warnings())
+                .singleElement()
+                .asString()
+                .startsWith("server 3 is not included");
+    }
+
+    @Test
+    void aStrangerIsToldHowToLogIn() {
+        try (Servers stranger = askingTheFirst(List.of())) {
+            assertThatIOException()
+                    .isThrownBy(new Limits(stranger)::list)
+                    .withMessageContaining("only an administrator");
+        }
+    }
+
+    @Test
+    void watchesAreAddedUpButZnodesAreNot() throws Exception {
+        first.create("/shared", new byte[100]).await();
+        first.create("/shared/lock", null, CreateMode.EPHEMERAL, Acl.OPEN).await();
+        for (ZabraClient client : List.of(first, second)) {
+            client.sync("/").await();
+            client.get("/shared/lock", _ -> {}).await();
+        }
+        Row report = EnsembleLoad.read(servers, "/load/now", true);
+        assertThat(report.rows("watched"))
+                .filteredOn(row -> row.text("path").equals("/shared"))
+                .map(row -> row.number("watches"))
+                .containsExactly(2.0);
+        assertThat(report.rows("largest"))
+                .filteredOn(row -> row.text("path").equals("/shared"))
+                .map(row -> row.number("znodes"))
+                .containsExactly(2.0);
+        Row who = new Sessions(servers).who("/shared/lock");
+        assertThat(who.row("owner").text("session")).isEqualTo(id(first));
+        assertThat(who.row("owner").text("server")).isEqualTo("1");
+        assertThat(who.rows("watchers")).map(row -> row.text("server")).containsExactly("1", "258");
+    }
+
+    @Test
+    void aSessionOfAnotherServerIsShownAndExpired() throws Exception {
+        Sessions sessions = new Sessions(servers);
+        try (ZabraClient victim = connect(1)) {
+            String id = id(victim);
+            victim.create("/victim", null, CreateMode.EPHEMERAL, Acl.OPEN).await();
+            assertThat(sessions.show(id).text("server")).isEqualTo("258");
+            sessions.expire(id);
+            first.sync("/").await();
+            assertThat(first.exists("/victim").await()).isEmpty();
+        }
+        assertThatIOException()
+                .isThrownBy(() -> sessions.show("0x7"))
+                .withMessageContainingAll(
+                        "no server reports a session 0x7", "server 3 is not included");
+    }
+
+    @Test
+    void aLimitIsOnEachServerWhenTheChangeReturns() throws Exception {
+        Limits limits = new Limits(servers);
+        Row set = limits.set(LimitRule.of("jobs", Map.of("path", "/jobs/*", "requests", "5")));
+        assertThat(set.rows("limits")).map(row -> row.text("server")).containsExactly("1", "258");
+        assertThat(set.list("problems")).singleElement().asString().contains("no wildcard");
+        assertThat(limits.remove("jobs").rows("limits")).isEmpty();
+        assertThatIOException()
+                .isThrownBy(() -> limits.remove("jobs"))
+                .withMessage("there is no limit named jobs");
+    }
+}
