@@ -14,22 +14,27 @@ import zabra.client.Login;
  * @param tls empty for plain text
  * @param verifiesHostName whether a server's certificate must name its host
  * @param login empty if sessions do not log in by SASL
+ * @param auth what each session sends as addauth
  */
 public record BenchTarget(
         List<InetSocketAddress> servers,
         Duration sessionTimeout,
         Optional<SSLContext> tls,
         boolean verifiesHostName,
-        Optional<Login> login) {
+        Optional<Login> login,
+        List<Auth> auth) {
+    /** An identity, such as the scheme digest with {@code user:password}. */
+    public record Auth(String scheme, String secret) {}
+
     public BenchTarget {
         servers = List.copyOf(servers);
-        check(!servers.isEmpty(), "--connect names no server");
+        check(!servers.isEmpty(), "--server names no server");
         check(sessionTimeout.isPositive(), "--session-timeout must be positive");
     }
 
     /** Without TLS and SASL. */
     public BenchTarget(List<InetSocketAddress> servers, Duration sessionTimeout) {
-        this(servers, sessionTimeout, Optional.empty(), true, Optional.empty());
+        this(servers, sessionTimeout, Optional.empty(), true, Optional.empty(), List.of());
     }
 
     public int sessionTimeoutMillis() {

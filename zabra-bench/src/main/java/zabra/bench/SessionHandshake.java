@@ -3,6 +3,7 @@ package zabra.bench;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import javax.security.sasl.SaslException;
 import zabra.client.ConnectString;
 import zabra.client.session.SaslExchange;
@@ -13,8 +14,11 @@ import zabra.protocol.JuteReader;
 import zabra.protocol.JuteWriter;
 import zabra.protocol.OpCode;
 import zabra.protocol.ReplyHeader;
+import zabra.protocol.RequestHeader;
 
-/** Opens or resumes a session on a new connection, and then logs in if the target has a login. */
+/**
+ * Opens or resumes a session on a new connection, and then sends the target's login and identities.
+ */
 public final class SessionHandshake {
 
     private final BenchTarget target;
@@ -22,6 +26,7 @@ public final class SessionHandshake {
     private final StreamChannel channel;
     private ConnectResponse response;
     private SaslExchange sasl;
+    private int authSent;
 
     public SessionHandshake(BenchTarget target, InetSocketAddress server, StreamChannel channel) {
         this.target = target;
@@ -48,9 +53,15 @@ public final class SessionHandshake {
     public ConnectResponse onFrame(byte[] frame) throws IOException {
         try {
             JuteReader in = new JuteReader(frame);
+            if (authSent > 0) {
+                if (ReplyHeader.read(in).error() != 0) {
+                    throw new SaslException("the server refused the identity of --auth");
+                }
+                return nextAuth();
+            }
             byte[] token = response == null ? firstToken(in) : nextToken(in);
             if (token == null) {
-                return response;
+                return nextAuth();
             }
             byte[] request = RequestFrames.frame(OpCode.SASL, out -> out.writeBuffer(token));
             channel.write(ByteBuffer.wrap(request));
@@ -59,6 +70,21 @@ public final class SessionHandshake {
             throw new BenchException(
                     "cannot log in to " + ConnectString.of(server) + ": " + e.getMessage(), e);
         }
+    }
+
+    /** Sends the next identity and returns null, or returns the response if none is left. */
+    private ConnectResponse nextAuth() throws IOException {
+        if (response.isRefused() || authSent == target.auth().size()) {
+            return response;
+        }
+        BenchTarget.Auth auth = target.auth().get(authSent++);
+        byte[] secret = auth.secret().getBytes(StandardCharsets.UTF_8);
+        byte[] request =
+                RequestFrames.frame(
+                        OpCode.AUTH,
+                        out -> out.writeInt(0).writeString(auth.scheme()).writeBuffer(secret));
+        channel.write(ByteBuffer.wrap(request).putInt(Integer.BYTES, RequestHeader.AUTH_XID));
+        return null;
     }
 
     private byte[] firstToken(JuteReader in) throws SaslException {

@@ -6,14 +6,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicInteger;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 import zabra.cli.launcher.ForegroundServer;
+import zabra.cli.terminal.Failure;
+import zabra.cli.terminal.Subcommand;
+import zabra.json.JsonObject;
 import zabra.network.client.ClientPortOptions;
 import zabra.tools.dev.EnsembleLayout;
 import zabra.tools.dev.FreePorts;
@@ -30,8 +29,6 @@ import zabra.tools.dev.ServerFiles;
                 + " listen on this machine only and answer every four-letter word. Their data is"
                 + " deleted when you stop them, unless you give --data."
         },
-        mixinStandardHelpOptions = true,
-        versionProvider = VersionCommand.Text.class,
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:stopped as asked (SIGTERM, Ctrl-C)",
@@ -47,7 +44,7 @@ import zabra.tools.dev.ServerFiles;
             "  zabra dev --data ./zk           data that stays",
             "  zabra dev --host 0.0.0.0        for other machines and containers too"
         })
-final class DevCommand implements Callable<Integer> {
+final class DevCommand extends Subcommand {
     private static final int USUAL_PORT = 2181;
     private static final int USUAL_CONSOLE_PORT = 8181;
     private static final int USUAL_SERVERS = 3;
@@ -95,16 +92,15 @@ final class DevCommand implements Callable<Integer> {
                             + " directories.")
     private boolean verbose;
 
-    @Spec private CommandSpec spec;
-
     @Override
-    public Integer call() throws IOException, InterruptedException {
-        PrintWriter out = spec.commandLine().getOut();
+    protected int run() throws IOException, InterruptedException {
+        if (verbose && report.isJson()) {
+            throw report.usage("Give either --verbose or --json: both print to standard output");
+        }
+        PrintWriter out = report.text();
         int count = count();
         List<Integer> ports = ports(count, out);
-        if (ports.isEmpty()) {
-            return ExitCode.FAILED;
-        }
+
         Path directory =
                 data == null ? Files.createTempDirectory("zabra-dev-") : data.toAbsolutePath();
 
@@ -133,13 +129,18 @@ final class DevCommand implements Callable<Integer> {
                 return ExitCode.OK;
             }
             code.set(ExitCode.FAILED);
+            printJsonIfAsked(Failure.failed("the servers did not start"));
             return ExitCode.FAILED;
         }
         banner(out, ensemble, layout);
+        report.jsonResult(
+                new JsonObject()
+                        .put("servers", layout.connectString())
+                        .put("console", layout.consoleUrl(layout.servers().getFirst()))
+                        .put("directory", layout.directory()));
         if (!ensemble.watch()) {
-            spec.commandLine().getErr().println("zabra: no server is left");
             code.set(ExitCode.FAILED);
-            return ExitCode.FAILED;
+            return fail("zabra: ", Failure.failed("no server is left"), ExitCode.FAILED);
         }
         return ExitCode.OK;
     }
@@ -167,12 +168,10 @@ final class DevCommand implements Callable<Integer> {
         int there = data == null ? 0 : EnsembleLayout.serversIn(data);
         int count = servers != null ? servers : there > 0 ? there : USUAL_SERVERS;
         if (count != 1 && count != 3 && count != 5) {
-            throw new ParameterException(
-                    spec.commandLine(), "--servers " + count + ": expected 1, 3 or 5");
+            throw report.usage("--servers " + count + ": expected 1, 3 or 5");
         }
         if (there > 0 && there != count) {
-            throw new ParameterException(
-                    spec.commandLine(),
+            throw report.usage(
                     data
                             + " holds the data of "
                             + there
@@ -182,15 +181,13 @@ final class DevCommand implements Callable<Integer> {
         return count;
     }
 
-    /** The client ports; none where those asked for are taken, which is told. */
+    /** The client ports. Fails if those that the user asked for are taken. */
     private List<Integer> ports(int count, PrintWriter out) throws IOException {
         if (!FreePorts.isOfThisMachine(host)) {
-            throw new ParameterException(
-                    spec.commandLine(), "--host " + host + ": not an address of this machine");
+            throw report.usage("--host " + host + ": not an address of this machine");
         }
         if (port != null && (port < 0 || port + count - 1 > PORT_MAX)) {
-            throw new ParameterException(
-                    spec.commandLine(),
+            throw report.usage(
                     "--port %d: expected 0 to %d, for %d servers"
                             .formatted(port, PORT_MAX - count + 1, count));
         }
@@ -206,14 +203,9 @@ final class DevCommand implements Callable<Integer> {
                 out.println("Port " + each + " is taken, so free ports are used.");
                 return FreePorts.find(host, count, List.of());
             } else {
-                spec.commandLine()
-                        .getErr()
-                        .println(
-                                "zabra: "
-                                        + ForegroundServer.bindFailure(
-                                                new ClientPortOptions(each, host, -1),
-                                                "Address already in use"));
-                return List.of();
+                throw new IOException(
+                        ForegroundServer.bindFailure(
+                                new ClientPortOptions(each, host, -1), "Address already in use"));
             }
         }
         return ports;

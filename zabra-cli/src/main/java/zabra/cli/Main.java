@@ -2,6 +2,7 @@ package zabra.cli;
 
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine;
 import zabra.cli.launcher.ForegroundServer;
@@ -41,17 +42,21 @@ public final class Main {
     static int execute(PrintWriter out, PrintWriter err, boolean terminal, String... args) {
         for (int i = 0; i < args.length; i++) {
             if (args[i].indexOf(UNDECODED) >= 0) {
-                err.println(
-                        "zabra: argument "
+                String message =
+                        "argument "
                                 + (i + 1)
                                 + " is not valid "
                                 + System.getProperty("native.encoding")
-                                + ", the encoding of the locale. For UTF-8, set LC_ALL=C.UTF-8.");
+                                + ", the encoding of the locale. For UTF-8, set LC_ALL=C.UTF-8.";
+                err.println("zabra: " + message);
+                CommandLine root = ZabraCommand.line(args).setOut(out).setErr(err);
+                ZabraCommand.printJsonIfAsked(
+                        root.getSubcommands().getOrDefault(args[0], root), message, args);
                 return ExitCode.INVALID;
             }
         }
         if (args.length == 2 && args[0].equals("server") && isFile(args[1])) {
-            return ForegroundServer.run(Path.of(args[1]), List.of(), false, err);
+            return ForegroundServer.run(Path.of(args[1]), List.of(), false, err, new ArrayList<>());
         }
         CommandLine commandLine = ZabraCommand.line(args);
         commandLine.setOut(out);

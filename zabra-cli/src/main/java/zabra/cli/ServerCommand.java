@@ -1,30 +1,23 @@
 package zabra.cli;
 
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
-import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import zabra.cli.launcher.ForegroundServer;
 import zabra.cli.launcher.LogSettings;
 import zabra.cli.terminal.Failure;
+import zabra.cli.terminal.Subcommand;
+import zabra.json.JsonObject;
 import zabra.network.tls.Certificates;
-import zabra.network.tls.TlsException;
 import zabra.server.PeerLimits;
 import zabra.server.StartInputs;
 import zabra.server.config.ConfigReader;
@@ -41,14 +34,13 @@ import zabra.tools.check.ConfigSummary;
 @Command(
         name = "server",
         description = {
-            "Runs a server in the foreground, and logs to standard output.",
+            "Runs a server in the foreground.",
             "",
-            "You can set a key in four ways. --set overrides the environment (ZABRA_SET_TICKTIME"
-                + " for tickTime), the environment overrides the file, and the file overrides Java"
-                + " system properties (-Dzookeeper.KEY in JVMFLAGS)."
+            "It logs to standard output. You can set a key in four ways. --set overrides the"
+                + " environment (ZABRA_SET_TICKTIME for tickTime), the environment overrides the"
+                + " file, and the file overrides Java system properties (-Dzookeeper.KEY in"
+                + " JVMFLAGS)."
         },
-        mixinStandardHelpOptions = true,
-        versionProvider = VersionCommand.Text.class,
         exitCodeListHeading = "%nExit codes:%n",
         footer = {
             "",
@@ -57,7 +49,7 @@ import zabra.tools.check.ConfigSummary;
             "  zabra server --check zoo.cfg",
             "  zabra server --set dataDir=/tmp/z --set clientPort=2181"
         })
-final class ServerCommand implements Callable<Integer> {
+final class ServerCommand extends Subcommand {
     private static final String NO_START = "this user could not start the server here: ";
 
     /** For the help. */
@@ -92,43 +84,70 @@ final class ServerCommand implements Callable<Integer> {
     @Parameters(arity = "0..1", paramLabel = "zoo.cfg", description = "The configuration file.")
     private Path file;
 
-    @Spec private CommandSpec spec;
+    private final List<String> warnings = new ArrayList<>();
+
+    /** A running server's log is on standard output. */
+    @Override
+    protected boolean printsData() {
+        return !check;
+    }
 
     @Override
-    public Integer call() {
-        PrintWriter err = spec.commandLine().getErr();
+    protected int run() {
         if (file == null && overrides.isEmpty()) {
-            err.println("Which configuration? Give a zoo.cfg, or --set KEY=VALUE.");
-            err.println("Try: zabra server --help");
+            String message = "Which configuration? Give a zoo.cfg, or --set KEY=VALUE.";
+            report.note(message + "\nTry: zabra server --help");
+            printJsonIfAsked(Failure.invalid(message));
             return ExitCode.INVALID;
         }
+        List<String> problems = new ArrayList<>();
         if (!check) {
-            return ForegroundServer.run(file, overrides, untilEof, err);
+            return ended(
+                    ForegroundServer.run(file, overrides, untilEof, report.err(), problems),
+                    problems);
         }
         LoadedConfig loaded =
                 ForegroundServer.read(
                         ConfigReader.ofThisProcess().strict(),
                         file,
                         overrides,
-                        err,
-                        new ArrayList<>());
-        return loaded == null ? ExitCode.INVALID : report(loaded);
+                        report.err(),
+                        problems);
+        return loaded == null ? ended(ExitCode.INVALID, problems) : check(loaded);
     }
 
-    private int report(LoadedConfig loaded) {
-        PrintWriter out = spec.commandLine().getOut();
-        Stream.concat(
-                        loaded.warnings().stream(),
-                        PeerLimits.warnings(loaded.config(), Runtime.getRuntime().maxMemory())
-                                .stream())
-                .forEach(warning -> out.println("warning: " + warning));
-        loaded.settings().forEach(out::println);
+    /** A server that fails after its start has logged why, and leaves no problems here. */
+    private int ended(int code, List<String> problems) {
+        if (code != ExitCode.OK) {
+            String message =
+                    problems.isEmpty()
+                            ? "the server has failed; see its log"
+                            : String.join("\n", problems);
+            printJsonIfAsked(
+                    code == ExitCode.INVALID ? Failure.invalid(message) : Failure.failed(message));
+        }
+        return code;
+    }
+
+    private void warn(String warning) {
+        warnings.add(warning);
+        report.say("warning: " + warning);
+    }
+
+    private int check(LoadedConfig loaded) {
+        loaded.warnings().forEach(this::warn);
+        PeerLimits.warnings(loaded.config(), Runtime.getRuntime().maxMemory()).forEach(this::warn);
+        loaded.settings().forEach(report::say);
         try {
-            StartInputs inputs =
-                    readInputs(loaded.withFile(), warning -> out.println("warning: " + warning));
-            RootAcl.storedWarning(inputs.config())
-                    .ifPresent(text -> out.println("warning: " + text));
-            tellOfCertificates(inputs.config(), out);
+            StartInputs inputs = readInputs(loaded.withFile(), this::warn);
+            RootAcl.storedWarning(inputs.config()).ifPresent(this::warn);
+            List<String> certificates =
+                    ConfigSummary.certificates(inputs.config()).stream()
+                            .map(Certificates::describe)
+                            .distinct()
+                            .toList();
+            certificates.forEach(text -> report.say("certificate " + text));
+            ConfigSummary.faults(inputs.config()).stream().distinct().forEach(this::warn);
             if (!inputs.logins().isVerified()) {
                 return refuse(
                         "no Kerberos KDC answers, so it is unknown whether this server can log in");
@@ -137,7 +156,15 @@ final class ServerCommand implements Callable<Integer> {
             if (log.isPresent()) {
                 return refuse(log.get());
             }
-            out.println(ConfigSummary.sentence(inputs.config()));
+            String summary = ConfigSummary.sentence(inputs.config());
+            report.result(
+                    () ->
+                            new JsonObject()
+                                    .put("summary", summary)
+                                    .put("settings", loaded.settings())
+                                    .put("certificates", certificates)
+                                    .put("warnings", warnings),
+                    () -> summary);
             return ExitCode.OK;
         } catch (IOException e) {
             return refuse(Failure.text(e));
@@ -167,22 +194,6 @@ final class ServerCommand implements Callable<Integer> {
     }
 
     private int refuse(String problem) {
-        spec.commandLine().getErr().println("zabra: " + problem);
-        return ExitCode.INVALID;
-    }
-
-    /**
-     * Tells whose certificates they are, and what other servers will find wrong with them.
-     *
-     * @throws TlsException where a store cannot be used
-     */
-    private static void tellOfCertificates(ServerConfig config, PrintWriter out)
-            throws TlsException {
-        Set<String> told = new LinkedHashSet<>();
-        for (X509Certificate certificate : ConfigSummary.certificates(config)) {
-            told.add("certificate " + Certificates.describe(certificate));
-        }
-        ConfigSummary.faults(config).forEach(fault -> told.add("warning: " + fault));
-        told.forEach(out::println);
+        return fail("zabra: ", Failure.invalid(problem), ExitCode.INVALID);
     }
 }

@@ -1,12 +1,12 @@
 package zabra.cli;
 
 import java.io.PrintWriter;
-import java.util.concurrent.Callable;
-import picocli.CommandLine;
+import java.time.Duration;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
+import zabra.cli.terminal.Durations;
+import zabra.cli.terminal.Subcommand;
+import zabra.json.JsonObject;
 import zabra.simulator.Outcome;
 import zabra.simulator.Simulation;
 import zabra.simulator.SimulationOptions;
@@ -15,14 +15,12 @@ import zabra.simulator.SimulationOptions;
 @Command(
         name = "simulate",
         description = {
-            "Simulate ensembles and clients with faults, and check the guarantees.",
+            "Simulates ensembles with faults, and checks the guarantees.",
             "",
             "Servers, clients, network, disks and time are simulated in one thread. The seed"
                     + " decides everything that happens.",
             "A seed repeats a run exactly, as long as the code is the same."
         },
-        mixinStandardHelpOptions = true,
-        versionProvider = VersionCommand.Text.class,
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:every check passed, with every seed",
@@ -37,63 +35,66 @@ import zabra.simulator.SimulationOptions;
             "  zabra simulate --seed 7042 --trace           repeat one run and print all events",
             "  zabra simulate --seeds 100 --servers 5"
         })
-final class SimulateCommand implements Callable<Integer> {
+final class SimulateCommand extends Subcommand {
     private static final int FAILURES_MAX = 10;
     private static final int PROGRESS_STEP = 100;
 
-    @Option(names = "--seed", description = "the first seed (${DEFAULT-VALUE})")
+    @Option(names = "--seed", description = "The first seed (${DEFAULT-VALUE}).")
     private long seed = 1;
 
     @Option(
             names = "--seeds",
-            description = "how many seeds, one after the other (${DEFAULT-VALUE})")
+            description = "How many seeds, one after the other (${DEFAULT-VALUE}).")
     private long seeds = 1;
 
     @Option(
             names = "--servers",
-            description = "how many servers, 1 to 9; 0: as the seed says (${DEFAULT-VALUE})")
+            description = "How many servers, 1 to 9; 0: as the seed says (${DEFAULT-VALUE}).")
     private int servers;
 
     @Option(
             names = "--millis",
-            description = "virtual time during which faults happen (${DEFAULT-VALUE})")
-    private long millis = SimulationOptions.FAULTY_MILLIS_DEFAULT;
+            paramLabel = "DURATION",
+            converter = Durations.Millis.class,
+            description =
+                    "Virtual time during which faults happen ("
+                            + SimulationOptions.FAULTY_MILLIS_DEFAULT
+                            + "ms). A bare number is milliseconds.")
+    private Duration faulty = Duration.ofMillis(SimulationOptions.FAULTY_MILLIS_DEFAULT);
 
     @Option(
             names = "--lose-disks",
-            description = "let servers lose their disks, and check that the others keep their data")
+            description =
+                    "Let servers lose their disks, and check that the others keep their data.")
     private boolean loseDisks;
 
     @Option(
             names = "--damage-files",
             description =
-                    "flip bits in logs and snapshots, so that servers must copy the leader's state")
+                    "Flip bits in logs and snapshots, so that servers must copy the leader's"
+                            + " state.")
     private boolean damageFiles;
 
     @Option(
             names = "--recipes",
             description =
-                    "run applications with the Java client, and check its locks, caches and"
-                            + " counters")
+                    "Run applications with the Java client, and check its locks, caches and"
+                            + " counters.")
     private boolean recipes;
 
-    @Option(names = "--trace", description = "print everything that happens")
+    @Option(names = "--trace", description = "Print everything that happens.")
     private boolean trace;
 
-    @Spec private CommandSpec spec;
-
     @Override
-    public Integer call() {
-        if (seeds < 1 || servers < 0 || servers > 9 || millis < 0) {
-            throw new CommandLine.ParameterException(
-                    spec.commandLine(), "--seeds from 1, --servers 0 to 9, --millis from 0");
+    protected int run() {
+        if (seeds < 1 || servers < 0 || servers > 9 || faulty.isNegative()) {
+            throw report.usage("--seeds from 1, --servers 0 to 9, --millis from 0");
         }
         if (recipes && loseDisks) {
-            throw new CommandLine.ParameterException(
-                    spec.commandLine(),
+            throw report.usage(
                     "--recipes excludes --lose-disks: no lock survives the loss of its data");
         }
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = report.text();
         long steps = 0;
         long answered = 0;
         long done = 0;
@@ -105,7 +106,7 @@ final class SimulateCommand implements Callable<Integer> {
             done++;
             if (!outcome.isGood() || seeds == 1) {
                 failures += outcome.isGood() ? 0 : 1;
-                out.println(outcome.report());
+                report.result(() -> json(outcome), outcome::report);
             } else if (done % PROGRESS_STEP == 0) {
                 out.println(done + " of " + seeds + " seeds, " + failures + " broken");
             }
@@ -116,14 +117,28 @@ final class SimulateCommand implements Callable<Integer> {
                     "%d seeds from %d: %d broken; %d events, %d requests answered"
                             .formatted(done, seed, failures, steps, answered));
         }
+        report.jsonResult(
+                new JsonObject()
+                        .put("seeds", done)
+                        .put("firstSeed", seed)
+                        .put("broken", failures)
+                        .put("steps", steps)
+                        .put("answered", answered));
         return failures == 0 ? ExitCode.OK : ExitCode.FAILED;
+    }
+
+    private static JsonObject json(Outcome outcome) {
+        return new JsonObject()
+                .put("seed", outcome.options().seed())
+                .put("good", outcome.isGood())
+                .put("text", outcome.report());
     }
 
     private SimulationOptions options(long each, PrintWriter out) {
         SimulationOptions options =
                 SimulationOptions.of(each)
                         .withServers(servers)
-                        .withFaultyMillis(millis)
+                        .withFaultyMillis(faulty.toMillis())
                         .withLostDisks(loseDisks)
                         .withRecipes(recipes)
                         .withDamagedFiles(damageFiles);

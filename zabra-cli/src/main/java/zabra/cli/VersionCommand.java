@@ -1,26 +1,27 @@
 package zabra.cli;
 
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
+import zabra.cli.terminal.Subcommand;
+import zabra.json.JsonObject;
 import zabra.server.status.ServerVersion;
 
 /** Which build this is. */
-@Command(
-        name = "version",
-        description = "Prints the version and the build.",
-        mixinStandardHelpOptions = true,
-        versionProvider = VersionCommand.Text.class)
-final class VersionCommand implements Callable<Integer> {
-    @Spec private CommandSpec spec;
+@Command(name = "version", description = "Prints the version and the build.")
+final class VersionCommand extends Subcommand {
 
     @Override
-    public Integer call() {
-        for (String line : new Text().getVersion()) {
-            spec.commandLine().getOut().println(line);
-        }
+    protected int run() {
+        ServerVersion version = ServerVersion.CURRENT;
+        report.result(
+                () ->
+                        new JsonObject()
+                                .put("version", version.version())
+                                .put("revision", version.commit())
+                                .put("built", version.built())
+                                .put("compatible", version.compatible())
+                                .put("java", Runtime.version()),
+                () -> String.join("\n", new Text().getVersion()));
         return ExitCode.OK;
     }
 

@@ -1,9 +1,12 @@
 package zabra.cli;
 
+import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST;
+import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING;
+
 import java.io.PrintWriter;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -39,6 +42,7 @@ import zabra.cli.load.TopCommand;
 import zabra.cli.load.WhoCommand;
 import zabra.cli.shell.ShellCommand;
 import zabra.cli.terminal.Failure;
+import zabra.cli.terminal.Subcommand;
 
 /** The command {@code zabra} and its subcommands. */
 @Command(
@@ -62,43 +66,57 @@ import zabra.cli.terminal.Failure;
             "For more about a command: zabra COMMAND --help"
         })
 final class ZabraCommand implements Runnable {
-    private static final Map<String, Class<?>> COMMANDS = new LinkedHashMap<>();
     private static final Set<String> TAKES_DATA = Set.of("create", "set", "shell");
 
-    static {
-        COMMANDS.put("dev", DevCommand.class);
-        COMMANDS.put("server", ServerCommand.class);
-        COMMANDS.put("check", CheckCommand.class);
-        COMMANDS.put("stop", StopCommand.class);
-        COMMANDS.put("ensemble", EnsembleCommand.class);
-        COMMANDS.put("top", TopCommand.class);
-        COMMANDS.put("who", WhoCommand.class);
-        COMMANDS.put("session", SessionCommand.class);
-        COMMANDS.put("limit", LimitsCommand.class);
-        COMMANDS.put("shell", ShellCommand.class);
-        COMMANDS.put("ask", AskCommand.class);
-        COMMANDS.put("create", CreateCommand.class);
-        COMMANDS.put("get", GetCommand.class);
-        COMMANDS.put("set", SetCommand.class);
-        COMMANDS.put("delete", DeleteCommand.class);
-        COMMANDS.put("ls", ListCommand.class);
-        COMMANDS.put("backup", BackupCommand.class);
-        COMMANDS.put("restore", RestoreCommand.class);
-        COMMANDS.put("verify", VerifyCommand.class);
-        COMMANDS.put("rescue", RescueCommand.class);
-        COMMANDS.put("log", LogCommand.class);
-        COMMANDS.put("diff", DiffCommand.class);
-        COMMANDS.put("undo", UndoCommand.class);
-        COMMANDS.put("export", ExportCommand.class);
-        COMMANDS.put("import", ImportCommand.class);
-        COMMANDS.put("snapshot", SnapshotCommand.class);
-        COMMANDS.put("purge", PurgeCommand.class);
-        COMMANDS.put("idle", IdleCommand.class);
-        COMMANDS.put("aot", AotCommand.class);
-        COMMANDS.put("bench", BenchCommand.class);
-        COMMANDS.put("simulate", SimulateCommand.class);
-        COMMANDS.put("version", VersionCommand.class);
-    }
+    /** A heading of the help, and the commands below it. */
+    private record Task(String heading, List<Class<? extends Subcommand>> commands) {}
+
+    private static final List<Task> TASKS =
+            List.of(
+                    new Task(
+                            "Run servers",
+                            List.of(
+                                    DevCommand.class,
+                                    ServerCommand.class,
+                                    StopCommand.class,
+                                    CheckCommand.class,
+                                    EnsembleCommand.class)),
+                    new Task(
+                            "Read and change znodes",
+                            List.of(
+                                    ShellCommand.class,
+                                    ListCommand.class,
+                                    GetCommand.class,
+                                    CreateCommand.class,
+                                    SetCommand.class,
+                                    DeleteCommand.class,
+                                    ExportCommand.class,
+                                    ImportCommand.class)),
+                    new Task(
+                            "Watch and limit the load",
+                            List.of(
+                                    TopCommand.class,
+                                    WhoCommand.class,
+                                    SessionCommand.class,
+                                    LimitsCommand.class,
+                                    AskCommand.class)),
+                    new Task(
+                            "Back up and recover",
+                            List.of(
+                                    BackupCommand.class,
+                                    VerifyCommand.class,
+                                    RestoreCommand.class,
+                                    RescueCommand.class,
+                                    UndoCommand.class,
+                                    DiffCommand.class)),
+                    new Task(
+                            "Read and tidy a server's files",
+                            List.of(LogCommand.class, SnapshotCommand.class, PurgeCommand.class)),
+                    new Task(
+                            "Measure and test", List.of(BenchCommand.class, SimulateCommand.class)),
+                    new Task(
+                            "Look after the installation",
+                            List.of(AotCommand.class, IdleCommand.class, VersionCommand.class)));
 
     @Spec private CommandSpec spec;
 
@@ -110,12 +128,19 @@ final class ZabraCommand implements Runnable {
      */
     static CommandLine line(String... args) {
         CommandLine commandLine = new CommandLine(new ZabraCommand());
-        Class<?> asked = args.length == 0 ? null : COMMANDS.get(args[0]);
-        if (asked == null) {
-            COMMANDS.forEach(commandLine::addSubcommand);
-        } else {
-            commandLine.addSubcommand(args[0], asked);
-        }
+        List<Class<? extends Subcommand>> all =
+                TASKS.stream().flatMap(task -> task.commands().stream()).toList();
+        List<Class<? extends Subcommand>> asked =
+                all.stream().filter(type -> args.length > 0 && name(type).equals(args[0])).toList();
+        (asked.isEmpty() ? all : asked).forEach(commandLine::addSubcommand);
+        commandLine
+                .getSubcommands()
+                .values()
+                .forEach(command ->
+                        command.getCommandSpec().versionProvider(new VersionCommand.Text()));
+
+        commandLine.getHelpSectionMap().put(SECTION_KEY_COMMAND_LIST_HEADING, _ -> "");
+        commandLine.getHelpSectionMap().put(SECTION_KEY_COMMAND_LIST, _ -> commandsByTask());
         CommandLine server = commandLine.getSubcommands().get("server");
         if (server != null) {
             server.getCommandSpec().usageMessage().exitCodeList(ServerCommand.exitCodes());
@@ -128,16 +153,29 @@ final class ZabraCommand implements Runnable {
         // Data that begins with @ is data, not a file with arguments.
         commandLine.setExpandAtFiles(args.length == 0 || !TAKES_DATA.contains(args[0]));
         commandLine.setCaseInsensitiveEnumValuesAllowed(true);
-        commandLine.setExecutionExceptionHandler((failure, command, _) -> {
-            command.getErr().println("zabra: " + Failure.text(failure));
-            return ExitCode.FAILED;
-        });
-        commandLine.setParameterExceptionHandler((wrong, _) -> explain(wrong));
+
+        commandLine.setParameterExceptionHandler(ZabraCommand::explain);
         return commandLine;
     }
 
+    private static String name(Class<?> command) {
+        return command.getAnnotation(Command.class).name();
+    }
+
+    private static String commandsByTask() {
+        StringBuilder text = new StringBuilder();
+        for (Task task : TASKS) {
+            text.append("%n%s:%n".formatted(task.heading()));
+            for (Class<?> type : task.commands()) {
+                Command command = type.getAnnotation(Command.class);
+                text.append("  %-10s%s%n".formatted(command.name(), command.description()[0]));
+            }
+        }
+        return text.toString();
+    }
+
     /** The whole help of a command would push the reason off the screen. */
-    private static int explain(ParameterException wrong) {
+    private static int explain(ParameterException wrong, String[] args) {
         CommandLine command = wrong.getCommandLine();
         PrintWriter err = command.getErr();
         err.println(wrong.getMessage());
@@ -148,7 +186,20 @@ final class ZabraCommand implements Runnable {
                 err.println("Help: " + command.getCommandSpec().qualifiedName() + " --help");
             }
         }
+        printJsonIfAsked(command, wrong.getMessage(), args);
         return command.getCommandSpec().exitCodeOnInvalidInput();
+    }
+
+    /** Reports wrong arguments. The parser may have stopped before it reached {@code --json}. */
+    static void printJsonIfAsked(CommandLine command, String message, String... args) {
+        if (Stream.of(args).takeWhile(word -> !word.equals("--")).noneMatch("--json"::equals)) {
+            return;
+        }
+        if (command.getCommand() instanceof Subcommand subcommand) {
+            subcommand.printJson(Failure.invalid(message));
+        } else {
+            command.getOut().println(Failure.invalid(message).json());
+        }
     }
 
     @Override

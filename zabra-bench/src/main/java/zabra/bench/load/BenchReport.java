@@ -3,6 +3,7 @@ package zabra.bench.load;
 import java.util.Formatter;
 import java.util.Locale;
 import java.util.Map;
+import zabra.client.ConnectString;
 import zabra.json.JsonObject;
 
 /** A result as text for a person, and as JSON for a program. */
@@ -96,10 +97,7 @@ public final class BenchReport {
         BenchOptions options = result.options();
         JsonObject out = new JsonObject();
         out.put("workload", options.requests().workload().word());
-        out.put(
-                "servers",
-                options.target().servers().stream()
-                        .map(s -> s.getHostString() + ":" + s.getPort()));
+        out.put("servers", options.target().servers().stream().map(ConnectString::of));
         out.put("connections", options.load().connections());
         out.put("outstanding", options.load().outstanding());
         out.put("threads", options.load().threads());

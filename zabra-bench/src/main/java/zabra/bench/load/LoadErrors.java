@@ -5,6 +5,7 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import zabra.bench.BenchException;
+import zabra.client.ConnectString;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.MarshallingException;
 
@@ -89,6 +90,6 @@ final class LoadErrors {
     }
 
     private static String nameOf(InetSocketAddress server) {
-        return server.getHostString() + ":" + server.getPort();
+        return ConnectString.of(server).toString();
     }
 }

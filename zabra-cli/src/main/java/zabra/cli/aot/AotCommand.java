@@ -1,12 +1,11 @@
 package zabra.cli.aot;
 
 import java.io.IOException;
-import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
+import zabra.cli.terminal.Subcommand;
+import zabra.json.JsonObject;
 import zabra.tools.aot.AotCache;
 
 /** {@code zabra aot}: writes the cache that makes servers start faster. */
@@ -21,26 +20,22 @@ import zabra.tools.aot.AotCache;
                 + " JDK: the JVM ignores a cache that does not match. It also ignores the cache"
                 + " with heaps of more than 32 GB, ZGC, agents, or JMX over a port."
         },
-        mixinStandardHelpOptions = true,
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:the cache was written", "1:something failed; nothing was changed"},
         footer = {"", "Example:", "  zabra aot"})
-public final class AotCommand implements Callable<Integer> {
-    private static final int FAILED = 1;
-
-    @Spec private CommandSpec spec;
+public final class AotCommand extends Subcommand {
 
     @Override
-    public Integer call() throws IOException, InterruptedException {
-        PrintWriter out = spec.commandLine().getOut();
+    protected int run() throws IOException, InterruptedException {
+
         String launcher = System.getProperty("zabra.launcher");
         String name = System.getProperty("zabra.aot");
         if (launcher == null || name == null) {
-            spec.commandLine().getErr().println("zabra: run this command by bin/zabra");
-            return FAILED;
+            throw new IOException("run this command by bin/zabra");
         }
         Path target = Path.of(name).toAbsolutePath();
-        AotCache.build(Path.of(launcher), target, out);
+        AotCache.build(Path.of(launcher), target, report.text());
+        report.jsonResult(new JsonObject().put("cache", target).put("bytes", Files.size(target)));
         return 0;
     }
 }

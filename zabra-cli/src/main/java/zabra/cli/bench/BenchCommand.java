@@ -1,23 +1,17 @@
 package zabra.cli.bench;
 
-import static zabra.cli.bench.TargetOptions.seconds;
-
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import zabra.bench.BenchException;
 import zabra.bench.load.Bench;
 import zabra.bench.load.BenchOptions;
@@ -25,8 +19,12 @@ import zabra.bench.load.BenchReport;
 import zabra.bench.load.BenchResult;
 import zabra.bench.load.LatencyChart;
 import zabra.bench.load.Workload;
+import zabra.cli.client.ConnectionOptions;
+import zabra.cli.terminal.Durations;
+import zabra.cli.terminal.Failure;
 import zabra.cli.terminal.ProgressLine;
 import zabra.cli.terminal.ShutdownHook;
+import zabra.cli.terminal.Subcommand;
 
 /**
  * {@code zabra bench}: loads a server and reports. Exits with 0 after a clean run, 1 if the run
@@ -34,8 +32,7 @@ import zabra.cli.terminal.ShutdownHook;
  */
 @Command(
         name = "bench",
-        description = "Load a server, and measure its throughput, latency and CPU cost.",
-        mixinStandardHelpOptions = true,
+        description = "Measures a server's throughput, latency and CPU cost.",
         sortOptions = false,
         subcommands = {CrowdCommand.class, LimitCommand.class},
         footer = {
@@ -53,7 +50,7 @@ import zabra.cli.terminal.ShutdownHook;
             "Examples:",
             "  zabra bench write",
             "      writes per second of the server on localhost:2181",
-            "  zabra bench --connect a:2181,b:2181,c:2181 --duration 60 mix --reads 95",
+            "  zabra bench --server a:2181,b:2181,c:2181 --duration 1m mix --reads 95",
             "      reads and some writes, over an ensemble",
             "  zabra bench --rate 20000 --chart latency.svg read",
             "      latency at a steady 20,000 reads a second (open loop)",
@@ -63,95 +60,104 @@ import zabra.cli.terminal.ShutdownHook;
             "The znodes are created below /bench-ID and removed at the end.",
             "Exit codes: 0 done, 1 failed or errors were answered, 2 wrong usage."
         })
-public final class BenchCommand implements Callable<Integer> {
+public final class BenchCommand extends Subcommand {
     private static final long CLEAN_UP_SECONDS = 30;
 
     @Parameters(
             paramLabel = "WORKLOAD",
-            description = "read, exists, children, write, create, ephemeral, mix or depth1",
+            description = "One of the workloads below.",
             arity = "0..1")
     private String workload;
 
+    /** It measures what clients see, so it has no local access. */
+    @Mixin
+    final ConnectionOptions connection =
+            ConnectionOptions.without("--local", ConnectionOptions.LOCAL_ARGUMENT);
+
     @Mixin private TargetOptions servers;
 
-    @Option(names = "--connections", description = "sessions (${DEFAULT-VALUE})")
+    @Option(names = "--connections", description = "Sessions (${DEFAULT-VALUE}).")
     private int connections = 64;
 
     @Option(
             names = "--outstanding",
-            description = "requests in flight per connection (${DEFAULT-VALUE})")
+            description = "Requests in flight per connection (${DEFAULT-VALUE}).")
     private int outstanding = 16;
 
-    @Option(names = "--size", description = "bytes of data per znode (${DEFAULT-VALUE})")
+    @Option(names = "--size", description = "Bytes of data per znode (${DEFAULT-VALUE}).")
     private int size = 100;
 
     @Option(
             names = "--path",
-            description = "bytes of the paths of created znodes, at least (${DEFAULT-VALUE})")
+            description = "Bytes of the paths of created znodes, at least (${DEFAULT-VALUE}).")
     private int pathLength;
 
-    @Option(names = "--znodes", description = "znodes to work on (1000)")
+    @Option(names = "--znodes", description = "Znodes to work on (1000).")
     private int znodes;
 
-    @Option(names = "--reads", description = "percent of reads in mix (${DEFAULT-VALUE})")
+    @Option(names = "--reads", description = "Percent of reads in mix (${DEFAULT-VALUE}).")
     private int reads = 90;
 
-    @Option(names = "--duration", description = "seconds measured (${DEFAULT-VALUE})")
-    private double duration = 10;
+    @Option(
+            names = "--duration",
+            paramLabel = "DURATION",
+            converter = Durations.Seconds.class,
+            description = "How long to measure (10s). A bare number is seconds.")
+    private Duration duration = Duration.ofSeconds(10);
 
-    @Option(names = "--warmup", description = "seconds before, not measured (${DEFAULT-VALUE})")
-    private double warmup = 3;
+    @Option(
+            names = "--warmup",
+            paramLabel = "DURATION",
+            converter = Durations.Seconds.class,
+            description = "How long to run before that (3s). A bare number is seconds.")
+    private Duration warmup = Duration.ofSeconds(3);
 
     @Option(
             names = "--rate",
             description =
-                    "operations a second at fixed times, latency counted from those times;"
-                            + " without it each connection sends as replies come")
+                    "Operations a second at fixed times, latency counted from those times;"
+                            + " without it each connection sends as replies come.")
     private double rate;
 
     @Option(
             names = "--burst",
-            description = "requests that a connection sends at once with --rate (${DEFAULT-VALUE})")
+            description =
+                    "Requests that a connection sends at once with --rate (${DEFAULT-VALUE}).")
     private int burst = 1;
 
-    @Option(names = "--operations", description = "end after so many, warm-up included")
+    @Option(names = "--operations", description = "End after so many, warm-up included.")
     private long operations;
 
-    @Option(names = "--threads", description = "threads of the generator (${DEFAULT-VALUE})")
+    @Option(names = "--threads", description = "Threads of the generator (${DEFAULT-VALUE}).")
     private int threads = 1;
 
     @Option(
             names = "--pid",
             split = ",",
-            description = "server processes on this machine whose CPU time and memory to report")
+            description = "Server processes on this machine whose CPU time and memory to report.")
     private List<Long> pids = List.of();
 
-    @Option(names = "--keep", description = "leave the znodes behind")
+    @Option(names = "--keep", description = "Leave the znodes behind.")
     private boolean keep;
 
-    @Option(names = "--json", description = "print one JSON object")
-    private boolean json;
-
-    @Option(names = "--chart", paramLabel = "FILE", description = "draw the run over time (SVG)")
+    @Option(names = "--chart", paramLabel = "FILE", description = "Draw the run over time (SVG).")
     private Path chart;
 
-    @Option(names = "--quiet", description = "no progress")
+    @Option(names = "--quiet", description = "Show no progress.")
     private boolean quiet;
 
-    @Spec private CommandSpec spec;
-
     @Override
-    public Integer call() throws IOException {
+    protected int run() throws IOException {
         BenchOptions options = options();
-        PrintWriter out = spec.commandLine().getOut();
-        PrintWriter err = spec.commandLine().getErr();
-        ProgressLine line = ProgressLine.on(err, !quiet);
+        PrintWriter out = report.out();
+
+        ProgressLine line = ProgressLine.on(report.err(), !quiet);
         Bench bench = new Bench(options, interval -> line.show(BenchReport.progress(interval)));
         CountDownLatch ended = new CountDownLatch(1);
         try (var _ = new ShutdownHook(() -> stopAndWait(bench, ended))) {
             BenchResult result = bench.run();
             line.clear();
-            out.print(json ? BenchReport.json(result) + "\n" : BenchReport.text(result));
+            out.print(report.isJson() ? BenchReport.json(result) + "\n" : BenchReport.text(result));
             out.flush();
             if (chart != null) {
                 Files.writeString(chart, LatencyChart.svg(result));
@@ -159,11 +165,9 @@ public final class BenchCommand implements Callable<Integer> {
             return result.errorCount() == 0 ? 0 : 1;
         } catch (BenchException e) {
             line.clear();
-            err.println("zabra bench: " + e.getMessage());
-            return 1;
+            return fail("zabra bench: ", Failure.failed(e.getMessage()), 1);
         } catch (IOException e) {
-            err.println("zabra bench: cannot write the chart: " + e);
-            return 1;
+            return fail("zabra bench: ", Failure.failed("cannot write the chart: " + e), 1);
         } finally {
             ended.countDown();
         }
@@ -182,28 +186,27 @@ public final class BenchCommand implements Callable<Integer> {
     }
 
     private BenchOptions options() throws IOException {
-        CommandLine line = spec.commandLine();
+
         if (workload == null) {
-            throw new ParameterException(line, "Which workload? See 'zabra bench --help'.");
+            throw report.usage("Which workload? See 'zabra bench --help'.");
         }
         Workload chosen =
                 Workload.of(workload)
                         .orElseThrow(() ->
-                                new ParameterException(
-                                        line,
+                                report.usage(
                                         "There is no workload '"
                                                 + workload
                                                 + "'; see 'zabra bench --help'."));
         try {
             return new BenchOptions(
-                    servers.target(),
+                    servers.target(connection),
                     new BenchOptions.Requests(chosen, size, pathLength, znodes, reads),
                     new BenchOptions.Load(connections, outstanding, threads, rate, burst),
-                    new BenchOptions.Length(seconds(warmup), seconds(duration), operations),
+                    new BenchOptions.Length(warmup, duration, operations),
                     pids,
                     keep);
         } catch (IllegalArgumentException e) {
-            throw new ParameterException(line, e.getMessage(), e);
+            throw report.usage(e.getMessage(), e);
         }
     }
 }

@@ -2,27 +2,27 @@ package zabra.cli.bench;
 
 import java.io.IOException;
 import java.io.PrintWriter;
-import java.util.concurrent.Callable;
+import java.time.Duration;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 import zabra.bench.BenchException;
 import zabra.bench.crowd.CrowdOptions;
 import zabra.bench.crowd.CrowdScenario;
 import zabra.bench.crowd.Cue;
+import zabra.cli.client.ConnectionOptions;
+import zabra.cli.terminal.Durations;
+import zabra.cli.terminal.Failure;
+import zabra.cli.terminal.Report;
+import zabra.cli.terminal.Subcommand;
+import zabra.json.JsonObject;
 
 /** {@code zabra bench crowd}: what only shows with thousands of sessions. */
 @Command(
         name = "crowd",
-        description =
-                "Load a server with thousands of sessions, and print the result as one JSON"
-                        + " object.",
-        mixinStandardHelpOptions = true,
+        description = "Loads a server with thousands of sessions, and prints JSON.",
         sortOptions = false,
         footer = {
             "",
@@ -35,84 +35,83 @@ import zabra.bench.crowd.Cue;
             "  gap       one writer per server, and the longest time without an acknowledged write",
             "",
             "With --cues it prints 'cue NAME' at each step where you can act on the server, and"
-                    + " continues when",
-            "a line comes in.",
-            "The server must allow as many connections (maxClientCnxns=0), and both ends as many",
-            "file handles (ulimit -n)."
+                    + " continues when a line comes in.",
+            "The server must allow as many connections (maxClientCnxns=0), and both ends as many"
+                    + " file handles (ulimit -n)."
         })
-final class CrowdCommand implements Callable<Integer> {
-    @Parameters(paramLabel = "OCCASION", description = "fanout, watches, storm, expiry, idle, gap")
+final class CrowdCommand extends Subcommand {
+    @Parameters(paramLabel = "OCCASION", description = "One of the occasions below.")
     private String scenario;
+
+    /** It measures what clients see, so it has no local access. */
+    @Mixin
+    private final ConnectionOptions connection =
+            ConnectionOptions.without("--local", ConnectionOptions.LOCAL_ARGUMENT);
 
     @Mixin private TargetOptions servers;
 
-    @Option(names = "--sessions", description = "how many (${DEFAULT-VALUE})")
+    @Option(names = "--sessions", description = "How many sessions (${DEFAULT-VALUE}).")
     private int sessions = 1000;
 
     @Option(
             names = "--each",
-            description = "watches or ephemerals of each session (${DEFAULT-VALUE})")
+            description = "Watches or ephemerals of each session (${DEFAULT-VALUE}).")
     private int each = 10;
 
-    @Option(names = "--rounds", description = "repetitions (${DEFAULT-VALUE})")
+    @Option(names = "--rounds", description = "Repetitions (${DEFAULT-VALUE}).")
     private int rounds = 9;
 
-    @Option(names = "--rate", description = "writes a second of onlookers (${DEFAULT-VALUE})")
+    @Option(names = "--rate", description = "Writes a second of onlookers (${DEFAULT-VALUE}).")
     private double rate = 2000;
 
     @Option(
             names = "--patience",
-            paramLabel = "<patience>",
-            description = "seconds for each step (${DEFAULT-VALUE})")
-    private double timeout = 120;
+            paramLabel = "DURATION",
+            converter = Durations.Seconds.class,
+            description = "How long each step may take (2m). A bare number is seconds.")
+    private Duration timeout = Duration.ofMinutes(2);
 
-    @Option(names = "--cues", description = "wait for a line of input at each cue")
+    @Option(names = "--cues", description = "Wait for a line of input at each cue.")
     private boolean cues;
 
-    @Spec private CommandSpec spec;
+    @CommandLine.ParentCommand private BenchCommand bench;
 
     @Override
-    public Integer call() throws IOException {
-        CommandLine line = spec.commandLine();
+    protected int run() throws IOException {
+        if (bench != null && (bench.connection.hasServers() || bench.connection.hasIdentity())) {
+            throw report.usage("Put the options after the word crowd");
+        }
+
         CrowdScenario chosen =
                 CrowdScenario.of(scenario)
-                        .orElseThrow(() ->
-                                new ParameterException(
-                                        line, "There is no scenario '" + scenario + "'."));
-        PrintWriter out = line.getOut();
+                        .orElseThrow(
+                                () -> report.usage("There is no scenario '" + scenario + "'."));
+        PrintWriter out = report.out();
         try {
-            Cue cue = cues ? new TypedCue(out) : Cue.NOBODY;
-            out.println(chosen.run(options(line), cue).json());
+            Cue cue = cues ? new TypedCue(report) : Cue.NOBODY;
+            out.println(chosen.run(options(), cue).json());
             out.flush();
             return 0;
         } catch (BenchException e) {
-            line.getErr().println("zabra bench crowd: " + e.getMessage());
-            return 1;
+            return fail("zabra bench crowd: ", Failure.failed(e.getMessage()), 1);
         }
     }
 
-    private CrowdOptions options(CommandLine line) throws IOException {
+    private CrowdOptions options() throws IOException {
         try {
             return new CrowdOptions(
-                    servers.target(), sessions, each, rounds, rate, TargetOptions.seconds(timeout));
+                    servers.target(connection), sessions, each, rounds, rate, timeout);
 
         } catch (IllegalArgumentException e) {
-            throw new ParameterException(line, e.getMessage(), e);
+            throw report.usage(e.getMessage(), e);
         }
     }
 
     /** A cue is a line on standard input. */
-    private static final class TypedCue implements Cue {
-        private final PrintWriter out;
-
-        TypedCue(PrintWriter out) {
-            this.out = out;
-        }
-
+    private record TypedCue(Report report) implements Cue {
         @Override
         public void reached(String point) {
-            out.println("cue " + point);
-            out.flush();
+            report.result(() -> new JsonObject().put("cue", point), () -> "cue " + point);
         }
 
         @Override

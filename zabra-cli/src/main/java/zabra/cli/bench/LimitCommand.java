@@ -1,54 +1,52 @@
 package zabra.cli.bench;
 
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 import zabra.bench.load.CannedServer;
+import zabra.cli.terminal.Failure;
+import zabra.cli.terminal.Subcommand;
+import zabra.json.JsonObject;
 
 /** {@code zabra bench limit}: serves canned replies until it is killed. */
 @Command(
         name = "limit",
         description = {
-            "Serve canned replies on one thread, to find the limit of this machine.",
-            "Load it with 'zabra bench' and compare."
-        },
-        mixinStandardHelpOptions = true)
-final class LimitCommand implements Callable<Integer> {
-    @Option(names = "--port", description = "0 for any free port (${DEFAULT-VALUE})")
+            "Serves canned replies, to find the limit of this machine.",
+            "",
+            "It uses one thread. Load it with 'zabra bench' and compare."
+        })
+final class LimitCommand extends Subcommand {
+    @Option(names = "--port", description = "The port, or 0 for any free one (${DEFAULT-VALUE}).")
     private int port = 2181;
 
-    @Option(names = "--size", description = "bytes of data in every znode (${DEFAULT-VALUE})")
+    @Option(names = "--size", description = "Bytes of data in every znode (${DEFAULT-VALUE}).")
     private int size = 100;
 
-    @Option(names = "--children", description = "of every znode (${DEFAULT-VALUE})")
+    @Option(names = "--children", description = "Children of every znode (${DEFAULT-VALUE}).")
     private int children = 10;
 
     @Option(
             names = "--log",
             paramLabel = "FILE",
-            description = "make each write durable in this file, a batch per sync; overwritten")
+            description = "Make each write durable in this file, a batch per sync; overwritten.")
     private Path log;
 
-    @Spec private CommandSpec spec;
-
     @Override
-    public Integer call() {
-        PrintWriter out = spec.commandLine().getOut();
+    protected int run() {
+
         try (CannedServer server =
                 CannedServer.open(new InetSocketAddress("localhost", port), size, children, log)) {
-            out.println("serving canned replies on localhost:" + server.port());
-            out.flush();
+            String address = "localhost:" + server.port();
+            report.result(
+                    () -> new JsonObject().put("server", address),
+                    () -> "serving canned replies on " + address);
             server.run();
             return 0;
         } catch (IOException e) {
-            spec.commandLine().getErr().println("zabra bench limit: " + e.getMessage());
-            return 1;
+            return fail("zabra bench limit: ", Failure.failed(e.getMessage()), 1);
         }
     }
 }

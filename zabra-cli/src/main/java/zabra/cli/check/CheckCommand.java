@@ -1,26 +1,25 @@
 package zabra.cli.check;
 
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
-import zabra.cli.client.TlsOption;
+import zabra.cli.client.ConnectionOptions;
 import zabra.cli.launcher.LogSettings;
+import zabra.cli.terminal.Durations;
+import zabra.cli.terminal.Subcommand;
 import zabra.protocol.MarshallingException;
 import zabra.protocol.quorum.PeerAddress;
 import zabra.tools.check.CheckReport;
@@ -32,13 +31,11 @@ import zabra.tools.data.BackupTool;
 @Command(
         name = "check",
         description = {
-            "Finds problems that block replacing a ZooKeeper server by Zabra, or going back."
-                    + " Changes nothing.",
+            "Finds what blocks a move from ZooKeeper to Zabra, or back.",
             "",
-            "It checks a zoo.cfg with the files and servers that it names, or a data directory, a"
-                    + " backup, or running servers. The servers may be running."
+            "It changes nothing. It checks a zoo.cfg with the files and servers that it names, or a"
+                    + " data directory, a backup, or running servers. The servers may be running."
         },
-        mixinStandardHelpOptions = true,
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:no blocking problems",
@@ -52,7 +49,7 @@ import zabra.tools.data.BackupTool;
             "  zabra check --log=/var/log/zookeeper /var/lib/zookeeper",
             "  zabra check zk1:2181,zk2:2181,zk3:2181"
         })
-public final class CheckCommand implements Callable<Integer> {
+public final class CheckCommand extends Subcommand {
     private static final Pattern ADDRESSES = Pattern.compile("[^/]+:\\d+(,[^/]+:\\d+)*");
 
     /** What an argument may be. */
@@ -64,10 +61,11 @@ public final class CheckCommand implements Callable<Integer> {
     }
 
     @Parameters(
+            arity = "0..1",
             paramLabel = "zoo.cfg|DATADIR|BACKUP|HOST:PORT,…",
             description =
                     "A server's configuration, its dataDir, a backup, or the client ports of all"
-                            + " servers of an ensemble.")
+                            + " servers of an ensemble. --server also takes these.")
     private String subject;
 
     @Option(
@@ -95,9 +93,12 @@ public final class CheckCommand implements Callable<Integer> {
 
     @Option(
             names = "--wait",
-            paramLabel = "SECONDS",
-            description = "Wait until all servers serve and nothing blocks, for at most so long.")
-    private int waitSeconds;
+            paramLabel = "DURATION",
+            converter = Durations.Seconds.class,
+            description =
+                    "Wait until all servers serve and nothing blocks, for at most so long. A bare"
+                            + " number is seconds.")
+    private Duration wait = Duration.ZERO;
 
     @Option(
             names = "--accept",
@@ -107,25 +108,32 @@ public final class CheckCommand implements Callable<Integer> {
                     "Treat these unknown findings as warnings, because you have checked them.")
     private final Set<String> accepted = new TreeSet<>();
 
-    @Mixin private TlsOption tls;
-
-    @Option(names = "--json", description = "Print one JSON object.")
-    private boolean json;
-
-    @Spec private CommandSpec spec;
+    /** It checks what clients see, so it has no local access. */
+    @Mixin
+    private final ConnectionOptions connection =
+            ConnectionOptions.without("--local", ConnectionOptions.LOCAL_ARGUMENT);
 
     @Override
-    public Integer call() throws IOException {
+    protected int run() throws IOException {
+        Kind checked = kind();
+        refuse(
+                connection.hasIdentity()
+                        && (offline || checked == Kind.DATA || checked == Kind.BACKUP),
+                "--auth, --auth-file and --client-configuration",
+                "this check asks no server");
         Preflight preflight =
                 new Preflight(
-                        tls.settings(null).withClientFlags(System.getenv()), waitSeconds, accepted);
+                        connection.settings().withClientFlags(System.getenv()),
+                        connection.credentials(),
+                        wait,
+                        accepted);
         // bin/zabra sets this variable.
         System.getenv()
                 .getOrDefault("ZABRA_CHECK_PROBLEMS", "")
                 .lines()
                 .forEach(preflight::addEnvironmentProblem);
-        CheckReport report =
-                switch (kind == null ? guess() : kind) {
+        CheckReport found =
+                switch (checked) {
                     case CONFIG -> {
                         refuse(log != null, "--log", "the configuration says where the log is");
                         Path file = Path.of(subject);
@@ -135,20 +143,37 @@ public final class CheckCommand implements Callable<Integer> {
                     }
                     case DATA -> {
                         refuse(!overrides.isEmpty(), "--set", "it belongs to a configuration");
-                        refuse(waitSeconds > 0, "--wait", "a directory does not change by itself");
+                        refuse(
+                                wait.isPositive(),
+                                "--wait",
+                                "a directory does not change by itself");
                         yield preflight.checkData(
                                 Path.of(subject), log == null ? Path.of(subject) : log);
                     }
                     case BACKUP -> preflight.checkBackup(Path.of(subject));
                     case SERVERS -> preflight.checkServers(servers());
                 };
-        PrintWriter out = spec.commandLine().getOut();
-        if (json) {
-            out.println(report.json());
+        if (report.isJson()) {
+            report.out().println(found.json());
         } else {
-            report.print(out);
+            found.print(report.out());
         }
-        return report.passed() ? 0 : 1;
+        return found.passed() ? 0 : 1;
+    }
+
+    private Kind kind() {
+        if (connection.hasServers()) {
+            refuse(
+                    subject != null || (kind != null && kind != Kind.SERVERS),
+                    "--server",
+                    "give only one thing to check");
+            return Kind.SERVERS;
+        }
+        if (subject == null) {
+            throw report.usage(
+                    "What to check? Give a zoo.cfg, a data directory, a backup, or servers.");
+        }
+        return kind == null ? guess() : kind;
     }
 
     private Kind guess() {
@@ -164,33 +189,33 @@ public final class CheckCommand implements Callable<Integer> {
         if (ADDRESSES.matcher(subject).matches()) {
             return Kind.SERVERS;
         }
-        throw new ParameterException(
-                spec.commandLine(), "'" + subject + "' is no file, no directory and no HOST:PORT");
+        throw report.usage("'" + subject + "' is no file, no directory and no HOST:PORT");
     }
 
-    private List<ServerAddress> servers() {
+    private List<ServerAddress> servers() throws IOException {
         refuse(log != null, "--log", "it belongs to a data directory");
         refuse(!overrides.isEmpty(), "--set", "it belongs to a configuration");
-        List<ServerAddress> targets = new ArrayList<>();
-        for (String address : subject.split(",", -1)) {
-            try {
-                PeerAddress server = PeerAddress.parse(address.strip());
-                targets.add(
-                        new ServerAddress(
-                                OptionalLong.empty(),
-                                InetSocketAddress.createUnresolved(server.host(), server.port()),
-                                false));
-            } catch (MarshallingException e) {
-                throw new ParameterException(
-                        spec.commandLine(), "'" + address + "' is no HOST:PORT", e);
-            }
+        List<InetSocketAddress> addresses =
+                connection.hasServers()
+                        ? connection.addresses()
+                        : Stream.of(subject.split(",", -1)).map(this::address).toList();
+        return addresses.stream()
+                .map(address -> new ServerAddress(OptionalLong.empty(), address, false))
+                .toList();
+    }
+
+    private InetSocketAddress address(String text) {
+        try {
+            PeerAddress server = PeerAddress.parse(text.strip());
+            return InetSocketAddress.createUnresolved(server.host(), server.port());
+        } catch (MarshallingException e) {
+            throw report.usage("'" + text + "' is no HOST:PORT", e);
         }
-        return targets;
     }
 
     private void refuse(boolean given, String option, String why) {
         if (given) {
-            throw new ParameterException(spec.commandLine(), "Leave " + option + " out: " + why);
+            throw report.usage("Leave " + option + " out: " + why);
         }
     }
 }

@@ -1,49 +1,58 @@
 package zabra.cli.client;
 
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
+import zabra.cli.terminal.Subcommand;
+import zabra.client.FourLetterWord;
+import zabra.json.JsonObject;
 
 /** Asks a four-letter word. */
 @Command(
         name = "ask",
         description = "Prints a server's answer to a four-letter word.",
-        mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  zabra ask srvr"})
-public final class AskCommand implements Callable<Integer> {
+public final class AskCommand extends Subcommand {
     private static final int WORD_LENGTH = 4;
     private static final char TLS_ALERT = 0x15;
+    private static final int TIMEOUT_MILLIS = 10_000;
 
-    @Mixin private ServerOption server;
+    /** A four-letter word has no session, and so no identity. */
+    @Mixin
+    private final ConnectionOptions connection = ConnectionOptions.without("--auth", "--auth-file");
 
     @Parameters(
             paramLabel = "WORD",
             description =
-                    "srvr, and what the server's 4lw.commands.whitelist allows beside it: mntr,"
-                            + " ruok, ...")
+                    "The word srvr, or one that the server's 4lw.commands.whitelist allows, such as"
+                            + " mntr.")
     private String word;
 
-    @Spec private CommandSpec spec;
-
     @Override
-    public Integer call() throws IOException {
+    protected int run() throws IOException, InterruptedException {
         if (word.length() != WORD_LENGTH) {
-            throw new ParameterException(
-                    spec.commandLine(), "'" + word + "' is no word of four letters");
+            throw report.usage("'" + word + "' is no word of four letters");
         }
-        String answer = server.word(word).stripTrailing();
+        String answer = ask().stripTrailing();
         if (answer.isEmpty() || answer.charAt(0) == TLS_ALERT) {
             throw new IOException(
                     "the server did not answer "
                             + word
                             + ": it does not know this word, or its port needs TLS (try --tls)");
         }
-        spec.commandLine().getOut().println(answer);
+        report.result(() -> new JsonObject().put("word", word).put("answer", answer), () -> answer);
         return 0;
+    }
+
+    private String ask() throws IOException, InterruptedException {
+        if (connection.isLocal()) {
+            return connection.target().local().orElseThrow().ask(word);
+        }
+        return FourLetterWord.ask(
+                connection.servers().servers().getFirst(),
+                word,
+                TIMEOUT_MILLIS,
+                connection.settings().sockets());
     }
 }

@@ -4,12 +4,12 @@ import java.nio.charset.StandardCharsets;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import zabra.client.ZabraClient;
+import zabra.json.JsonObject;
 
 /** Makes a znode. */
 @Command(
         name = "create",
-        description = "Makes a persistent znode, open to everybody.",
-        mixinStandardHelpOptions = true,
+        description = "Creates a persistent znode, open to everybody.",
         footer = {"", "Example:", "  zabra create /hello world"})
 public final class CreateCommand extends ZnodeCommand {
     @Parameters(index = "0", paramLabel = "PATH", description = "The znode.")
@@ -21,6 +21,6 @@ public final class CreateCommand extends ZnodeCommand {
     @Override
     void run(ZabraClient client) throws InterruptedException {
         client.create(path, data.getBytes(StandardCharsets.UTF_8)).await();
-        print("Created " + path);
+        report.result(() -> new JsonObject().put("created", path), () -> "Created " + path);
     }
 }

@@ -3,12 +3,10 @@ package zabra.cli.client;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import zabra.client.ZabraClient;
+import zabra.json.JsonObject;
 
 /** Deletes a znode. */
-@Command(
-        name = "delete",
-        description = "Deletes a znode that has no children.",
-        mixinStandardHelpOptions = true)
+@Command(name = "delete", description = "Deletes a znode that has no children.")
 public final class DeleteCommand extends ZnodeCommand {
     @Parameters(paramLabel = "PATH", description = "The znode.")
     private String path;
@@ -16,5 +14,6 @@ public final class DeleteCommand extends ZnodeCommand {
     @Override
     void run(ZabraClient client) throws InterruptedException {
         client.delete(path, ZabraClient.ANY_VERSION).await();
+        report.jsonResult(new JsonObject().put("deleted", path));
     }
 }

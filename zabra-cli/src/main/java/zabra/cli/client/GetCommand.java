@@ -4,12 +4,17 @@ import java.nio.charset.StandardCharsets;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import zabra.client.ZabraClient;
+import zabra.json.JsonObject;
+import zabra.tools.files.FileJson;
 
 /** Reads a znode. */
 @Command(
         name = "get",
-        description = "Prints a znode's data, with all that was written anywhere before.",
-        mixinStandardHelpOptions = true,
+        description = {
+            "Prints a znode's data.",
+            "",
+            "It sees all that was written on any server before."
+        },
         footer = {"", "Example:", "  zabra get /hello"})
 public final class GetCommand extends ZnodeCommand {
     @Parameters(paramLabel = "PATH", description = "The znode.")
@@ -19,6 +24,18 @@ public final class GetCommand extends ZnodeCommand {
     void run(ZabraClient client) throws InterruptedException {
         client.sync(path);
         byte[] data = client.get(path).await().data();
-        print(data == null ? "" : new String(data, StandardCharsets.UTF_8));
+        report.result(
+                () -> json(data),
+                () -> data == null ? "" : new String(data, StandardCharsets.UTF_8));
+    }
+
+    /** The same fields as the shell's {@code get} has. */
+    private JsonObject json(byte[] data) {
+        JsonObject json = new JsonObject().put("path", path);
+        if (data == null) {
+            return json.put("data", null);
+        }
+        FileJson.data(json, data);
+        return json;
     }
 }

@@ -1,14 +1,13 @@
 package zabra.cli.client;
 
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import zabra.client.ZabraClient;
+import zabra.json.JsonObject;
 
 /** Lists a znode's children. */
-@Command(
-        name = "ls",
-        description = "Lists a znode's children, sorted, one on each line.",
-        mixinStandardHelpOptions = true)
+@Command(name = "ls", description = "Lists a znode's children, sorted, one on each line.")
 public final class ListCommand extends ZnodeCommand {
     @Parameters(
             arity = "0..1",
@@ -19,6 +18,11 @@ public final class ListCommand extends ZnodeCommand {
     @Override
     void run(ZabraClient client) throws InterruptedException {
         client.sync(path);
-        client.children(path).await().names().stream().sorted().forEach(this::print);
+        List<String> names = client.children(path).await().names().stream().sorted().toList();
+        if (report.isJson()) {
+            report.jsonResult(new JsonObject().put("path", path).put("children", names));
+        } else {
+            names.forEach(report::say);
+        }
     }
 }

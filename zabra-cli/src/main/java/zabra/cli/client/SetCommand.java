@@ -4,12 +4,12 @@ import java.nio.charset.StandardCharsets;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import zabra.client.ZabraClient;
+import zabra.json.JsonObject;
 
 /** Writes a znode. */
 @Command(
         name = "set",
         description = "Replaces a znode's data.",
-        mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  zabra set /hello everybody"})
 public final class SetCommand extends ZnodeCommand {
     @Parameters(index = "0", paramLabel = "PATH", description = "The znode.")
@@ -21,5 +21,6 @@ public final class SetCommand extends ZnodeCommand {
     @Override
     void run(ZabraClient client) throws InterruptedException {
         client.set(path, data.getBytes(StandardCharsets.UTF_8), ZabraClient.ANY_VERSION).await();
+        report.jsonResult(new JsonObject().put("path", path));
     }
 }

@@ -1,34 +1,29 @@
 package zabra.cli.client;
 
 import java.io.IOException;
-import java.util.concurrent.Callable;
+import java.time.Duration;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
-import zabra.client.ClientException;
+import zabra.cli.terminal.Subcommand;
 import zabra.client.ZabraClient;
 
 /** A command that opens a session, reads or changes one znode, and closes the session. */
-abstract class ZnodeCommand implements Callable<Integer> {
-    @Mixin private ServerOption server;
+abstract class ZnodeCommand extends Subcommand {
+    private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(10);
 
-    @Mixin private LocalOption local;
-
-    @Spec private CommandSpec spec;
+    /** A last word may be data that lacks its quotes, so it must not choose a server. */
+    @Mixin
+    private final ConnectionOptions connection =
+            ConnectionOptions.without(ConnectionOptions.LOCAL_ARGUMENT);
 
     abstract void run(ZabraClient client) throws InterruptedException;
 
-    final void print(String line) {
-        spec.commandLine().getOut().println(line);
-    }
-
     @Override
-    public final Integer call() throws IOException, InterruptedException {
-        try (ZabraClient client = server.connect(local)) {
-            run(client);
-            return 0;
-        } catch (ClientException e) {
-            throw new IOException(e.getMessage(), e);
-        }
+    protected final int run() throws IOException, InterruptedException {
+        return connection.run(
+                SESSION_TIMEOUT,
+                client -> {
+                    run(client);
+                    return 0;
+                });
     }
 }

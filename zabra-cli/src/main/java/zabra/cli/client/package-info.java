@@ -1,2 +1,2 @@
-/** Commands that ask a running server: one request each. */
+/** The options of all commands that connect, and the commands that send one request. */
 package zabra.cli.client;

@@ -2,18 +2,15 @@ package zabra.cli.data;
 
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.PrintWriter;
 import java.time.Duration;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
-import zabra.cli.client.TlsOption;
+import zabra.cli.client.ConnectionOptions;
+import zabra.cli.terminal.Failure;
 import zabra.cli.terminal.ProgressLine;
 import zabra.cli.terminal.StandardOutput;
+import zabra.cli.terminal.Subcommand;
 import zabra.json.JsonObject;
 import zabra.protocol.Zxid;
 import zabra.storage.Backup;
@@ -24,16 +21,18 @@ import zabra.tools.data.TimeoutOutputStream;
 @Command(
         name = "backup",
         description = {
-            "Writes a backup of a data directory to standard output: a zip archive with a snapshot"
-                    + " and the log after it. The server may be running.",
+            "Writes a backup to standard output, or keeps copying to a store.",
+            "",
+            "The backup is a zip archive with a snapshot and the log after it. The server may be"
+                    + " running. The summary goes to standard error.",
             "",
             "Everything is checked while it is copied. Keep the archive only if the exit code is"
                     + " 0.",
             "",
             "With --to it keeps running, and copies snapshots and committed transactions to a"
-                    + " store."
+                + " store. It asks the server what is committed: without a zoo.cfg, give its client"
+                + " port with --server."
         },
-        mixinStandardHelpOptions = true,
         footer = {
             "",
             "Examples:",
@@ -41,22 +40,19 @@ import zabra.tools.data.TimeoutOutputStream;
             "  zabra backup zoo.cfg --to s3://backups/zabra --metrics-port 7001",
             "  zabra backup --log=/var/log/zookeeper /var/lib/zookeeper > backup.zip"
         })
-public final class BackupCommand implements Callable<Integer> {
+public final class BackupCommand extends Subcommand {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     @Mixin private DataOptions directories;
 
-    @Option(
-            names = "--json",
-            description = "Print what was backed up as one JSON object, on standard error.")
-    private boolean json;
-
     @ArgGroup(exclusive = false, heading = "%nContinuous backup:%n")
     private ContinuousOptions continuous;
 
-    @Mixin private TlsOption tls;
-
-    @Spec private CommandSpec spec;
+    /** With --to, it asks the owner of the files a four-letter word, which needs no identity. */
+    @Mixin
+    private final ConnectionOptions connection =
+            ConnectionOptions.without(
+                    "--auth", "--auth-file", "--local", ConnectionOptions.LOCAL_ARGUMENT);
 
     private final OutputStream out;
 
@@ -70,37 +66,45 @@ public final class BackupCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws IOException, InterruptedException {
+    protected boolean printsData() {
+        return true;
+    }
+
+    @Override
+    protected int run() throws IOException, InterruptedException {
         if (continuous != null) {
-            continuous.run(directories.location(), tls, json, spec.commandLine());
+            continuous.run(directories.location(), connection, report);
             return 0;
         }
-        PrintWriter err = spec.commandLine().getErr();
+        if (connection.hasServers() || connection.hasIdentity()) {
+            throw report.usage("--server and --client-configuration need --to");
+        }
 
-        ProgressLine progress = ProgressLine.on(err, !json);
-        try (TimeoutOutputStream guarded =
-                new TimeoutOutputStream(out, TIMEOUT, BackupCommand::abort)) {
+        ProgressLine progress = ProgressLine.on(report.err(), !report.isJson());
+        try (TimeoutOutputStream guarded = new TimeoutOutputStream(out, TIMEOUT, this::abort)) {
 
             progress.show("Checking the snapshot");
             Backup.Summary summary =
                     BackupTool.write(
-                            directories.location(),
-                            progress.watch(guarded, "Wrote"),
-                            warning -> err.println("warning: " + warning));
+                            directories.location(), progress.watch(guarded, "Wrote"), report::warn);
             out.close();
             progress.clear();
-            err.println(json ? json(summary) : "Backed up: " + describe(summary));
+            report.summary(json(summary), "Backed up: " + describe(summary));
             // With --json, the result is on standard error.
-            return json && err.checkError() ? 1 : 0;
+            return report.isJson() && report.err().checkError() ? 1 : 0;
         } finally {
             progress.clear();
         }
     }
 
-    private static void abort() {
-        System.err.println("zabra: standard output was closed before the backup was complete");
+    private void abort() {
+        int code =
+                fail(
+                        "zabra: ",
+                        Failure.failed("standard output was closed before the backup was complete"),
+                        1);
         // Not by exit: the thread that writes holds what that waits for.
-        Runtime.getRuntime().halt(1);
+        Runtime.getRuntime().halt(code);
     }
 
     static String describe(Backup.Summary summary) {

@@ -10,11 +10,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import picocli.CommandLine;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import zabra.cli.client.TlsOption;
-import zabra.client.ConnectString;
+import picocli.CommandLine.Spec;
+import zabra.cli.client.ConnectionOptions;
+import zabra.cli.terminal.Report;
 import zabra.json.JsonObject;
 import zabra.network.http.HttpPortOptions;
 import zabra.protocol.Zxid;
@@ -42,18 +42,11 @@ final class ContinuousOptions {
 
     @Option(
             names = "--keep",
-            paramLabel = "PERIOD",
+            paramLabel = "DURATION",
             description =
                     "How far back a restore must be possible (7d). With --once, nothing is deleted"
                             + " unless you give it.")
     private String keep;
-
-    @Option(
-            names = {"-s", "--server"},
-            paramLabel = "HOST:PORT",
-            description =
-                    "The client port of the server that owns the files. Not needed with a zoo.cfg.")
-    private String address;
 
     @Option(
             names = "--name",
@@ -76,16 +69,14 @@ final class ContinuousOptions {
                     "Check that the server answers and the store can be listed. Change nothing.")
     private boolean dryRun;
 
-    void run(DataLocation location, TlsOption tls, boolean json, CommandLine command)
+    @Spec private CommandSpec spec;
+
+    void run(DataLocation location, ConnectionOptions connection, Report report)
             throws IOException, InterruptedException {
-        Consumer<String> notes = notes(json, command);
+        Consumer<String> notes = notes(report);
         String supervise = once || dryRun ? null : System.getenv(Supervisor.VARIABLE);
         if ("true".equals(supervise)) {
-            new Supervisor(
-                            sameCommand(command),
-                            InstantSource.system(),
-                            command.getOut()::println,
-                            notes)
+            new Supervisor(sameCommand(), InstantSource.system(), report.out()::println, notes)
                     .run(metricsPort, Thread::sleep);
             return;
         }
@@ -93,18 +84,20 @@ final class ContinuousOptions {
         if (supervised) {
             Supervisor.endWithSupervisor();
         }
-        Optional<Duration> period = period(command);
+        Optional<Duration> period = period(report);
         if (name != null && !name.matches("\\w[\\w.-]*")) {
-            throw new ParameterException(command, "--name may have only letters, digits and . _ -");
+            throw report.usage("--name may have only letters, digits and . _ -");
         }
         if (metricsPort < 0 || metricsPort > 65_535) {
-            throw new ParameterException(command, "--metrics-port must be a port number");
+            throw report.usage("--metrics-port must be a port number");
         }
         LocalServer server =
-                address == null
-                        ? LocalServer.configured(location, tls.settings(null))
-                        : new LocalServer(
-                                location, oneAddress(command), tls.settings(null)::sockets);
+                connection.hasServers()
+                        ? new LocalServer(
+                                location,
+                                oneAddress(connection, report),
+                                connection.settings()::sockets)
+                        : LocalServer.configured(location, connection.settings());
         server.checkOutside(place);
         ContinuousBackup.Settings settings =
                 new ContinuousBackup.Settings(
@@ -133,7 +126,7 @@ final class ContinuousOptions {
                         notes,
                         new BackupMetrics(
                                 InstantSource.system(),
-                                supervised ? command.getOut()::println : _ -> {}));
+                                supervised ? report.out()::println : _ -> {}));
         Ticker ticker = Ticker.every(BackupLoop.INTERVAL);
         if (once) {
             notes.accept("The backup has everything up to " + Zxid.toString(loop.copyAll(ticker)));
@@ -147,52 +140,46 @@ final class ContinuousOptions {
         }
     }
 
-    private static Consumer<String> notes(boolean json, CommandLine command) {
+    private static Consumer<String> notes(Report report) {
         return note -> {
             String time = Dates.ISO.text(System.currentTimeMillis());
-            command.getOut()
-                    .println(
-                            json
-                                    ? new JsonObject()
-                                            .put("time", time)
-                                            .put("message", note)
-                                            .toString()
-                                    : time + " " + note);
+            report.result(
+                    () -> new JsonObject().put("time", time).put("message", note),
+                    () -> time + " " + note);
         };
     }
 
     /** The command line of this process. */
-    private static List<String> sameCommand(CommandLine command) {
+    private List<String> sameCommand() {
         List<String> words = new ArrayList<>();
         words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         words.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
         words.addAll(List.of("-cp", System.getProperty("java.class.path"), "zabra.cli.Main"));
-        words.addAll(command.getParent().getParseResult().originalArgs());
+        words.addAll(spec.commandLine().getParent().getParseResult().originalArgs());
         return words;
     }
 
     /** A single run must not delete what a running backup keeps for longer. */
-    private Optional<Duration> period(CommandLine command) {
+    private Optional<Duration> period(Report report) {
         if (keep == null) {
             return once ? Optional.empty() : Optional.of(Duration.ofDays(7));
         }
-        Optional<Duration> period = Periods.parse(keep).filter(Duration::isPositive);
-        if (period.isEmpty()) {
-            throw new ParameterException(command, "--keep must be a period, such as 36h or 7d");
+        String expected = "--keep must be a period, such as 36h or 7d";
+        try {
+            return Optional.of(
+                    Periods.parse(keep)
+                            .filter(Duration::isPositive)
+                            .orElseThrow(() -> report.usage(expected)));
+        } catch (IllegalArgumentException e) {
+            throw report.usage(expected + ": " + e.getMessage(), e);
         }
-        return period;
     }
 
-    private InetSocketAddress oneAddress(CommandLine command) {
-        try {
-            List<InetSocketAddress> servers = ConnectString.parse(address).servers();
-            if (servers.size() > 1) {
-                throw new ParameterException(
-                        command, "--server must name only the server that owns the files");
-            }
-            return servers.getFirst();
-        } catch (IllegalArgumentException e) {
-            throw new ParameterException(command, e.getMessage(), e);
+    private static InetSocketAddress oneAddress(ConnectionOptions connection, Report report) {
+        List<InetSocketAddress> servers = connection.servers().servers();
+        if (servers.size() > 1) {
+            throw report.usage("--server must name only the server that owns the files");
         }
+        return servers.getFirst();
     }
 }

@@ -1,19 +1,20 @@
 package zabra.cli.data;
 
-import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;
+import zabra.cli.terminal.Subcommand;
 
 /** Holds a container open. */
 @Command(
         name = "idle",
-        description =
-                "Does nothing until it is stopped. It keeps a container and its volumes available"
-                        + " while no server runs.",
-        mixinStandardHelpOptions = true)
-public final class IdleCommand implements Callable<Integer> {
+        description = {
+            "Does nothing until it is stopped.",
+            "",
+            "It keeps a container and its volumes available while no server runs."
+        })
+public final class IdleCommand extends Subcommand {
     @Override
-    public Integer call() throws InterruptedException {
+    protected int run() throws InterruptedException {
         // Else the signal's number would be the exit code.
         Runtime.getRuntime()
                 .addShutdownHook(new Thread(() -> Runtime.getRuntime().halt(0), "shutdown"));

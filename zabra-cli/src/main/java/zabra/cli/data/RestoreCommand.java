@@ -5,25 +5,23 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 import zabra.cli.history.MomentConverter;
 import zabra.cli.history.SourceOptions;
 import zabra.cli.terminal.Failure;
 import zabra.cli.terminal.ProgressLine;
-import zabra.cli.terminal.Report;
+import zabra.cli.terminal.Subcommand;
 import zabra.cli.terminal.TerminalWriter;
 import zabra.json.JsonObject;
 import zabra.protocol.Zxid;
 import zabra.storage.Backup;
 import zabra.storage.LastWrite;
+import zabra.tools.data.BackupTool;
 import zabra.tools.data.DataLocation;
 import zabra.tools.data.RestoreTool;
 import zabra.tools.data.RestoreTool.Archive;
@@ -40,27 +38,38 @@ import zabra.tools.recovery.Rewind;
 @Command(
         name = "restore",
         description = {
-            "Restores a backup from standard input into the directories of a server that does not"
-                    + " run.",
+            "Restores a backup into the directories of a stopped server.",
             "",
-            "The backup is checked before it replaces anything. If it is damaged, the old state"
-                + " stays. In an ensemble, restore the same backup on every server before you start"
-                + " any of them.",
+            "It reads standard input, unless you give --from. The backup is checked before it"
+                    + " replaces anything. If it is damaged, the old state stays. In an ensemble,"
+                    + " restore the same backup on every server before you start any of them.",
             "",
             "The old files stay in DATADIR/saved-N until you delete them.",
             "",
-            "With --until or --from, or with a snapshot of the admin server, all sessions expire."
-                    + " Running clients then recover by themselves."
+            "The mode exact restores an archive as it is. Clients that ran after the backup need a"
+                + " restart. In the mode new-epoch all sessions expire, and running clients recover"
+                + " by themselves. That is the default with --from, --at or --epoch, and for a"
+                + " snapshot of the admin server."
         },
-        mixinStandardHelpOptions = true,
         footer = {
             "",
             "Examples:",
             "  zabra restore --replace zoo.cfg < backup.zip",
-            "  zabra restore --replace zoo.cfg --from zoo.cfg --until 14:05",
-            "  zabra restore zoo.cfg --from s3://backups/zabra --until end"
+            "  zabra restore --replace zoo.cfg --from zoo.cfg --at 14:05",
+            "  zabra restore zoo.cfg --from s3://backups/zabra --at end"
         })
-public final class RestoreCommand implements Callable<Integer> {
+public final class RestoreCommand extends Subcommand {
+    /** What becomes of the sessions and the zxids. */
+    private enum Mode {
+        EXACT,
+        NEW_EPOCH;
+
+        @Override
+        public String toString() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
+    }
+
     @Mixin private DataOptions directories;
 
     @Option(names = "--replace", description = "Save and replace the state that is there.")
@@ -76,7 +85,7 @@ public final class RestoreCommand implements Callable<Integer> {
     private String from;
 
     @Option(
-            names = "--until",
+            names = {"--at", "--until"},
             paramLabel = "MOMENT",
             converter = MomentConverter.class,
             description = "The moment to restore: " + Moment.FORMS + ".")
@@ -90,6 +99,12 @@ public final class RestoreCommand implements Callable<Integer> {
                             + " server.")
     private Long epoch;
 
+    @Option(
+            names = "--mode",
+            paramLabel = "exact|new-epoch",
+            description = "Keep the archive's sessions and zxids, or expire all sessions.")
+    private Mode mode;
+
     @Option(names = "--unverified", description = SourceOptions.UNVERIFIED)
     private boolean unverified;
 
@@ -97,10 +112,6 @@ public final class RestoreCommand implements Callable<Integer> {
             names = "--dry-run",
             description = "Check the source, and show what would be restored. Change nothing.")
     private boolean dryRun;
-
-    @Mixin private Report report;
-
-    @Spec private CommandSpec spec;
 
     private final InputStream in;
 
@@ -114,21 +125,29 @@ public final class RestoreCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws IOException {
+    protected int run() throws IOException {
         RestoreTool tool = new RestoreTool(directories.location(), replace, create);
-        ProgressLine progress = ProgressLine.on(spec.commandLine().getErr(), !report.isJson());
-        InputStream input = new BufferedInputStream(progress.watch(in, "Read"));
+        ProgressLine progress = ProgressLine.on(report.err(), !report.isJson());
+        if (mode == Mode.EXACT && (until != null || epoch != null || unverified)) {
+            throw report.usage("--at, --epoch and --unverified need --mode new-epoch");
+        }
+        if (mode == Mode.EXACT && from != null && !BackupTool.isBackup(Path.of(from))) {
+            throw report.usage(
+                    "--mode exact needs an archive of zabra backup, and " + from + " is none");
+        }
         if (from == null && until != null && TerminalWriter.isTerminal(0) && in.equals(System.in)) {
-            throw new ParameterException(
-                    spec.commandLine(),
+            throw report.usage(
                     "--until needs --from, or a backup on standard input. For the server's own"
                             + " files, give its zoo.cfg to --from");
         }
-        try (Report _ = report) {
+        try (InputStream file =
+                mode == Mode.EXACT && from != null ? Files.newInputStream(Path.of(from)) : null) {
+            InputStream input =
+                    new BufferedInputStream(progress.watch(file == null ? in : file, "Read"));
             if (!dryRun) {
                 tool.putBack();
             }
-            if (from != null || until != null || epoch != null || isSnapshot(input)) {
+            if (startsNewEpoch(input)) {
                 rewind(tool, input);
             } else {
                 unpack(tool, input, progress);
@@ -137,6 +156,12 @@ public final class RestoreCommand implements Callable<Integer> {
             progress.clear();
         }
         return 0;
+    }
+
+    private boolean startsNewEpoch(InputStream input) throws IOException {
+        return mode == null
+                ? from != null || until != null || epoch != null || isSnapshot(input)
+                : mode == Mode.NEW_EPOCH;
     }
 
     private void unpack(RestoreTool tool, InputStream input, ProgressLine progress)
@@ -158,7 +183,7 @@ public final class RestoreCommand implements Callable<Integer> {
                             .put("end", point(end).json())
                             .put("saved", done.saved().orElse(null));
             present.ifPresent(old -> json.put("replaced", point(old).json()));
-            spec.commandLine().getOut().println(json);
+            report.jsonResult(json);
             return;
         }
         report.say((dryRun ? "Would restore: " : "Restored: ") + BackupCommand.describe(summary));

@@ -3,41 +3,41 @@ package zabra.cli.data;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.concurrent.Callable;
+import java.util.Set;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
+import zabra.cli.terminal.Subcommand;
+import zabra.json.JsonObject;
 import zabra.server.config.DataDirs;
 import zabra.storage.DirectoryLock;
+import zabra.tools.data.DataLocation;
 
 /** Tells the server of a data directory to stop. */
 @Command(
         name = "stop",
-        description = "Asks the Zabra server that uses a data directory to stop, like SIGTERM.",
-        mixinStandardHelpOptions = true,
-        footer = {"", "Example:", "  zabra stop /var/lib/zookeeper"})
-public final class StopCommand implements Callable<Integer> {
-    @Parameters(paramLabel = "DATADIR", description = "dataDir, as in zoo.cfg.")
-    private Path data;
+        description = "Asks a Zabra server on this machine to stop, like SIGTERM.",
+        footer = {
+            "",
+            "Examples:",
+            "  zabra stop zoo.cfg",
+            "  zabra stop --wait /var/lib/zookeeper"
+        })
+public final class StopCommand extends Subcommand {
+    @Parameters(
+            paramLabel = "zoo.cfg|DATADIR",
+            description = "The server's configuration, or only its dataDir.")
+    private Path place;
 
     @Option(names = "--wait", description = "Wait until it has stopped.")
     private boolean wait;
 
-    @Spec private CommandSpec spec;
-
     @Override
-    public Integer call() throws IOException {
-        Path version = new DataDirs(data, data, false).snapshotFiles();
-        OptionalLong holder =
-                Files.isDirectory(version) ? DirectoryLock.holder(version) : OptionalLong.empty();
-        if (holder.isEmpty()) {
-            throw new IOException("no server is using " + data);
-        }
-        long pid = holder.getAsLong();
+    protected int run() throws IOException {
+        long pid = process();
         Optional<ProcessHandle> server = ProcessHandle.of(pid);
         boolean told = server.map(ProcessHandle::destroy).orElse(false);
         if (!told) {
@@ -46,10 +46,36 @@ public final class StopCommand implements Callable<Integer> {
                             + pid
                             + " cannot be signalled: it may belong to another user or machine");
         }
-        spec.commandLine().getOut().println("Asked process " + pid + " to stop");
+        report.say("Asked process " + pid + " to stop");
         if (wait) {
             server.get().onExit().join();
         }
+        report.jsonResult(new JsonObject().put("pid", pid).put("waited", wait));
         return 0;
+    }
+
+    /** Fails unless exactly one process can be meant. */
+    private long process() throws IOException {
+        DataLocation location = new DataLocation(place, null);
+        Set<Path> candidates =
+                location.isConfigured() ? location.possibleDataDirs() : Set.of(place);
+        Set<Long> holders = new LinkedHashSet<>();
+        for (Path data : candidates) {
+            Path version = new DataDirs(data, data, false).snapshotFiles();
+            if (Files.isDirectory(version)) {
+                DirectoryLock.holder(version).ifPresent(holders::add);
+            }
+        }
+        List<String> names = candidates.stream().map(Path::toString).toList();
+        if (holders.isEmpty()) {
+            throw new IOException("no server is using " + String.join(" or ", names));
+        }
+        if (holders.size() > 1) {
+            throw new IOException(
+                    "two servers are using "
+                            + String.join(" and ", names)
+                            + ". Give the directory of the one to stop");
+        }
+        return holders.iterator().next();
     }
 }

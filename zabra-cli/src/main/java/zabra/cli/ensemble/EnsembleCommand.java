@@ -1,23 +1,18 @@
 package zabra.cli.ensemble;
 
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
-import zabra.cli.client.EnsembleOptions;
-import zabra.cli.client.LocalOption;
-import zabra.cli.terminal.ProgressLine;
+import zabra.cli.client.ConnectionOptions;
+import zabra.cli.terminal.Durations;
 import zabra.cli.terminal.ShutdownHook;
+import zabra.cli.terminal.Subcommand;
 import zabra.json.JsonObject;
 import zabra.tools.ensemble.ChangeRequest;
 import zabra.tools.ensemble.ChangeRunner;
@@ -31,13 +26,12 @@ import zabra.tools.ensemble.RemoteEnsemble;
 @Command(
         name = "ensemble",
         description = {
-            "Shows who belongs to a running ensemble, and adds, removes or replaces one server"
-                    + " while clients go on.",
+            "Shows the members, or adds, removes or replaces one.",
             "",
-            "A change ends when the ensemble serves with its new members. Until then you may press"
-                    + " Ctrl-C at any time: the change is made as a whole or not at all."
+            "Clients go on meanwhile. A change ends when the ensemble serves with its new members."
+                + " Until then you may press Ctrl-C at any time: the change is made as a whole or"
+                + " not at all."
         },
-        mixinStandardHelpOptions = true,
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:a leader serves; the change is made, or would be possible",
@@ -57,15 +51,17 @@ import zabra.tools.ensemble.RemoteEnsemble;
             "  zabra ensemble promote 6           an observer becomes a voter",
             "  zabra ensemble demote 6            a voter becomes an observer"
         })
-public final class EnsembleCommand implements Callable<Integer> {
+public final class EnsembleCommand extends Subcommand {
     private static final Duration PAUSE = Duration.ofMillis(500);
 
     @Parameters(
             index = "0",
             arity = "0..1",
             paramLabel = "ACTION",
-            preprocessor = LocalOption.InsteadOfAction.class,
-            description = "add, remove, replace, promote or demote. Without it: show the members.")
+            preprocessor = ConnectionOptions.InsteadOfAction.class,
+            description =
+                    "One of add, remove, replace, promote and demote. Without it: show the"
+                            + " members.")
     private ChangeRequest.Action action;
 
     @Parameters(
@@ -77,7 +73,10 @@ public final class EnsembleCommand implements Callable<Integer> {
                             + " quotes. A zoo.cfg at the end is the same as --local.")
     private final List<String> words = new ArrayList<>();
 
-    @Mixin private EnsembleOptions ensemble;
+    /** This command finds the zoo.cfg among its words. */
+    @Mixin
+    private final ConnectionOptions connection =
+            ConnectionOptions.without(ConnectionOptions.LOCAL_ARGUMENT);
 
     @Option(
             names = "--dry-run",
@@ -93,36 +92,34 @@ public final class EnsembleCommand implements Callable<Integer> {
 
     @Option(
             names = "--timeout",
-            paramLabel = "SECONDS",
-            defaultValue = "600",
-            description = "How long a new server may take to start and to copy the data (600).")
-    private int timeoutSeconds;
-
-    @Option(names = "--json", description = "Print the result as one JSON object.")
-    private boolean json;
-
-    @Spec private CommandSpec spec;
+            paramLabel = "DURATION",
+            defaultValue = "10m",
+            converter = Durations.Seconds.class,
+            description =
+                    "How long a new server may take to start and to copy the data (10m). A bare"
+                            + " number is seconds.")
+    private Duration timeout;
 
     @Override
-    public Integer call() throws IOException, InterruptedException {
+    protected int run() throws IOException, InterruptedException {
         if (!words.isEmpty()
                 && !words.getLast().matches("\\d+|.*=.*")
-                && LocalOption.isPlace(words.getLast())) {
-            ensemble.takeLocal(words.removeLast());
+                && ConnectionOptions.isPlace(words.getLast())) {
+            connection.takeLocal(words.removeLast());
         }
         Optional<ChangeRequest> request;
         try {
             request = Optional.ofNullable(action).map(what -> ChangeRequest.parse(what, words));
         } catch (IllegalArgumentException e) {
-            throw new ParameterException(spec.commandLine(), e.getMessage(), e);
+            throw report.usage(e.getMessage(), e);
         }
         if (action == null && !words.isEmpty()) {
-            throw new ParameterException(spec.commandLine(), "Give the zoo.cfg last");
+            throw report.usage("Give the zoo.cfg last");
         }
         if (dryRun && request.isEmpty()) {
-            throw new ParameterException(spec.commandLine(), "--dry-run needs an action");
+            throw report.usage("--dry-run needs an action");
         }
-        try (RemoteEnsemble live = new RemoteEnsemble(ensemble.endpoints())) {
+        try (RemoteEnsemble live = new RemoteEnsemble(connection.endpoints())) {
             EnsembleStatus status = live.readStatus(request.flatMap(ChangeRequest::newcomer));
             Optional<MembershipChange> change =
                     request.isEmpty()
@@ -133,53 +130,43 @@ public final class EnsembleCommand implements Callable<Integer> {
                 if (dryRun) {
                     return show(runner.dryRun(change.get(), status));
                 }
-                try (var _ = new ShutdownHook(() -> say("\nStopped. " + runner.state()))) {
+                try (var _ =
+                        new ShutdownHook(
+                                () -> report.err().println("\nStopped. " + runner.state()))) {
                     return show(runner.run(change.get(), status, observerFirst));
                 }
             }
             if (action == ChangeRequest.Action.REMOVE) {
                 long sid = request.orElseThrow().server();
-                say("Nothing to do: " + MembershipChange.unknown(sid, status.membership()) + ".");
+                report.note(
+                        "Nothing to do: "
+                                + MembershipChange.unknown(sid, status.membership())
+                                + ".");
             } else if (request.isPresent()) {
-                say("Nothing to do: the members are already as you want them.");
+                report.note("Nothing to do: the members are already as you want them.");
             }
             return show(status);
         }
     }
 
-    private void say(String line) {
-        PrintWriter err = spec.commandLine().getErr();
-        err.println(line);
-        err.flush();
-    }
-
     private ChangeRunner runner(EnsembleAdmin live) {
-        return new ChangeRunner(
-                live,
-                this::say,
-                ProgressLine.on(spec.commandLine().getErr(), !json)::show,
-                Duration.ofSeconds(timeoutSeconds),
-                PAUSE);
+        return new ChangeRunner(live, report::note, report::progress, timeout, PAUSE);
     }
 
     private int show(EnsembleStatus status) {
-        PrintWriter out = spec.commandLine().getOut();
-        EnsembleReport report = new EnsembleReport(status);
-        if (json) {
-            out.println(report.json());
+        EnsembleReport members = new EnsembleReport(status);
+        if (report.isJson()) {
+            report.out().println(members.json());
         } else {
-            report.print(out);
+            members.print(report.out());
         }
         return status.hasQuorum() ? 0 : 1;
     }
 
     private int show(ChangeRunner.DryRun run) {
-        PrintWriter out = spec.commandLine().getOut();
-        if (json) {
-            out.println(new JsonObject().put("possible", run.possible()).put("text", run.lines()));
-        } else {
-            run.lines().forEach(out::println);
-        }
+        report.result(
+                () -> new JsonObject().put("possible", run.possible()).put("text", run.lines()),
+                () -> String.join("\n", run.lines()));
         return run.possible() ? 0 : 1;
     }
 }

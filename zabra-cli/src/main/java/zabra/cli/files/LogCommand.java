@@ -8,15 +8,12 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
-import zabra.cli.terminal.Report;
+import zabra.cli.terminal.Failure;
+import zabra.cli.terminal.Subcommand;
 import zabra.cli.terminal.TerminalWriter;
 import zabra.protocol.MarshallingException;
 import zabra.tools.backup.ObjectStore;
@@ -27,15 +24,15 @@ import zabra.tools.history.FileKind;
 @Command(
         name = "log",
         description = {
-            "Shows who changed what, and when. The server may be running.",
+            "Shows who changed what, and when.",
             "",
-            "It prints one line for each change, also inside a multi. A single log file without"
-                    + " filters is printed as ZooKeeper's zkTxnLogToolkit.sh does.",
+            "The server may be running. It prints one line for each change, also inside a multi. A"
+                + " single log file without filters is printed as ZooKeeper's zkTxnLogToolkit.sh"
+                + " does.",
             "",
             "The file itself is never changed: with --recover and --chop a copy beside it is"
                     + " written. Stop the server before you put a copy in the place of the file."
         },
-        mixinStandardHelpOptions = true,
         footer = {
             "",
             "Examples:",
@@ -45,7 +42,7 @@ import zabra.tools.history.FileKind;
             "  zabra log --recover log.1      writes log.1.fixed",
             "  zabra log --chop --zxid 0x2a log.1    writes log.1.chopped42"
         })
-public final class LogCommand implements Callable<Integer> {
+public final class LogCommand extends Subcommand {
 
     @Parameters(
             paramLabel = "SOURCE",
@@ -60,8 +57,6 @@ public final class LogCommand implements Callable<Integer> {
             names = {"-d", "--dump"},
             description = "Print all transactions. That is the default.")
     private boolean dump;
-
-    @Mixin private Report report;
 
     @Option(
             names = {"-r", "--recover"},
@@ -89,16 +84,13 @@ public final class LogCommand implements Callable<Integer> {
             description = "The transaction to show, or the last one to keep, such as 42 or 0x2a.")
     private String zxid;
 
-    @Spec private CommandSpec spec;
-
     @Override
-    public Integer call() throws IOException, InterruptedException {
+    protected int run() throws IOException, InterruptedException {
         if (places.size() == 1 && !search.isUsed() && !isHistory(places.getFirst())) {
             return readFile(Path.of(places.getFirst()), report.isJson());
         }
         if (chop || recover) {
-            throw new ParameterException(
-                    spec.commandLine(), "--chop and --recover take one log file, and no filter");
+            throw report.usage("--chop and --recover take one log file, and no filter");
         }
         if (zxid != null) {
             search.only(parse(zxid));
@@ -120,21 +112,28 @@ public final class LogCommand implements Callable<Integer> {
     }
 
     private int readFile(Path file, boolean json) throws IOException {
-        PrintWriter out = spec.commandLine().getOut();
+        boolean copies = (chop && zxid != null) || (recover && !dump);
+        PrintWriter out = copies ? report.text() : report.out();
         try (LogTool log = new LogTool(file, out, field -> TerminalWriter.oneLine(out, field))) {
             if (!json) {
                 log.printHeader();
             }
+            if (!copies) {
+                log.dump(json);
+                return 0;
+            }
             if (chop && zxid != null) {
                 log.chop(parse(zxid));
-            } else if (recover && !dump) {
+            } else {
                 BufferedReader in =
                         new BufferedReader(
                                 new InputStreamReader(System.in, Charset.defaultCharset()));
-                return log.recover(verbose, yes ? null : () -> answer(in, out)) ? 0 : 1;
-            } else {
-                log.dump(json);
+                if (!log.recover(verbose, yes ? null : () -> answer(in, out))) {
+                    printJsonIfAsked(Failure.failed("Recovery aborted."));
+                    return 1;
+                }
             }
+            report.jsonResult(log.copyJson());
             return 0;
         } catch (MarshallingException e) {
             throw new IOException(e.getMessage(), e);
@@ -145,8 +144,7 @@ public final class LogCommand implements Callable<Integer> {
         try {
             return Long.decode(number);
         } catch (NumberFormatException e) {
-            throw new ParameterException(
-                    spec.commandLine(), "--zxid: '" + number + "' is no number", e);
+            throw report.usage("--zxid: '" + number + "' is no number", e);
         }
     }
 

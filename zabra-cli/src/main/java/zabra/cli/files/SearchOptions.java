@@ -9,10 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import picocli.CommandLine.ITypeConverter;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
 import zabra.cli.history.MomentConverter;
 import zabra.cli.history.SourceOptions;
@@ -78,9 +75,6 @@ final class SearchOptions {
             description = "The dataLogDir, if the source is a dataDir.")
     private Path log;
 
-    @Spec(Spec.Target.MIXEE)
-    private CommandSpec spec;
-
     private Map<Long, List<SessionRecord>> clients;
 
     boolean isUsed() {
@@ -102,8 +96,7 @@ final class SearchOptions {
     /** Returns the exit code. */
     int search(List<String> places, Report report) throws IOException, InterruptedException {
         if (!paths.stream().allMatch(Paths::isValid)) {
-            throw new ParameterException(
-                    spec.commandLine(), "--path must be the path of a znode, such as /app");
+            throw report.usage("--path must be the path of a znode, such as /app");
         }
         Moment start = follow ? Moment.END : new Moment(Moment.Kind.ZXID, 0);
         LogFilter filter =
@@ -113,14 +106,12 @@ final class SearchOptions {
                         until == null ? Moment.END : until,
                         sessions,
                         kinds);
-        try (report;
-                Source source =
-                        places.size() == 1
-                                ? Source.open(places.getFirst(), log, SourceOptions.scratch())
-                                : Source.ofLogs(places.stream().map(Path::of).toList())) {
+        try (Source source =
+                places.size() == 1
+                        ? Source.open(places.getFirst(), log, SourceOptions.scratch())
+                        : Source.ofLogs(places.stream().map(Path::of).toList())) {
             if (follow && source.directory().isEmpty()) {
-                throw new ParameterException(
-                        spec.commandLine(), "--follow needs a zoo.cfg or a data directory");
+                throw report.usage("--follow needs a zoo.cfg or a data directory");
             }
             LogSearch search =
                     new LogSearch(
@@ -134,7 +125,7 @@ final class SearchOptions {
                 report.note("Following the log. Stop with Ctrl-C.");
             }
             Ticker ticker = Ticker.every(FOLLOW_PAUSE);
-            while (follow && !spec.commandLine().getOut().checkError() && search.poll()) {
+            while (follow && !report.out().checkError() && search.poll()) {
                 ticker.await();
                 clients = null;
             }

@@ -5,12 +5,11 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
+import zabra.cli.terminal.Failure;
+import zabra.cli.terminal.Subcommand;
 import zabra.server.run.ServerExit;
 import zabra.tools.files.SizeDifference;
 import zabra.tools.files.SizeTree;
@@ -20,14 +19,13 @@ import zabra.tools.files.SnapshotFile;
 @Command(
         name = "snapshot",
         description = {
-            "Prints the znodes and sessions in a snapshot, as ZooKeeper's zkSnapShotToolkit.sh"
-                    + " does. The file is checked first.",
+            "Prints the znodes and sessions in a snapshot.",
             "",
+            "The format is that of ZooKeeper's zkSnapShotToolkit.sh. The file is checked first.",
             "With --summary: how many znodes and bytes are below each znode that has children.",
             "With --compare: which znodes one snapshot has and another has not, or with more below"
                     + " them."
         },
-        mixinStandardHelpOptions = true,
         footer = {
             "",
             "Examples:",
@@ -36,7 +34,7 @@ import zabra.tools.files.SnapshotFile;
             "  zabra snapshot --summary /app --depth 2 snapshot.5a",
             "  zabra snapshot --compare snapshot.7f snapshot.5a"
         })
-public final class SnapshotCommand implements Callable<Integer> {
+public final class SnapshotCommand extends Subcommand {
     @Parameters(paramLabel = "FILE", description = "A file named snapshot.ZXID.")
     private Path file;
 
@@ -44,9 +42,6 @@ public final class SnapshotCommand implements Callable<Integer> {
             names = {"-d", "--data"},
             description = "Print the data of each znode, in Base64.")
     private boolean data;
-
-    @Option(names = "--json", description = "Print one JSON object a line.")
-    private boolean json;
 
     @Option(
             names = "--ncdu",
@@ -74,33 +69,45 @@ public final class SnapshotCommand implements Callable<Integer> {
     @Option(
             names = "--bytes",
             paramLabel = "COUNT",
-            description = "With --compare: only where more bytes than this differ, or")
+            description = "With --compare: show a subtree if more bytes than this differ.")
     private long bytes;
 
-    @Option(names = "--nodes", paramLabel = "COUNT", description = "... more znodes than this.")
+    @Option(
+            names = "--nodes",
+            paramLabel = "COUNT",
+            description = "With --compare: also show it if more znodes than this differ.")
     private long nodes;
 
-    @Spec private CommandSpec spec;
-
     @Override
-    public Integer call() throws IOException {
+    protected int run() throws IOException {
         for (Path each : right == null ? List.of(file) : List.of(file, right)) {
             if (!Files.isRegularFile(each)) {
-                spec.commandLine().getErr().println("File '" + each + "' does not exist.");
-                return ServerExit.INVALID.number();
+                return fail(
+                        "",
+                        Failure.invalid("File '" + each + "' does not exist."),
+                        ServerExit.INVALID.number());
             }
         }
-        PrintWriter out = spec.commandLine().getOut();
+        PrintWriter out = report.out();
         SnapshotFile snapshot = new SnapshotFile(file);
         if (right != null) {
             SizeTree rightSizes = new SnapshotFile(right).sizes();
-            new SizeDifference(bytes, nodes, out)
-                    .print(snapshot.sizes().levels(), rightSizes.levels());
+            SizeDifference difference = new SizeDifference(bytes, nodes, out);
+            if (report.isJson()) {
+                difference.printJson(snapshot.sizes().levels(), rightSizes.levels());
+            } else {
+                difference.print(snapshot.sizes().levels(), rightSizes.levels());
+            }
         } else if (ncdu) {
             snapshot.sizes().writeNcdu(out);
         } else if (summary != null) {
-            snapshot.sizes().writeSummary(summary, depth == 0 ? Integer.MAX_VALUE : depth, out);
-        } else if (json) {
+            int levels = depth == 0 ? Integer.MAX_VALUE : depth;
+            if (report.isJson()) {
+                snapshot.sizes().writeSummaryJson(summary, levels, out);
+            } else {
+                snapshot.sizes().writeSummary(summary, levels, out);
+            }
+        } else if (report.isJson()) {
             snapshot.printJson(out);
         } else {
             snapshot.print(out, data);

@@ -1,11 +1,10 @@
 package zabra.cli.history;
 
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import zabra.cli.terminal.Report;
+import zabra.cli.terminal.Subcommand;
 import zabra.tools.history.Moment;
 import zabra.tools.subtree.Difference;
 import zabra.tools.subtree.PastNodes;
@@ -13,12 +12,13 @@ import zabra.tools.subtree.PastNodes;
 /** Compares a subtree at two moments. */
 @Command(
         name = "diff",
-        description =
-                "Shows which znodes were added (+), deleted (-) or changed (~) between two"
-                        + " moments.",
-        mixinStandardHelpOptions = true,
+        description = {
+            "Compares a subtree at two moments.",
+            "",
+            "It shows which znodes were added (+), deleted (-) or changed (~)."
+        },
         footer = {"", "Example:", "  zabra diff /app --from zoo.cfg --since 14:05 --until 14:20"})
-public final class DiffCommand implements Callable<Integer> {
+public final class DiffCommand extends Subcommand {
     @Mixin private SubtreeArgument subtree;
 
     @Option(
@@ -38,22 +38,20 @@ public final class DiffCommand implements Callable<Integer> {
     private Moment until;
 
     @Mixin private SourceOptions source;
-    @Mixin private Report report;
 
     @Override
-    public Integer call() throws IOException, InterruptedException {
+    protected int run() throws IOException, InterruptedException {
         String path = subtree.path();
-        try (Report out = report;
-                SourceOptions _ = source) {
-            PastNodes before = new PastNodes(source.treeAt(since, out), path);
-            PastNodes after = new PastNodes(source.treeAt(until, out), path);
+        try (SourceOptions _ = source) {
+            PastNodes before = new PastNodes(source.treeAt(since, report), path);
+            PastNodes after = new PastNodes(source.treeAt(until, report), path);
             if (before.isEmpty() && after.isEmpty()) {
                 throw new IOException(path + " exists at neither moment");
             }
             Difference.find(
-                    before.reporting("Compared", out::progress),
+                    before.reporting("Compared", report::progress),
                     after,
-                    difference -> out.result(difference::json, difference::text));
+                    difference -> report.result(difference::json, difference::text));
             return 0;
         }
     }

@@ -5,17 +5,13 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
-import zabra.cli.client.EnsembleOptions;
-import zabra.cli.terminal.Report;
+import zabra.cli.client.ConnectionOptions;
 import zabra.cli.terminal.StandardOutput;
+import zabra.cli.terminal.Subcommand;
 import zabra.cli.terminal.TerminalWriter;
 import zabra.json.JsonObject;
 import zabra.tools.history.Moment;
@@ -25,20 +21,19 @@ import zabra.tools.subtree.Export;
 @Command(
         name = "export",
         description = {
-            "Writes a subtree as JSON lines: from a running ensemble, or from files as it was at a"
-                    + " moment.",
+            "Writes a subtree as JSON lines.",
             "",
-            "Only an export from files knows which znodes are containers or have a TTL. The summary"
-                    + " goes to standard error."
+            "It reads a running ensemble, or files as they were at a moment. Only an export from"
+                    + " files knows which znodes are containers or have a TTL. The summary goes to"
+                    + " standard error."
         },
-        mixinStandardHelpOptions = true,
         footer = {
             "",
             "Examples:",
             "  zabra export /app --server zk1:2181 --output app.jsonl",
             "  zabra export /app/config --from zoo.cfg --at 10m"
         })
-public final class ExportCommand implements Callable<Integer> {
+public final class ExportCommand extends Subcommand {
     @Mixin private SubtreeArgument subtree;
 
     @Option(
@@ -60,48 +55,48 @@ public final class ExportCommand implements Callable<Integer> {
     @ArgGroup(exclusive = false)
     private SourceOptions source;
 
-    @Mixin private EnsembleOptions session;
-    @Mixin private Report report;
-    @Spec private CommandSpec spec;
+    @Mixin private ConnectionOptions connection;
 
     @Override
-    public Integer call() throws IOException, InterruptedException {
+    protected boolean printsData() {
+        return true;
+    }
+
+    @Override
+    protected int run() throws IOException, InterruptedException {
         String path = subtree.path();
         if (at != null && source == null) {
-            throw new ParameterException(spec.commandLine(), "--at needs --from");
+            throw report.usage("--at needs --from");
         }
         if (resume && output == null) {
-            throw new ParameterException(spec.commandLine(), "--resume needs --output");
+            throw report.usage("--resume needs --output");
         }
-        if (source != null && spec.commandLine().getParseResult().hasMatchedOption("--server")) {
-            throw new ParameterException(spec.commandLine(), "give either --from or --server");
+        if (source != null && connection.hasServers()) {
+            throw report.usage("give either --from or --server");
         }
-        if (source != null && spec.commandLine().getParseResult().hasMatchedOption("--local")) {
-            throw new ParameterException(spec.commandLine(), "give either --from or --local");
+        if (source != null && connection.isLocal()) {
+            throw report.usage("give either --from or --local");
         }
-        try (Report out = report;
-                SourceOptions _ = source) {
+        try (SourceOptions _ = source) {
             Export.Summary summary =
                     source == null
-                            ? session.run(client ->
+                            ? connection.run(client ->
                                     write(
                                             Export.ofEnsemble(
                                                     client,
-                                                    session.servers(),
+                                                    connection.describe(),
                                                     path,
-                                                    out::progress)))
+                                                    report::progress)))
                             : write(
                                     Export.ofPast(
-                                            source.treeAt(at == null ? Moment.END : at, out),
+                                            source.treeAt(at == null ? Moment.END : at, report),
                                             path,
-                                            out::progress));
-            out.note(
-                    out.isJson()
-                            ? new JsonObject()
-                                    .put("znodes", summary.znodes())
-                                    .put("instant", summary.instant())
-                                    .toString()
-                            : text(summary));
+                                            report::progress));
+            report.summary(
+                    new JsonObject()
+                            .put("znodes", summary.znodes())
+                            .put("instant", summary.instant()),
+                    text(summary));
             return 0;
         }
     }
@@ -122,7 +117,7 @@ public final class ExportCommand implements Callable<Integer> {
         if (output != null) {
             return export.write(output, resume);
         }
-        if (spec.commandLine().getOut() instanceof TerminalWriter terminal) {
+        if (report.out() instanceof TerminalWriter terminal) {
             return export.write(
                     new ByteArrayOutputStream() {
                         @Override

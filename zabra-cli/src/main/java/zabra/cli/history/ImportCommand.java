@@ -4,13 +4,12 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import zabra.cli.client.EnsembleOptions;
-import zabra.cli.terminal.Report;
+import zabra.cli.client.ConnectionOptions;
+import zabra.cli.terminal.Subcommand;
 import zabra.json.JsonObject;
 import zabra.tools.subtree.Import;
 import zabra.tools.subtree.Plan;
@@ -25,14 +24,13 @@ import zabra.tools.subtree.Plan;
                 + " znodes, unless you give --overwrite or --delete. If it is interrupted, run it"
                 + " again."
         },
-        mixinStandardHelpOptions = true,
         footer = {
             "",
             "Examples:",
             "  zabra import app.jsonl --server new:2181",
             "  zabra export /app -s old:2181 | zabra import - -s new:2181 --to /copy --yes"
         })
-public final class ImportCommand implements Callable<Integer> {
+public final class ImportCommand extends Subcommand {
     @Parameters(paramLabel = "FILE", description = "The export, or - for standard input.")
     private Path file;
 
@@ -43,12 +41,11 @@ public final class ImportCommand implements Callable<Integer> {
             description = "Another path for the root of the subtree.")
     private String target;
 
-    @Mixin private EnsembleOptions session;
+    @Mixin private ConnectionOptions connection;
     @Mixin private MergeOptions merge;
-    @Mixin private Report report;
 
     @Override
-    public Integer call() throws IOException, InterruptedException {
+    protected int run() throws IOException, InterruptedException {
         boolean piped = file.toString().equals("-");
         if (!piped && Files.isRegularFile(file)) {
             return run(file);
@@ -67,13 +64,12 @@ public final class ImportCommand implements Callable<Integer> {
     }
 
     private int run(Path export) throws IOException, InterruptedException {
-        try (Report out = report) {
-            return session.run(client -> {
-                Import work = new Import(client, export, target, merge.rules(), out::progress);
-                Plan plan = merge.plan(work, session.servers(), out);
-                work.notes().forEach(out::say);
-                return merge.apply(work, plan, new JsonObject().put("notes", work.notes()), out);
-            });
-        }
+        String servers = connection.describe();
+        return connection.run(client -> {
+            Import work = new Import(client, export, target, merge.rules(), report::progress);
+            Plan plan = merge.plan(work, servers, report);
+            work.notes().forEach(report::say);
+            return merge.apply(work, plan, new JsonObject().put("notes", work.notes()), report);
+        });
     }
 }

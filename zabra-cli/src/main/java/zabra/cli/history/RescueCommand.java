@@ -2,12 +2,10 @@ package zabra.cli.history;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import zabra.cli.terminal.Report;
+import zabra.cli.terminal.Subcommand;
 import zabra.json.JsonObject;
 import zabra.tools.data.DataLocation;
 import zabra.tools.data.RestoreTool;
@@ -18,14 +16,13 @@ import zabra.tools.recovery.Rescue;
 @Command(
         name = "rescue",
         description = {
-            "Makes a stopped server the only voter, after the quorum is lost for good.",
+            "Makes a stopped server the only voter.",
             "",
-            "It shows what may be lost, asks, and saves the old files. Run it on one server only:"
-                    + " the one with the highest zxid."
+            "Use it after the quorum is lost for good. It shows what may be lost, asks, and saves"
+                    + " the old files. Run it on one server only: the one with the highest zxid."
         },
-        mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  zabra rescue zoo.cfg --dry-run"})
-public final class RescueCommand implements Callable<Integer> {
+public final class RescueCommand extends Subcommand {
     @Parameters(paramLabel = "zoo.cfg", description = "The survivor's configuration.")
     private Path file;
 
@@ -40,35 +37,31 @@ public final class RescueCommand implements Callable<Integer> {
     @Option(names = "--unverified", description = SourceOptions.UNVERIFIED)
     private boolean unverified;
 
-    @Mixin private Report report;
-
     @Override
-    public Integer call() throws IOException {
-        try (Report out = report) {
-            if (!dryRun) {
-                new RestoreTool(new DataLocation(file, null), true, false).putBack();
-            }
-            Rescue rescue = new Rescue(file, new Replay(unverified, out::progress, out::warn));
-            rescue.plan().forEach(out::say);
-            rescue.check();
-            JsonObject json =
-                    rescue.start().json().put("removed", rescue.removed()).put("applied", !dryRun);
-            if (dryRun) {
-                out.result(() -> json, () -> "Nothing was changed.");
-                return 0;
-            }
-            if (!yes) {
-                out.confirm();
-            }
-            Path saved = rescue.apply();
-            out.result(
-                    () -> json.put("saved", saved),
-                    () ->
-                            "Done. The old files are in "
-                                    + saved
-                                    + ". Start this server. Then add servers with empty disks:"
-                                    + " zabra ensemble add.");
+    protected int run() throws IOException {
+        if (!dryRun) {
+            new RestoreTool(new DataLocation(file, null), true, false).putBack();
+        }
+        Rescue rescue = new Rescue(file, new Replay(unverified, report::progress, report::warn));
+        rescue.plan().forEach(report::say);
+        rescue.check();
+        JsonObject json =
+                rescue.start().json().put("removed", rescue.removed()).put("applied", !dryRun);
+        if (dryRun) {
+            report.result(() -> json, () -> "Nothing was changed.");
             return 0;
         }
+        if (!yes) {
+            report.confirm();
+        }
+        Path saved = rescue.apply();
+        report.result(
+                () -> json.put("saved", saved),
+                () ->
+                        "Done. The old files are in "
+                                + saved
+                                + ". Start this server. Then add servers with empty disks:"
+                                + " zabra ensemble add.");
+        return 0;
     }
 }

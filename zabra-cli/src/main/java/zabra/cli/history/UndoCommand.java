@@ -1,14 +1,11 @@
 package zabra.cli.history;
 
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
-import zabra.cli.client.EnsembleOptions;
-import zabra.cli.client.LocalOption;
-import zabra.cli.terminal.Report;
+import zabra.cli.client.ConnectionOptions;
+import zabra.cli.terminal.Subcommand;
 import zabra.json.JsonObject;
 import zabra.tools.history.Moment;
 import zabra.tools.history.PastTree;
@@ -19,13 +16,12 @@ import zabra.tools.subtree.Undo;
 @Command(
         name = "undo",
         description = {
-            "Puts a subtree of a past moment back into a running ensemble.",
+            "Puts a past subtree back into a running ensemble.",
             "",
             "It shows its plan and asks first. It only creates missing znodes, unless you give"
                     + " --overwrite or --delete. It never creates or changes an ephemeral. If it is"
                     + " interrupted, run it again."
         },
-        mixinStandardHelpOptions = true,
         footer = {
             "",
             "Examples:",
@@ -34,15 +30,8 @@ import zabra.tools.subtree.Undo;
             "  zabra undo /app --from zoo.cfg --at 10m --local zoo.cfg",
             "  zabra undo /app/config --from backup.zip --at end --overwrite"
         })
-public final class UndoCommand implements Callable<Integer> {
+public final class UndoCommand extends Subcommand {
     @Mixin private SubtreeArgument subtree;
-
-    @Parameters(
-            index = "1",
-            arity = "0..1",
-            paramLabel = LocalOption.LABEL,
-            description = LocalOption.HELP)
-    private String local;
 
     @Option(
             names = "--at",
@@ -53,24 +42,22 @@ public final class UndoCommand implements Callable<Integer> {
     private Moment at;
 
     @Mixin private SourceOptions source;
-    @Mixin private EnsembleOptions session;
+    @Mixin private ConnectionOptions connection;
     @Mixin private MergeOptions merge;
-    @Mixin private Report report;
 
     @Override
-    public Integer call() throws IOException, InterruptedException {
-        session.takeLocal(local);
+    protected int run() throws IOException, InterruptedException {
+        String servers = connection.describe();
         String path = subtree.path();
-        try (Report out = report;
-                SourceOptions _ = source) {
-            PastTree<SortedTree> past = source.treeAt(at, out);
-            return session.run(client -> {
-                Undo undo = new Undo(client, past, path, merge.rules(), out::progress);
+        try (SourceOptions _ = source) {
+            PastTree<SortedTree> past = source.treeAt(at, report);
+            return connection.run(client -> {
+                Undo undo = new Undo(client, past, path, merge.rules(), report::progress);
                 return merge.apply(
                         undo,
-                        merge.plan(undo, session.servers(), out),
+                        merge.plan(undo, servers, report),
                         new JsonObject().put("moment", past.point().json()),
-                        out);
+                        report);
             });
         }
     }

@@ -3,12 +3,10 @@ package zabra.cli.history;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import zabra.cli.terminal.Report;
+import zabra.cli.terminal.Subcommand;
 import zabra.tools.history.Source;
 import zabra.tools.history.Verification;
 
@@ -16,14 +14,14 @@ import zabra.tools.history.Verification;
 @Command(
         name = "verify",
         description = {
-            "Checks a backup or a data directory, and says which moments it covers.",
+            "Checks a backup or a data directory.",
             "",
-            "It reads every snapshot and the log, builds the last tree, and compares its digest."
-                    + " The exit code is 0 only if nothing is damaged or missing."
+            "It says which moments the source covers. It reads every snapshot and the log, builds"
+                + " the last tree, and compares its digest. The exit code is 0 only if nothing is"
+                + " damaged or missing."
         },
-        mixinStandardHelpOptions = true,
         footer = {"", "Example:", "  zabra verify s3://backups/zabra"})
-public final class VerifyCommand implements Callable<Integer> {
+public final class VerifyCommand extends Subcommand {
     @Parameters(paramLabel = "SOURCE", description = SourceOptions.FORMS)
     private String place;
 
@@ -33,14 +31,11 @@ public final class VerifyCommand implements Callable<Integer> {
             description = "The dataLogDir, if the source is a dataDir.")
     private Path log;
 
-    @Mixin private Report report;
-
     @Override
-    public Integer call() throws IOException {
-        try (Report out = report;
-                Source source = Source.open(place, log, SourceOptions.scratch())) {
-            List<Verification> results = Verification.of(source, out::progress);
-            results.forEach(result -> out.result(result::json, result::text));
+    protected int run() throws IOException {
+        try (Source source = Source.open(place, log, SourceOptions.scratch())) {
+            List<Verification> results = Verification.of(source, report::progress);
+            results.forEach(result -> report.result(result::json, result::text));
             return results.stream().allMatch(Verification::isGood) ? 0 : 1;
         }
     }

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.BindException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -37,13 +36,19 @@ public final class ForegroundServer {
      * @param file null to use only the overrides
      * @param overrides {@code KEY=VALUE} pairs that override the file
      * @param untilEof whether the end of standard input ends the process
+     * @param problems also receives the reasons why it did not start
      * @return the exit code; if it did not start, the reason is in the log and in {@code err}
      */
-    public static int run(Path file, List<String> overrides, boolean untilEof, PrintWriter err) {
+    public static int run(
+            Path file,
+            List<String> overrides,
+            boolean untilEof,
+            PrintWriter err,
+            List<String> problems) {
         RunningServer running = RunningServer.announced();
         disableNettyRecording();
         try {
-            return run(running, file, overrides, untilEof, err);
+            return run(running, file, overrides, untilEof, err, problems);
         } finally {
             running.forgetUnlessStarted();
         }
@@ -54,8 +59,8 @@ public final class ForegroundServer {
             Path file,
             List<String> overrides,
             boolean untilEof,
-            PrintWriter err) {
-        List<String> problems = new ArrayList<>();
+            PrintWriter err,
+            List<String> problems) {
         LoadedConfig loaded = read(ConfigReader.ofThisProcess(), file, overrides, err, problems);
         if (loaded == null) {
             if (settleLog(file).isEmpty()) {
@@ -76,9 +81,10 @@ public final class ForegroundServer {
         if (trouble.isPresent()) {
             // There is no log to report it in.
             err.println("zabra: " + trouble.get());
+            problems.add(trouble.get());
             return ServerExit.INVALID.number();
         }
-        return serve(running, loaded, err);
+        return serve(running, loaded, err, problems);
     }
 
     /**
@@ -126,7 +132,8 @@ public final class ForegroundServer {
         System.exit(ServerExit.STOPPED.number());
     }
 
-    private static int serve(RunningServer running, LoadedConfig loaded, PrintWriter err) {
+    private static int serve(
+            RunningServer running, LoadedConfig loaded, PrintWriter err, List<String> problems) {
         Logger log = LoggerFactory.getLogger(ForegroundServer.class);
         log.info("Zabra {}", ServerVersion.CURRENT.asReference());
         loaded.warnings().forEach(log::warn);
@@ -139,22 +146,26 @@ public final class ForegroundServer {
             config.dirs().create();
             return running.run(config);
         } catch (StartException e) {
-            return failed(err, e.getMessage(), e.exit());
+            return failed(err, problems, e.getMessage(), e.exit());
         } catch (QuorumBindException e) {
-            return failed(err, e.getMessage(), ServerExit.QUORUM_PORT);
+            return failed(err, problems, e.getMessage(), ServerExit.QUORUM_PORT);
         } catch (HttpBindException e) {
-            return failed(err, e.getMessage(), ServerExit.PAGES_PORT);
+            return failed(err, problems, e.getMessage(), ServerExit.PAGES_PORT);
         } catch (BindException e) {
-            return failed(err, bindFailure(config.clientPort(), e.getMessage()), ServerExit.FAILED);
+            return failed(
+                    err,
+                    problems,
+                    bindFailure(config.clientPort(), e.getMessage()),
+                    ServerExit.FAILED);
         } catch (StorageException e) {
             log.debug("The files cannot be used", e);
-            return failed(err, e.getMessage(), ServerExit.FAILED);
+            return failed(err, problems, e.getMessage(), ServerExit.FAILED);
         } catch (IOException e) {
             log.debug("The files cannot be read or written", e);
-            return failed(err, Failure.text(e), ServerExit.FAILED);
+            return failed(err, problems, Failure.text(e), ServerExit.FAILED);
         } catch (RuntimeException e) {
             log.error("Unexpected exception, exiting abnormally", e);
-            return failed(err, "a bug, see its stack trace: " + e, ServerExit.FAILED);
+            return failed(err, problems, "a bug, see its stack trace: " + e, ServerExit.FAILED);
         }
     }
 
@@ -170,9 +181,11 @@ public final class ForegroundServer {
                 + "\" names it)";
     }
 
-    private static int failed(PrintWriter err, String message, ServerExit exit) {
+    private static int failed(
+            PrintWriter err, List<String> problems, String message, ServerExit exit) {
         LoggerFactory.getLogger(LogConfigurator.START_LOGGER).error(message);
         err.println("zabra: " + message);
+        problems.add(message);
         return exit.number();
     }
 }

@@ -3,15 +3,10 @@ package zabra.cli.load;
 import java.io.IOException;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
-import zabra.cli.client.LocalOption;
+import zabra.cli.client.ConnectionOptions;
 import zabra.cli.terminal.Failure;
 import zabra.peer.tenant.LimitRule;
 import zabra.tools.load.Limits;
@@ -21,8 +16,7 @@ import zabra.tools.load.View;
 /** {@code zabra limit}. */
 @Command(
         name = "limit",
-        description = "Lists, sets or removes limits for paths, identities and addresses.",
-        mixinStandardHelpOptions = true,
+        description = "Lists, sets or removes limits for clients and paths.",
         footer = {
             "",
             "Each server applies the numbers to its own clients.",
@@ -32,7 +26,7 @@ import zabra.tools.load.View;
             "  zabra limit set bob --identity sasl:bob --watches 10000",
             "  zabra limit remove batch zoo.cfg"
         })
-public final class LimitsCommand implements Callable<Integer> {
+public final class LimitsCommand extends AdminCommand {
     private enum Action {
         LIST,
         SET,
@@ -41,14 +35,13 @@ public final class LimitsCommand implements Callable<Integer> {
 
     private final Map<String, String> fields = new TreeMap<>();
 
-    @Spec private CommandSpec spec;
-
     @Parameters(
             index = "0",
             arity = "0..1",
             paramLabel = "ACTION",
-            preprocessor = LocalOption.InsteadOfAction.class,
-            description = "list, set or remove (list). set replaces a limit of the same name.")
+            preprocessor = ConnectionOptions.InsteadOfAction.class,
+            description =
+                    "One of list, set and remove (list). set replaces a limit of the same name.")
     private Action action = Action.LIST;
 
     @Parameters(
@@ -58,13 +51,6 @@ public final class LimitsCommand implements Callable<Integer> {
             description = "The name of the limit.")
     private String name;
 
-    @Parameters(
-            index = "2",
-            arity = "0..1",
-            paramLabel = LocalOption.LABEL,
-            description = LocalOption.HELP)
-    private String local;
-
     @Option(
             names = "--per-session",
             description = "Each session gets the numbers, instead of all together.")
@@ -72,8 +58,6 @@ public final class LimitsCommand implements Callable<Integer> {
 
     @Option(names = "--report-only", description = "Only count what exceeds the limit.")
     private boolean reportOnly;
-
-    @Mixin private AdminOptions options;
 
     @Option(names = "--path", paramLabel = "PATH", description = "Applies to this subtree.")
     void path(String value) {
@@ -128,10 +112,10 @@ public final class LimitsCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws IOException, InterruptedException {
-        options.ensemble.takeLocal(local);
-        if (action == Action.LIST && name != null && LocalOption.isPlace(name)) {
-            options.ensemble.takeLocal(name);
+    protected int run() throws IOException, InterruptedException {
+
+        if (action == Action.LIST && name != null && ConnectionOptions.isPlace(name)) {
+            connection.takeLocal(name);
             name = null;
         }
         if (perSession) {
@@ -142,15 +126,16 @@ public final class LimitsCommand implements Callable<Integer> {
         }
         if ((name == null) != (action == Action.LIST)
                 || (action != Action.SET && !fields.isEmpty())) {
-            throw new ParameterException(
-                    spec.commandLine(),
+            throw report.usage(
                     "Expected list, remove NAME, or set NAME with the options of a limit");
         }
         LimitRule rule = action == Action.SET ? rule() : null;
         try {
             return run(rule);
         } catch (IOException e) {
-            if (action == Action.REMOVE && local == null && LocalOption.isPlace(name)) {
+            if (action == Action.REMOVE
+                    && !connection.hasLocalArgument()
+                    && ConnectionOptions.isPlace(name)) {
                 throw new IOException(
                         Failure.text(e)
                                 + ". "
@@ -165,7 +150,7 @@ public final class LimitsCommand implements Callable<Integer> {
     }
 
     private int run(LimitRule rule) throws IOException, InterruptedException {
-        return options.run(
+        return show(
                 servers ->
                         switch (action) {
                             case LIST -> new Limits(servers).list();
@@ -179,7 +164,7 @@ public final class LimitsCommand implements Callable<Integer> {
         try {
             return LimitRule.of(name, fields);
         } catch (IllegalArgumentException e) {
-            throw new ParameterException(spec.commandLine(), "Invalid limit: " + e.getMessage(), e);
+            throw report.usage("Invalid limit: " + e.getMessage(), e);
         }
     }
 }

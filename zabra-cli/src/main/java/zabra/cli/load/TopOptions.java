@@ -17,7 +17,9 @@ final class TopOptions {
     @Option(
             names = "--view",
             paramLabel = "VIEW",
-            description = "load, clients, paths, subtrees, slow, ended, timeline or limits (load).")
+            description =
+                    "One of load, clients, paths, subtrees, slow, ended, timeline or limits"
+                            + " (load).")
     View view = View.LOAD;
 
     @Option(names = "--recent", description = "The last five minutes, instead of five seconds.")
@@ -32,21 +34,21 @@ final class TopOptions {
         @Option(
                 names = "--session",
                 paramLabel = "ID",
-                converter = AdminOptions.SessionId.class,
+                converter = AdminCommand.SessionId.class,
                 description = "Only the load of this session.")
         String session;
 
         @Option(
                 names = "--identity",
                 paramLabel = "SCHEME:NAME",
-                converter = AdminOptions.IdentityName.class,
+                converter = AdminCommand.IdentityName.class,
                 description = "Only the load of this identity, such as sasl:bob or ip:10.0.0.7.")
         String identity;
 
         @Option(
                 names = "--path",
                 paramLabel = "PATH",
-                converter = AdminOptions.ZnodePath.class,
+                converter = AdminCommand.ZnodePath.class,
                 description = "Only the load in this subtree.")
         String path;
     }

@@ -76,7 +76,7 @@ final class Connection {
         close();
         servers = to;
         credentials.clear();
-        client = builder(parsed).connect();
+        reconnect(builder(parsed));
     }
 
     private ClientBuilder builder(ConnectString to) {
@@ -224,6 +224,7 @@ final class Connection {
 
     private void reconnect(ClientBuilder builder) {
         client = builder.connect();
+        options.connector().credentials().forEach(each -> each.addTo(client));
         credentials.forEach(each -> each.addTo(client));
     }
 

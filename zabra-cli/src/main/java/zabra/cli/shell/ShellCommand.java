@@ -4,29 +4,23 @@ import java.io.BufferedReader;
 import java.io.Console;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
-import zabra.cli.client.LocalOption;
-import zabra.cli.client.TlsOption;
+import zabra.cli.client.ConnectionOptions;
+import zabra.cli.terminal.Durations;
+import zabra.cli.terminal.Subcommand;
 import zabra.tools.connect.LocalTarget;
 
 /** The shell, with the options of {@code zkCli.sh}. */
 @Command(
         name = "shell",
         description = "Reads and changes znodes, like ZooKeeper's zkCli.sh.",
-        mixinStandardHelpOptions = true,
         footer = {
             "",
             "Without COMMAND the shell is interactive, or reads commands from a pipe.",
@@ -39,20 +33,15 @@ import zabra.tools.connect.LocalTarget;
             "  zabra shell set -f - /config < config.json",
             "  echo 'deleteall /old' | zabra shell"
         })
-public final class ShellCommand implements Callable<Integer> {
-    @Option(
-            names = {"-s", "--server", "-server"},
-            paramLabel = "HOST:PORT",
-            defaultValue = "localhost:2181",
-            description = "The servers, with commas, and a chroot (localhost:2181).")
-    private String servers;
+public final class ShellCommand extends Subcommand {
 
     @Option(
             names = {"--timeout", "-timeout"},
-            paramLabel = "MILLIS",
-            defaultValue = "30000",
-            description = "The session's timeout (30000).")
-    private int timeoutMillis;
+            paramLabel = "DURATION",
+            defaultValue = "30s",
+            converter = Durations.Millis.class,
+            description = "The session's timeout (30s). A bare number is milliseconds.")
+    private Duration timeout;
 
     @Option(
             names = {"-r", "--read-only"},
@@ -64,53 +53,53 @@ public final class ShellCommand implements Callable<Integer> {
             description = "Wait for a connection before the first command.")
     private boolean waiting;
 
-    @Option(
-            names = {"--client-configuration", "-client-configuration"},
-            paramLabel = "FILE",
-            description = "A file with properties of ZooKeeper's Java client.")
-    private Path properties;
-
-    @Option(names = "--json", description = "Print each result as one line of JSON.")
-    private boolean json;
-
-    @Mixin private LocalOption local;
-
-    @Mixin private TlsOption tls;
+    @Mixin
+    private final ConnectionOptions options =
+            ConnectionOptions.without(ConnectionOptions.LOCAL_ARGUMENT);
 
     @Parameters(paramLabel = "COMMAND", description = "The command to run; 'help' lists them.")
     private List<String> command = List.of();
 
-    @Spec private CommandSpec spec;
+    @Option(names = "-server", paramLabel = "HOST:PORT", description = "The same as --server.")
+    void servers(String text) {
+        options.takeServers(text);
+    }
+
+    @Option(
+            names = "-client-configuration",
+            paramLabel = "FILE",
+            description = "The same as --client-configuration.")
+    void properties(Path file) {
+        options.takeProperties(file);
+    }
 
     @Override
-    public Integer call() throws IOException, InterruptedException {
-        PrintWriter out = spec.commandLine().getOut();
+    protected int run() throws IOException, InterruptedException {
+        if (timeout.toMillis() > Integer.MAX_VALUE) {
+            throw report.usage("--timeout must be at most " + Integer.MAX_VALUE + "ms");
+        }
         Console console = command.isEmpty() ? System.console() : null;
         boolean attended = console != null && console.isTerminal();
         boolean coloured = attended && System.getenv("NO_COLOR") == null;
 
-        Optional<LocalTarget> target = local.onlyTarget();
-        Output output = new Output(out, spec.commandLine().getErr(), json, attended, coloured);
+        ConnectionOptions.Target target = options.target();
+        String servers = options.serversText();
+        Output output = new Output(report.out(), report.err(), report.isJson(), attended, coloured);
         Connection connection =
                 new Connection(
                         new Connection.Options(
-                                Duration.ofMillis(timeoutMillis),
-                                readOnly,
-                                target.isPresent()
-                                        ? target.get().connector()
-                                        : tls.settings(properties).connector(),
-                                !command.isEmpty()),
+                                timeout, readOnly, target.connector(), !command.isEmpty()),
                         output);
         Shell shell = new Shell(connection, output, attended);
-        output.line("Connecting to " + target.map(LocalTarget::toString).orElse(servers));
+        output.line("Connecting to " + target.local().map(LocalTarget::toString).orElse(servers));
         try {
-            if (target.isPresent()) {
+            if (target.local().isPresent()) {
                 connection.openLocal();
             } else {
                 connection.open(servers);
             }
         } catch (ShellException e) {
-            throw new ParameterException(spec.commandLine(), e.getMessage(), e);
+            throw report.usage(e.getMessage(), e);
         }
         try {
             if (waiting) {

@@ -8,25 +8,46 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
+import zabra.client.ClientException;
+import zabra.json.JsonObject;
 import zabra.storage.StorageException;
 
-/** The message for a user when a command fails: one line, without a stack trace. */
-public final class Failure {
-    private Failure() {}
+/**
+ * Why a command has failed, without a stack trace. Its JSON has the same fields as the shell's.
+ *
+ * @param error the kind of failure, for programs: see docs/commands.md
+ * @param path the znode of a refused request, or null
+ */
+public record Failure(String error, String path, String message) {
+    /** The command could not do its work. */
+    public static Failure failed(String message) {
+        return new Failure("FAILED", null, message);
+    }
 
-    /**
-     * What went wrong, in words.
-     *
-     * @throws Exception {@code failure} itself where it is a fault of ours, which only its stack
-     *     trace explains
-     */
-    public static String text(Exception failure) throws Exception {
-        return switch (failure) {
-            case UncheckedIOException e -> text(e.getCause());
-            case IOException e -> text(e);
-            case StorageException e -> e.getMessage();
-            default -> throw failure;
+    /** The arguments or the configuration are wrong. */
+    public static Failure invalid(String message) {
+        return new Failure("INVALID", null, message);
+    }
+
+    /** An exception that no command expects counts as a bug. */
+    public static Failure of(Throwable thrown) {
+        return switch (thrown) {
+            case UncheckedIOException e -> of(e.getCause());
+            case ClientException e -> new Failure(e.code().name(), e.path(), e.getMessage());
+            case IOException e when e.getCause() instanceof ClientException cause ->
+                    new Failure(cause.code().name(), cause.path(), text(e));
+            case IOException e -> failed(text(e));
+            case StorageException e -> failed(e.getMessage());
+            default -> new Failure("INTERNAL", null, thrown.toString());
         };
+    }
+
+    public JsonObject json() {
+        JsonObject json = new JsonObject().put("error", error);
+        if (path != null) {
+            json.put("path", path);
+        }
+        return json.put("message", message);
     }
 
     /** What went wrong with a file or a connection, in words. */

@@ -3,10 +3,12 @@ package zabra.cli.terminal;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.util.function.Supplier;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import zabra.json.JsonObject;
 
@@ -15,7 +17,9 @@ import zabra.json.JsonObject;
  * else to standard error.
  */
 public final class Report implements AutoCloseable {
-    @Option(names = "--json", description = "Print the result as JSON, one object on each line.")
+    @Option(
+            names = "--json",
+            description = "Print results and failures as JSON, one object on each line.")
     private boolean json;
 
     @Spec(Spec.Target.MIXEE)
@@ -27,16 +31,38 @@ public final class Report implements AutoCloseable {
         return json;
     }
 
+    public PrintWriter out() {
+        return spec.commandLine().getOut();
+    }
+
+    public PrintWriter err() {
+        return spec.commandLine().getErr();
+    }
+
+    /** Where {@link #say} prints, for code that writes its own lines. */
+    public PrintWriter text() {
+        return json ? err() : out();
+    }
+
+    /** The exception for wrong arguments. */
+    public ParameterException usage(String message) {
+        return usage(message, null);
+    }
+
+    public ParameterException usage(String message, Exception cause) {
+        return new ParameterException(spec.commandLine(), message, cause);
+    }
+
     public void progress(String text) {
         if (progress == null) {
-            progress = ProgressLine.on(spec.commandLine().getErr(), !json);
+            progress = ProgressLine.on(err(), !json);
         }
         progress.show(text);
     }
 
     public void note(String line) {
         close();
-        spec.commandLine().getErr().println(line);
+        err().println(line);
     }
 
     public void warn(String line) {
@@ -45,20 +71,25 @@ public final class Report implements AutoCloseable {
 
     /** Prints a line for people. With {@code --json} it goes to standard error. */
     public void say(String line) {
-        if (json) {
-            note(line);
-        } else {
-            print(line);
-        }
+        close();
+        text().println(line);
     }
 
     public void result(Supplier<JsonObject> object, Supplier<String> text) {
-        print(json ? object.get().toString() : text.get());
+        close();
+        out().println(json ? object.get() : text.get());
     }
 
-    private void print(String line) {
-        close();
-        spec.commandLine().getOut().println(line);
+    /** Prints a result for which people need no line, or have got their lines already. */
+    public void jsonResult(JsonObject object) {
+        if (json) {
+            out().println(object);
+        }
+    }
+
+    /** Prints the result on standard error, because standard output has the data. */
+    public void summary(JsonObject object, String text) {
+        note(json ? object.toString() : text);
     }
 
     /** Fails unless the user answers yes. */

@@ -21,6 +21,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import zabra.bench.load.CannedServer;
 import zabra.bench.load.Workload;
+import zabra.cli.client.ConnectionOptions;
 
 class BenchCommandTest {
     private final StringWriter out = new StringWriter();
@@ -48,8 +49,8 @@ class BenchCommandTest {
         "outstanding,16",
         "size,100",
         "reads,90",
-        "duration,10.0",
-        "warmup,3.0",
+        "duration,PT10S",
+        "warmup,PT3S",
         "threads,1"
     })
     void optionsHaveTheirDefaults(String name, String value) {
@@ -83,6 +84,16 @@ class BenchCommandTest {
         }
         assertThat(execute("read", "-c", "localhost:" + port)).isEqualTo(1);
         assertThat(err.toString()).contains("cannot connect to localhost:" + port);
+    }
+
+    @Test
+    void anIpv6AddressIsPrintedInBrackets() throws IOException {
+        int port;
+        try (ServerSocket socket = new ServerSocket(0)) {
+            port = socket.getLocalPort();
+        }
+        assertThat(execute("read", "-c", "[::1]:" + port)).isEqualTo(1);
+        assertThat(err.toString()).contains("cannot connect to [::1]:" + port);
     }
 
     @Test
@@ -125,12 +136,12 @@ class BenchCommandTest {
         "[::1], ::1, 2181",
         "[::1]:2183, ::1, 2183"
     })
-    void addressesHaveAnOptionalPort(String text, String host, int port) {
+    void addressesHaveAnOptionalPort(String text, String host, int port) throws IOException {
         TargetOptions servers = new TargetOptions();
         CommandSpec command =
                 CommandSpec.create().addMixin("servers", CommandSpec.forAnnotatedObject(servers));
         new CommandLine(command).parseArgs("-c", text);
-        assertThat(servers.addresses())
+        assertThat(servers.target(new ConnectionOptions()).servers())
                 .containsExactly(InetSocketAddress.createUnresolved(host, port));
     }
 
@@ -138,6 +149,6 @@ class BenchCommandTest {
     @CsvSource({"db:x", "db:", "db:70000"})
     void aBadPortIsRefused(String text) {
         assertThat(execute("read", "-c", text)).isEqualTo(2);
-        assertThat(err.toString()).contains("'" + text + "' is not HOST:PORT");
+        assertThat(err.toString()).contains("'" + text + "' is no HOST:PORT");
     }
 }

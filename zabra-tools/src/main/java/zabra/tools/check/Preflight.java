@@ -2,10 +2,10 @@ package zabra.tools.check;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import zabra.consensus.quorum.Membership;
 import zabra.protocol.Zxid;
@@ -17,6 +17,7 @@ import zabra.server.data.OwnerProcess;
 import zabra.storage.StorageException;
 import zabra.tools.connect.ClientSettings;
 import zabra.tools.connect.Connector;
+import zabra.tools.connect.Credential;
 import zabra.tools.connect.ServerAddress;
 import zabra.tools.data.BackupTool;
 
@@ -27,15 +28,21 @@ public final class Preflight {
     private final CheckReport report;
     private final Set<String> accepted;
     private final ClientSettings settings;
-    private final int waitSeconds;
+    private final List<Credential> credentials;
+    private final Duration wait;
 
     /**
-     * @param waitSeconds how long to wait for the servers to become healthy
+     * @param wait how long to wait for the servers to become healthy
      * @param accepted ids of unknown findings that the user has checked
      */
-    public Preflight(ClientSettings settings, int waitSeconds, Set<String> accepted) {
+    public Preflight(
+            ClientSettings settings,
+            List<Credential> credentials,
+            Duration wait,
+            Set<String> accepted) {
         this.settings = settings;
-        this.waitSeconds = waitSeconds;
+        this.credentials = credentials;
+        this.wait = wait;
         this.accepted = Set.copyOf(accepted);
         this.report = new CheckReport(this.accepted);
     }
@@ -61,9 +68,9 @@ public final class Preflight {
             ServerConfig config =
                     StartCheck.check(
                             loaded.get().config(),
-                            occupant.isPresent() || waitSeconds > 0,
+                            occupant.isPresent() || wait.isPositive(),
                             report.about(file));
-            PortCheck.check(config, occupant, waitSeconds > 0, report.about(file));
+            PortCheck.check(config, occupant, wait.isPositive(), report.about(file));
             new DirectoryCheck(dirs, Optional.of(config), occupant, report).check();
             List<String> versions =
                     offline
@@ -86,7 +93,7 @@ public final class Preflight {
             List<ServerAddress> targets, Optional<ServerConfig> config, boolean running) {
         Optional<Membership> members =
                 config.flatMap(ServerConfig::ensemble).map(EnsembleConfig::membership);
-        EnsembleCheck servers = new EnsembleCheck(targets, members, waitSeconds > 0, running);
+        EnsembleCheck servers = new EnsembleCheck(targets, members, wait.isPositive(), running);
         Connector connector;
         try {
             connector =
@@ -96,10 +103,10 @@ public final class Preflight {
                     .unknown("ensemble-no-client", "No server was asked: " + e.getMessage(), "");
             return List.of();
         }
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(waitSeconds);
+        long deadline = System.nanoTime() + wait.toNanos();
         while (true) {
             CheckReport found = new CheckReport(accepted);
-            servers.check(connector, found);
+            servers.check(connector.with(credentials), found);
             if (found.passed() || System.nanoTime() >= deadline) {
                 report.addAll(found);
                 config.flatMap(ServerConfig::ensemble)

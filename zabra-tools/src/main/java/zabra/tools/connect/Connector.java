@@ -1,6 +1,7 @@
 package zabra.tools.connect;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import zabra.client.ClientBuilder;
 import zabra.client.ConnectString;
@@ -8,12 +9,26 @@ import zabra.client.Login;
 import zabra.client.Sockets;
 import zabra.client.ZabraClient;
 
-/** Gives every session of a command the same TLS and SASL settings. */
-public record Connector(Sockets sockets, boolean usesTls, Optional<Login> login) {
+/**
+ * Gives every session of a command the same TLS and SASL settings.
+ *
+ * @param credentials the owner of a session adds them after it has connected
+ */
+public record Connector(
+        Sockets sockets, boolean usesTls, Optional<Login> login, List<Credential> credentials) {
     /**
      * Commands do not repeat writes, so they wait for a slow server as long as the session allows.
      */
     private static final Duration SILENCE = Duration.ofDays(1);
+
+    /** Without credentials. */
+    public Connector(Sockets sockets, boolean usesTls, Optional<Login> login) {
+        this(sockets, usesTls, login, List.of());
+    }
+
+    public Connector with(List<Credential> others) {
+        return new Connector(sockets, usesTls, login, others);
+    }
 
     /** A client whose requests fail once it has tried every server. */
     public ClientBuilder client(ConnectString servers, Duration sessionTimeout) {

@@ -5,7 +5,6 @@ import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashSet;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -37,18 +36,12 @@ public final class LocalTarget {
     }
 
     /**
-     * Finds the server of a zoo.cfg or a data directory. A relative dataDir in a zoo.cfg is tried
-     * in the working directory, and then beside the file.
+     * Finds the server of a zoo.cfg or a data directory.
      *
      * @throws IOException if there is none, or it refuses this process; with what to do
      */
     public static LocalTarget of(DataLocation location) throws IOException, InterruptedException {
-        Path data = location.dirs().data();
-        Set<Path> candidates = new LinkedHashSet<>();
-        candidates.add(data.toAbsolutePath());
-        if (location.isConfigured()) {
-            candidates.add(location.place().toAbsolutePath().resolveSibling(data));
-        }
+        Set<Path> candidates = location.possibleDataDirs();
         for (Path candidate : candidates) {
             Optional<LocalTarget> found = using(new DataDirs(candidate, candidate, false));
             if (found.isPresent()) {
@@ -114,17 +107,10 @@ public final class LocalTarget {
      * allowed.
      */
     private static boolean isListening(Path socket) throws IOException, InterruptedException {
-        try (UnixSocket probe = new UnixSocket(socket)) {
-            FutureTask<String> answer =
-                    new FutureTask<>(() ->
-                            FourLetterWord.ask(
-                                    ADDRESS.servers().getFirst(), "ruok", 0, () -> probe));
-            Thread.ofVirtual().name("zabra-ask").start(answer);
-            if (!answer.get(TIMEOUT_SECONDS, TimeUnit.SECONDS).isEmpty()) {
+        try {
+            if (!ask(socket, "ruok").isEmpty()) {
                 return true;
             }
-        } catch (TimeoutException e) {
-            throw new IOException("the server does not answer at " + socket, e);
         } catch (ExecutionException e) {
             if (e.getCause().getCause() instanceof ConnectException) {
                 return false;
@@ -134,6 +120,29 @@ public final class LocalTarget {
                 "the server refuses the connection at "
                         + socket
                         + ", and its log says why. Run this as its user, in its container");
+    }
+
+    /** The server's answer to a four-letter word. */
+    public String ask(String word) throws IOException, InterruptedException {
+        try {
+            return ask(socket, word);
+        } catch (ExecutionException e) {
+            throw new IOException(socket + ": " + e.getCause().getMessage(), e);
+        }
+    }
+
+    /** The socket has no timeouts, so another thread reads it. */
+    private static String ask(Path socket, String word)
+            throws IOException, InterruptedException, ExecutionException {
+        try (UnixSocket probe = new UnixSocket(socket)) {
+            FutureTask<String> answer =
+                    new FutureTask<>(() ->
+                            FourLetterWord.ask(ADDRESS.servers().getFirst(), word, 0, () -> probe));
+            Thread.ofVirtual().name("zabra-ask").start(answer);
+            return answer.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        } catch (TimeoutException e) {
+            throw new IOException("the server does not answer at " + socket, e);
+        }
     }
 
     /** Opens sessions at {@link #ADDRESS}. They need neither TLS nor a login. */

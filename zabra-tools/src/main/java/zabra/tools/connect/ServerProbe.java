@@ -133,6 +133,7 @@ public final class ServerProbe {
                 connector.client(ConnectString.of(address), Duration.ofMillis(TIMEOUT_MILLIS));
         long before = System.currentTimeMillis();
         try (ZabraClient client = builder.connect()) {
+            connector.credentials().forEach(each -> each.addTo(client));
             client.exists("/").await();
             long middle = (before + System.currentTimeMillis()) / 2;
             creator = OptionalLong.of(Members.creator(client.sessionId()));

@@ -3,8 +3,10 @@ package zabra.tools.data;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import zabra.server.config.ConfigException;
 import zabra.server.config.ConfigReader;
@@ -43,6 +45,20 @@ public record DataLocation(Path place, Path log) {
         FileSystemDisk.checkReachable(dirs.snapshotFiles());
         FileSystemDisk.checkReachable(dirs.logFiles());
         return dirs;
+    }
+
+    /**
+     * Where the dataDir of a running server may be. A relative dataDir in a zoo.cfg may be in the
+     * working directory, or else beside the file.
+     */
+    public Set<Path> possibleDataDirs() throws IOException {
+        Path data = dirs().data();
+        Set<Path> candidates = new LinkedHashSet<>();
+        candidates.add(data.toAbsolutePath());
+        if (isConfigured()) {
+            candidates.add(place.toAbsolutePath().resolveSibling(data));
+        }
+        return candidates;
     }
 
     private DataDirs find() throws IOException {

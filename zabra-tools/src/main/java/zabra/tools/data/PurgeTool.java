@@ -1,7 +1,6 @@
 package zabra.tools.data;
 
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.time.format.DateTimeFormatter;
 import java.time.format.FormatStyle;
 import java.util.function.Consumer;
@@ -14,11 +13,22 @@ import zabra.tools.text.Dates;
 
 /** Deletes snapshots and transaction logs that recovery no longer needs. */
 public final class PurgeTool {
+    private static final Dates DATES =
+            new Dates(DateTimeFormatter.ofLocalizedDateTime(FormatStyle.MEDIUM));
+
     private PurgeTool() {}
+
+    /** A deleted file. */
+    public record Removed(String path, long modifiedMillis) {
+        /** The line that ZooKeeper prints. */
+        public String text() {
+            return "Removing file: " + DATES.text(modifiedMillis) + "\t" + path;
+        }
+    }
 
     /** Keeps {@code keep} intact snapshots, and the logs after them. */
     public static void purge(
-            DataLocation location, int keep, PrintWriter out, Consumer<String> warnings)
+            DataLocation location, int keep, Consumer<Removed> out, Consumer<String> warnings)
             throws IOException {
         DataDirs dirs = location.dirs();
         new Snapshots(
@@ -28,23 +38,20 @@ public final class PurgeTool {
                 .purge(keep, warnings);
     }
 
-    /** Prints each deleted file, as ZooKeeper does. */
+    /** Reports each deleted file. */
     private static final class ReportingDisk extends DelegatingDisk {
-        private static final Dates DATES =
-                new Dates(DateTimeFormatter.ofLocalizedDateTime(FormatStyle.MEDIUM));
+        private final Consumer<Removed> out;
 
-        private final PrintWriter out;
-
-        ReportingDisk(Disk disk, PrintWriter out) {
+        ReportingDisk(Disk disk, Consumer<Removed> out) {
             super(disk);
             this.out = out;
         }
 
         @Override
         public void delete(String name) throws IOException {
-            String date = DATES.text(modifiedMillis(name));
+            Removed file = new Removed(describe(name), modifiedMillis(name));
             super.delete(name);
-            out.println("Removing file: " + date + "\t" + describe(name));
+            out.accept(file);
         }
     }
 }

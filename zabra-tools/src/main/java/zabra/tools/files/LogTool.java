@@ -14,6 +14,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import zabra.json.JsonObject;
 import zabra.protocol.JuteReader;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.storage.DurableFiles;
@@ -31,6 +32,7 @@ public final class LogTool implements AutoCloseable {
     private final PrintWriter out;
     private final TxnText text;
     private final LogRecords records;
+    private final JsonObject written = new JsonObject();
 
     /** Asks the user whether to repair a record. */
     public interface Confirmation {
@@ -145,6 +147,7 @@ public final class LogTool implements AutoCloseable {
             }
         }
         DurableFiles.sync(fixed);
+        written.put("file", fixed).put("transactions", count).put("fixed", checksums.size());
         out.println(
                 "Recovery file "
                         + fixed
@@ -178,7 +181,13 @@ public final class LogTool implements AutoCloseable {
             throw new IOException(file + " has no transaction 0x" + Long.toHexString(last));
         }
         DurableFiles.sync(chopped);
+        written.put("file", chopped).put("transactions", count);
         out.println("Chopping at " + last + " new log has " + count + " records");
+    }
+
+    /** Describes the copy that {@link #recover} or {@link #chop} has written. */
+    public JsonObject copyJson() {
+        return written;
     }
 
     @Override

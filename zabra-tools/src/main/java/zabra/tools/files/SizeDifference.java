@@ -6,6 +6,8 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
+import zabra.json.JsonObject;
 import zabra.tools.files.SizeTree.Size;
 
 /** Prints the size differences of two snapshots level by level, as ZooKeeper's tool does. */
@@ -35,9 +37,38 @@ public final class SizeDifference {
                         + ".");
         for (int depth = 0; depth < Math.max(left.size(), right.size()); depth++) {
             out.println("Analysis for depth " + depth);
-            compare(level(left, depth), level(right, depth));
+            compare(level(left, depth), level(right, depth), each -> out.println(each.text()));
         }
         out.println("All layers compared.");
+    }
+
+    /** Prints one JSON object for each difference. */
+    public void printJson(List<SortedMap<String, Size>> left, List<SortedMap<String, Size>> right) {
+        for (int depth = 0; depth < Math.max(left.size(), right.size()); depth++) {
+            compare(level(left, depth), level(right, depth), each -> out.println(each.json()));
+        }
+    }
+
+    /**
+     * @param in left, right or both
+     * @param bytes with both, how many more the right snapshot has; so too the descendants
+     */
+    private record Difference(String path, String in, long bytes, long descendants) {
+        String text() {
+            return in.equals("both")
+                    ? "Node %s found in both trees. Delta: %d bytes, %d descendants"
+                            .formatted(path, bytes, descendants)
+                    : "Node %s found only in %s tree. Descendant size: %d. Descendant count: %d"
+                            .formatted(path, in, bytes, descendants);
+        }
+
+        JsonObject json() {
+            return new JsonObject()
+                    .put("path", path.isEmpty() ? "/" : path)
+                    .put("in", in)
+                    .put("bytes", bytes)
+                    .put("descendants", descendants);
+        }
     }
 
     private void count(List<SortedMap<String, Size>> levels) {
@@ -55,36 +86,28 @@ public final class SizeDifference {
         return depth < levels.size() ? levels.get(depth) : new TreeMap<>();
     }
 
-    private void compare(SortedMap<String, Size> left, SortedMap<String, Size> right) {
+    private void compare(
+            SortedMap<String, Size> left,
+            SortedMap<String, Size> right,
+            Consumer<Difference> print) {
         SortedSet<String> paths = new TreeSet<>(left.keySet());
         paths.addAll(right.keySet());
         for (String path : paths) {
             Size one = left.get(path);
             Size other = right.get(path);
-            if (one == null || other == null) {
-                Size only = one == null ? other : one;
-                if (matters(only.bytes(), only.descendants())) {
-                    out.println(
-                            "Node %s found only in %s tree. Descendant size: %d. Descendant count: %d"
-                                    .formatted(
+            Difference found =
+                    one == null
+                            ? new Difference(path, "right", other.bytes(), other.descendants())
+                            : other == null
+                                    ? new Difference(path, "left", one.bytes(), one.descendants())
+                                    : new Difference(
                                             path,
-                                            one == null ? "right" : "left",
-                                            only.bytes(),
-                                            only.descendants()));
-                }
-                continue;
-            }
-            long more = other.bytes() - one.bytes();
-            long moreNodes = other.descendants() - one.descendants();
-            if (matters(Math.abs(more), Math.abs(moreNodes))) {
-                out.println(
-                        "Node %s found in both trees. Delta: %d bytes, %d descendants"
-                                .formatted(path, more, moreNodes));
+                                            "both",
+                                            other.bytes() - one.bytes(),
+                                            other.descendants() - one.descendants());
+            if (Math.abs(found.bytes()) > bytes || Math.abs(found.descendants()) > nodes) {
+                print.accept(found);
             }
         }
-    }
-
-    private boolean matters(long size, long count) {
-        return size > bytes || count > nodes;
     }
 }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import zabra.json.JsonFormat;
 import zabra.json.JsonObject;
@@ -86,6 +87,32 @@ public final class SizeTree extends EmptyVisitor {
      * @throws IOException where there is no such znode
      */
     public void writeSummary(String from, int levels, PrintWriter out) throws IOException {
+        summarize(
+                from,
+                levels,
+                step -> {
+                    String indent = "--".repeat(step.depth());
+                    out.println(indent + " " + step.path());
+                    out.println(indent + "   children: " + step.node().descendants);
+                    out.println(indent + "   data: " + step.node().sum);
+                });
+        out.println();
+    }
+
+    /** The same as one JSON object for each znode. */
+    public void writeSummaryJson(String from, int levels, PrintWriter out) throws IOException {
+        summarize(
+                from,
+                levels,
+                step ->
+                        out.println(
+                                new JsonObject()
+                                        .put("path", step.path())
+                                        .put("descendants", step.node().descendants)
+                                        .put("bytes", step.node().sum)));
+    }
+
+    private void summarize(String from, int levels, Consumer<Step> print) throws IOException {
         Node top = byPath.get("/".equals(from) ? "" : from);
         if (top == null) {
             throw new IOException("there is no znode " + from + " in this snapshot");
@@ -94,10 +121,7 @@ public final class SizeTree extends EmptyVisitor {
         while (!next.isEmpty()) {
             Step step = next.pop();
             Node node = step.node();
-            String indent = "--".repeat(step.depth());
-            out.println(indent + " " + step.path());
-            out.println(indent + "   children: " + node.descendants);
-            out.println(indent + "   data: " + node.sum);
+            print.accept(step);
             if (step.depth() + 1 < levels) {
                 String prefix = node == byPath.get("") ? "" : step.path();
                 for (Node child : node.children.reversed()) {
@@ -107,7 +131,6 @@ public final class SizeTree extends EmptyVisitor {
                 }
             }
         }
-        out.println();
     }
 
     /** The format that {@code ncdu -f} reads: a directory is a list that begins with itself. */

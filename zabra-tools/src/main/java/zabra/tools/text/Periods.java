@@ -1,24 +1,64 @@
 package zabra.tools.text;
 
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Reads lengths of time, such as {@code 90s}, {@code 1h30m} or {@code 7d}. */
+/** Reads lengths of time, such as {@code 500ms}, {@code 1.5s}, {@code 1h30m} or {@code 7d}. */
 public final class Periods {
-    private static final Pattern PART = Pattern.compile("(\\d{1,6})([smhd])");
+    private static final Pattern PART = Pattern.compile("(\\d++(?:\\.\\d++)?)(ms|[smhd])");
+    private static final Pattern NUMBER =
+            Pattern.compile("[+-]?(?:\\d++\\.?\\d*+|\\.\\d++)(?:[eE][+-]?\\d{1,3})?");
+
+    /** A million years. Such a period still fits into a long as milliseconds. */
+    private static final BigDecimal SECONDS_MAX = BigDecimal.valueOf(365L * 86_400 * 1_000_000);
 
     private Periods() {}
 
-    /** Empty if the text has another form. */
+    /**
+     * Empty if the text has another form.
+     *
+     * @throws IllegalArgumentException if the period is too long
+     */
     public static Optional<Duration> parse(String text) {
         if (!PART.matcher(text).replaceAll("").isEmpty()) {
             return Optional.empty();
         }
         return PART.matcher(text)
                 .results()
-                .map(part ->
-                        Duration.parse((part.group(2).equals("d") ? "P" : "PT") + part.group()))
-                .reduce(Duration::plus);
+                .map(part -> seconds(part.group(1), unit(part.group(2))))
+                .reduce(BigDecimal::add)
+                .map(seconds -> duration(seconds, text));
+    }
+
+    /** The same, but a bare number counts {@code bareUnit}, and may be negative. */
+    public static Optional<Duration> parse(String text, Duration bareUnit) {
+        return NUMBER.matcher(text).matches()
+                ? Optional.of(duration(seconds(text, bareUnit), text))
+                : parse(text);
+    }
+
+    private static Duration unit(String name) {
+        return switch (name) {
+            case "ms" -> Duration.ofMillis(1);
+            case "s" -> Duration.ofSeconds(1);
+            case "m" -> Duration.ofMinutes(1);
+            case "h" -> Duration.ofHours(1);
+            default -> Duration.ofDays(1);
+        };
+    }
+
+    private static BigDecimal seconds(String number, Duration unit) {
+        return new BigDecimal(number).multiply(BigDecimal.valueOf(unit.toNanos(), 9));
+    }
+
+    private static Duration duration(BigDecimal seconds, String text) {
+        if (seconds.abs().compareTo(SECONDS_MAX) > 0) {
+            throw new IllegalArgumentException("'" + text + "' is too long");
+        }
+        return Duration.ofSeconds(
+                seconds.longValue(),
+                seconds.remainder(BigDecimal.ONE).movePointRight(9).longValue());
     }
 }

@@ -7,6 +7,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +68,7 @@ class EnsembleCheckTest {
     }
 
     private static Preflight preflight() throws IOException {
-        return new Preflight(ClientSettings.read(null, null), 0, Set.of());
+        return new Preflight(ClientSettings.read(null, null), List.of(), Duration.ZERO, Set.of());
     }
 
     private int print(CheckReport report) {

@@ -7,33 +7,30 @@ import java.util.function.Function;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.TypeConversionException;
-import zabra.cli.client.EnsembleOptions;
-import zabra.cli.terminal.Report;
-import zabra.client.ClientException;
+import zabra.cli.client.ConnectionOptions;
+import zabra.cli.terminal.Subcommand;
 import zabra.protocol.Paths;
 import zabra.tools.load.LoadText;
 import zabra.tools.load.Row;
 import zabra.tools.load.Servers;
 
-/** The options of a command that asks all servers, and prints one result. */
-final class AdminOptions {
-    @Mixin EnsembleOptions ensemble;
-    @Mixin Report report;
+/** A command that asks all servers, and prints one result. */
+abstract class AdminCommand extends Subcommand {
+    @Mixin final ConnectionOptions connection = new ConnectionOptions();
 
     interface Work {
         Row run(Servers servers) throws IOException, InterruptedException;
     }
 
-    int run(Work work, Function<Row, List<String>> text) throws IOException, InterruptedException {
-        try (Servers servers = ensemble.allServers()) {
+    final int show(Work work, Function<Row, List<String>> text)
+            throws IOException, InterruptedException {
+        try (Servers servers = connection.allServers()) {
             Row result = work.run(servers);
             report.result(result::json, () -> String.join("\n", text.apply(result)));
             new LoadText(result).warnings().forEach(report::warn);
             return 0;
-        } catch (ClientException e) {
-            throw new IOException(e.getMessage(), e);
         } catch (CompletionException e) {
-            throw new IOException(e.getCause().getMessage(), e);
+            throw new IOException(e.getCause().getMessage(), e.getCause());
         }
     }
 

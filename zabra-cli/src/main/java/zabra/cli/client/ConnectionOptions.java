@@ -1,0 +1,346 @@
+package zabra.cli.client;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Stack;
+import java.util.stream.Stream;
+import picocli.CommandLine.IParameterPreprocessor;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+import zabra.client.ClientException;
+import zabra.client.ConnectString;
+import zabra.client.ZabraClient;
+import zabra.protocol.ErrorCode;
+import zabra.server.config.ServerConfig;
+import zabra.tools.connect.ClientSettings;
+import zabra.tools.connect.Connector;
+import zabra.tools.connect.Credential;
+import zabra.tools.connect.Endpoints;
+import zabra.tools.connect.LocalTarget;
+import zabra.tools.connect.ServerAddress;
+import zabra.tools.data.DataLocation;
+import zabra.tools.load.Servers;
+
+/**
+ * The options of every command that connects: to which servers, how, and as whom. A command leaves
+ * out those that could have no effect on it.
+ */
+public final class ConnectionOptions {
+    /** The label of the optional last argument, which means the same as {@code --local}. */
+    public static final String LOCAL_ARGUMENT = "zoo.cfg";
+
+    private static final String SERVERS_DEFAULT = "localhost:2181";
+    private static final Duration LONG_SESSION = Duration.ofSeconds(30);
+
+    @Option(
+            names = {"-s", "--server"},
+            paramLabel = "HOST:PORT",
+            description = "The server, or several with commas (" + SERVERS_DEFAULT + ").")
+    private String servers;
+
+    @Option(
+            names = "--tls",
+            paramLabel = "DIRECTORY",
+            defaultValue = "${env:ZABRA_TLS}",
+            description =
+                    "Use TLS, with tls.crt, tls.key and ca.crt of this directory (ZABRA_TLS).")
+    private Path tls;
+
+    @Option(
+            names = "--client-configuration",
+            paramLabel = "FILE",
+            description = "A file with properties of ZooKeeper's Java client, for TLS and logins.")
+    private Path properties;
+
+    @Option(
+            names = "--auth",
+            paramLabel = "SCHEME:SECRET",
+            description =
+                    "Who asks, as addauth of the shell: digest:super:PASSWORD. Other users of this"
+                            + " machine can see it in the list of processes.")
+    private final List<String> auth = new ArrayList<>();
+
+    @Option(
+            names = "--auth-file",
+            paramLabel = "FILE",
+            description = "The same as --auth, from a file with one SCHEME:SECRET on each line.")
+    private Path authFile;
+
+    private final List<String> leftOut;
+    private CommandSpec command;
+    private Path local;
+    private String localArgument;
+
+    /** With all options. */
+    public ConnectionOptions() {
+        this(List.of());
+    }
+
+    private ConnectionOptions(List<String> leftOut) {
+        this.leftOut = leftOut;
+    }
+
+    /** Without these options, or without {@link #LOCAL_ARGUMENT}. */
+    public static ConnectionOptions without(String... names) {
+        return new ConnectionOptions(List.of(names));
+    }
+
+    @Spec(Spec.Target.MIXEE)
+    void addedTo(CommandSpec spec) {
+        command = spec;
+        for (String name : leftOut) {
+            spec.remove(
+                    name.equals(LOCAL_ARGUMENT)
+                            ? spec.positionalParameters().stream()
+                                    .filter(argument -> argument.paramLabel().equals(name))
+                                    .findFirst()
+                                    .orElseThrow()
+                            : spec.findOption(name));
+        }
+    }
+
+    @Option(
+            names = "--local",
+            paramLabel = "zoo.cfg|DATADIR",
+            description =
+                    "Act as the super user on this server. It must run on this machine, as the same"
+                            + " system user.")
+    void local(Path place) {
+        if (local != null) {
+            throw usage("Give only one zoo.cfg or data directory");
+        }
+        local = place;
+    }
+
+    /** Takes the command's last argument. */
+    @Parameters(
+            index = "+",
+            arity = "0..1",
+            paramLabel = LOCAL_ARGUMENT,
+            description = "The same as --local.")
+    public void takeLocal(String argument) {
+        local(Path.of(argument));
+        localArgument = argument;
+    }
+
+    /** Takes the value of a command's other name for {@code --server}. */
+    public void takeServers(String text) {
+        if (servers != null) {
+            throw usage("Give the servers only once");
+        }
+        servers = text;
+    }
+
+    /** Takes the value of a command's other name for {@code --client-configuration}. */
+    public void takeProperties(Path file) {
+        if (properties != null) {
+            throw usage("Give --client-configuration only once");
+        }
+        properties = file;
+    }
+
+    /** Whether a file with this name may exist. */
+    public static boolean isPlace(String argument) {
+        return !argument.isEmpty() && !Files.notExists(Path.of(argument));
+    }
+
+    /** Whether the user gave {@code --server}. */
+    public boolean hasServers() {
+        return servers != null;
+    }
+
+    /** Whether the user named a local server. */
+    public boolean isLocal() {
+        return local != null;
+    }
+
+    /** Whether the user named it by the last argument. */
+    public boolean hasLocalArgument() {
+        return localArgument != null;
+    }
+
+    /** Whether the user gave {@code --auth}, {@code --auth-file} or a client configuration. */
+    public boolean hasIdentity() {
+        return !auth.isEmpty() || authFile != null || properties != null;
+    }
+
+    /** The value of {@code --server} as the user typed it, or its default. */
+    public String serversText() {
+        return servers == null ? SERVERS_DEFAULT : servers;
+    }
+
+    /** The servers, perhaps with a chroot. */
+    public ConnectString servers() {
+        try {
+            return ConnectString.parse(serversText());
+        } catch (IllegalArgumentException e) {
+            throw usage("Invalid value for option '--server': " + e.getMessage());
+        }
+    }
+
+    /** The servers, for a command that takes no chroot. */
+    public List<InetSocketAddress> addresses() throws IOException {
+        ConnectString given = servers();
+        if (!given.chroot().isEmpty()) {
+            throw new IOException("remove the path from --server, and use full paths of znodes");
+        }
+        return given.servers();
+    }
+
+    /** Names the servers for the user. */
+    public String describe() {
+        return isLocal() ? "the server of " + location().place() : servers().toString();
+    }
+
+    /** The TLS and SASL settings, from the options and from the JVM's flags. */
+    public ClientSettings settings() throws IOException {
+        return ClientSettings.read(tls, properties);
+    }
+
+    public List<Credential> credentials() throws IOException {
+        List<Credential> all = new ArrayList<>();
+        for (String text : auth) {
+            all.add(Credential.parse(text));
+        }
+        for (String line : authFile == null ? List.<String>of() : Files.readAllLines(authFile)) {
+            if (!line.isBlank()) {
+                all.add(Credential.parse(line.strip()));
+            }
+        }
+        return all;
+    }
+
+    /**
+     * How a command with only one session connects.
+     *
+     * @param local empty without {@code --local}
+     */
+    public record Target(Connector connector, Optional<LocalTarget> local) {}
+
+    public Target target() throws IOException, InterruptedException {
+        if (isLocal() && hasServers()) {
+            throw usage("Give either --server or a local server");
+        }
+        Optional<LocalTarget> own = localTarget();
+        return own.isPresent()
+                ? new Target(own.get().connector().with(credentials()), own)
+                : new Target(settings().connector().with(credentials()), own);
+    }
+
+    /** What a command does in its session. */
+    public interface Work<T> {
+        T run(ZabraClient client) throws IOException, InterruptedException;
+    }
+
+    /** Opens a session with this timeout, does the work, and closes the session. */
+    <T> T run(Duration timeout, Work<T> work) throws IOException, InterruptedException {
+        ConnectString to = isLocal() ? LocalTarget.ADDRESS : servers();
+        Target target = target();
+        try (ZabraClient client = target.connector().client(to, timeout).connect()) {
+            for (Credential credential : target.connector().credentials()) {
+                credential.addTo(client).await();
+            }
+            return work.run(client);
+        }
+    }
+
+    /** The same for work on a whole subtree, which takes long and needs full paths. */
+    public <T> T run(Work<T> work) throws IOException, InterruptedException {
+        addresses();
+        try {
+            return run(LONG_SESSION, work);
+        } catch (ClientException e) {
+            throw new IOException(e.getMessage() + advice(e.code()), e);
+        }
+    }
+
+    private static String advice(ErrorCode code) {
+        return switch (code) {
+            case NOAUTH -> ". Use --auth-file with the owner or the super user, or --local";
+            case SESSIONCLOSEDREQUIRESASLAUTH ->
+                    ". The server requires a login. For SASL, set"
+                            + " CLIENT_JVMFLAGS=-Djava.security.auth.login.config=FILE";
+            default -> "";
+        };
+    }
+
+    /** Prepares a session with each member of the ensemble. */
+    public Servers allServers() throws IOException, InterruptedException {
+        addresses();
+        return new Servers(endpoints());
+    }
+
+    /** How to reach the members. A local server's zoo.cfg supplies what the options do not say. */
+    public Endpoints endpoints() throws IOException, InterruptedException {
+        List<InetSocketAddress> given = servers().servers();
+        Optional<LocalTarget> target = localTarget();
+        ClientSettings settings = settings();
+        List<Credential> credentials = credentials();
+        if (target.isEmpty() || hasServers()) {
+            return new Endpoints(given, settings.connector(), credentials, target);
+        }
+        DataLocation location = location();
+        try {
+            if (location.isConfigured()) {
+                ServerConfig config = location.config();
+                List<InetSocketAddress> own =
+                        ServerAddress.of(config).stream()
+                                .filter(ServerAddress::isOwn)
+                                .map(ServerAddress::address)
+                                .toList();
+                return new Endpoints(own, settings.connector(config), credentials, target);
+            }
+        } catch (IOException e) {
+            // The server may have got more settings elsewhere. Only other members need them.
+        }
+        return new Endpoints(List.of(), settings.connector(), credentials, target);
+    }
+
+    private DataLocation location() {
+        if (localArgument != null && !isPlace(localArgument)) {
+            throw usage("'" + localArgument + "' is no zoo.cfg and no data directory");
+        }
+        return new DataLocation(local, null);
+    }
+
+    private Optional<LocalTarget> localTarget() throws IOException, InterruptedException {
+        return isLocal() ? Optional.of(LocalTarget.of(location())) : Optional.empty();
+    }
+
+    private ParameterException usage(String text) {
+        return new ParameterException(command.commandLine(), text);
+    }
+
+    /** Lets a zoo.cfg stand in the place of an optional action. */
+    public static final class InsteadOfAction implements IParameterPreprocessor {
+        @Override
+        public boolean preprocess(
+                Stack<String> arguments,
+                CommandSpec command,
+                ArgSpec action,
+                Map<String, Object> info) {
+            String word = arguments.peek();
+            OptionSpec local = command.findOption("--local");
+            if (Stream.of(action.type().getEnumConstants())
+                            .anyMatch(known -> known.toString().equalsIgnoreCase(word))
+                    || !isPlace(word)
+                    || local.getValue() != null) {
+                return false;
+            }
+            local.setValue(Path.of(arguments.pop()));
+            return true;
+        }
+    }
+}

@@ -1,0 +1,217 @@
+package zabra.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import zabra.cli.client.ConnectionOptions;
+import zabra.cli.terminal.Subcommand;
+import zabra.json.JsonReader;
+
+/** Walks all commands: they share their options, their grammar and the shape of a failure. */
+final class CommandLineTest {
+    private static final String CONNECTION =
+            "--server --tls --client-configuration --auth --auth-file --local";
+
+    /** The commands that connect, and the shared options that could have no effect on them. */
+    private static final Map<String, String> LEFT_OUT = new LinkedHashMap<>();
+
+    static {
+        for (String name :
+                "create get set delete ls shell export import undo ensemble top who session limit"
+                        .split(" ", -1)) {
+            LEFT_OUT.put(name, "");
+        }
+        LEFT_OUT.put("ask", "--auth --auth-file");
+        LEFT_OUT.put("backup", "--auth --auth-file --local");
+        LEFT_OUT.put("check", "--local");
+        LEFT_OUT.put("bench", "--local");
+        LEFT_OUT.put("bench crowd", "--local");
+    }
+
+    private static final Map<String, CommandSpec> COMMANDS = new LinkedHashMap<>();
+
+    static {
+        collect(ZabraCommand.line());
+    }
+
+    private static void collect(CommandLine line) {
+        COMMANDS.put(
+                line.getCommandSpec().qualifiedName().replaceFirst("zabra ?", ""),
+                line.getCommandSpec());
+        line.getSubcommands().values().forEach(CommandLineTest::collect);
+    }
+
+    static List<String> commands() {
+        return COMMANDS.keySet().stream().filter(name -> !name.isEmpty()).toList();
+    }
+
+    private static String[] words(String line) {
+        return line.strip().split(" +", -1);
+    }
+
+    /** Each line is a command and its options. An option that takes a value ends with "=". */
+    @Test
+    void everyReleasedCommandAndOptionIsStillThere() throws Exception {
+        List<String> released =
+                Files.readAllLines(
+                        Path.of(getClass().getResource("releases/18408dc/options.txt").toURI()));
+        assertThat(released).hasSize(35);
+        for (String line : released) {
+            String name = line.substring("zabra".length(), line.indexOf(':')).strip();
+            assertThat(COMMANDS).containsKey(name);
+            assertThat(
+                            COMMANDS.get(name).options().stream()
+                                    .flatMap(option ->
+                                            Stream.of(option.names())
+                                                    .map(each ->
+                                                            each
+                                                                    + (option.arity().max() > 0
+                                                                            ? "="
+                                                                            : ""))))
+                    .as(name)
+                    .contains(words(line.substring(line.indexOf(':') + 1)));
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("commands")
+    void theOptionsForConnectionsComeFromOneClass(String name) {
+        CommandSpec command = COMMANDS.get(name);
+        List<String> leftOut = List.of(words(LEFT_OUT.getOrDefault(name, CONNECTION)));
+        for (String option : words(CONNECTION)) {
+            if (leftOut.contains(option)) {
+                assertThat(command.findOption(option)).as(option).isNull();
+            } else {
+                assertThat(
+                                ((java.lang.reflect.Member) command.findOption(option).userObject())
+                                        .getDeclaringClass())
+                        .isEqualTo(ConnectionOptions.class);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("commands")
+    void wrongUsageIsReportedAsJson(String name) throws IOException {
+        // The parser stops at the value, before it has seen --json.
+        Run plain = Run.of(words(name + " --help=x"));
+        Run run = Run.of(words(name + " --help=x --json"));
+        assertThat(run.code()).isEqualTo(plain.code()).isEqualTo(2);
+        assertThat(plain.out()).isEmpty();
+        assertThat(run.err()).startsWith(plain.err());
+        boolean printsData = Set.of("backup", "export", "server").contains(name);
+        assertThat(run.out().isEmpty()).isEqualTo(printsData);
+        String json = printsData ? run.err().substring(plain.err().length()) : run.out();
+        assertThat(JsonReader.read(json))
+                .isEqualTo(
+                        Map.of(
+                                "error",
+                                "INVALID",
+                                "message",
+                                plain.err().lines().findFirst().orElseThrow()));
+        assertThat(COMMANDS.get(name).findOption("--json")).isNotNull();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"sever --json", "get --json /\ufffd"})
+    void soIsWhatReachesNoCommand(String line) {
+        assertThat(Run.of(words(line)).out()).startsWith("{\"error\":\"INVALID\",\"message\":");
+    }
+
+    @Test
+    void aBugHasAStackTraceAndJson() {
+        Subcommand broken =
+                new Subcommand() {
+                    @Override
+                    protected int run() {
+                        throw new IllegalStateException("oops");
+                    }
+                };
+        StringWriter out = new StringWriter();
+        StringWriter err = new StringWriter();
+        assertThat(
+                        new CommandLine(broken)
+                                .setOut(new PrintWriter(out))
+                                .setErr(new PrintWriter(err))
+                                .execute("--json"))
+                .isOne();
+        assertThat(out)
+                .hasToString(
+                        "{\"error\":\"INTERNAL\",\"message\":\"java.lang.IllegalStateException:"
+                                + " oops\"}\n");
+        assertThat(err.toString()).contains("oops\n\tat zabra.cli.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "ensemble, --timeout, PT5S",
+        "check, --wait, PT5S",
+        "shell, --timeout, PT0.005S",
+        "simulate, --millis, PT0.005S",
+        "bench, --duration, PT5S",
+        "bench, --warmup, PT5S",
+        "bench, --session-timeout, PT5S",
+        "bench crowd idle, --session-timeout, PT5S",
+        "bench crowd idle, --patience, PT5S"
+    })
+    void aDurationTakesUnitsAndABareNumberKeepsItsMeaning(
+            String command, String option, Duration five) {
+        assertThat(value(command, option, "5")).isEqualTo(five);
+        assertThat(value(command, option, "1m500ms")).isEqualTo(Duration.ofMillis(60_500));
+        assertThatThrownBy(() -> value(command, option, "5x"))
+                .hasMessageContainingAll(option, "'5x' is not a duration");
+    }
+
+    private static Object value(String command, String option, String text) {
+        String[] words = words(command + " " + option + " " + text);
+        return ZabraCommand.line(words)
+                .parseArgs(words)
+                .asCommandLineList()
+                .getLast()
+                .getCommandSpec()
+                .findOption(option)
+                .getValue();
+    }
+
+    @ParameterizedTest
+    @MethodSource("commands")
+    void theHelpHasOneGrammar(String name) {
+        CommandSpec command = COMMANDS.get(name);
+        assertThat(command.usageMessage().description()[0]).matches("[A-Z][a-z]+s\\b[^%]{0,62}\\.");
+        for (ArgSpec argument : command.args()) {
+            assertThat(String.join(" ", argument.description())).matches("[A-Z].*\\.");
+            assertThat(argument.paramLabel()).doesNotContain("SECONDS", "MILLIS");
+        }
+    }
+
+    @Test
+    void theHelpListsEachCommandOnceBelowATask() {
+        String help = Run.of("--help").out();
+        assertThat(help).contains("\nBack up and recover:\n  backup ");
+        for (String name : COMMANDS.get("").subcommands().keySet()) {
+            assertThat(help).containsOnlyOnce("\n  " + name + " ");
+        }
+        assertThat(Run.of("bench", "--help").out())
+                .contains("Commands:", "crowd")
+                .doesNotContain("Back up");
+    }
+}
