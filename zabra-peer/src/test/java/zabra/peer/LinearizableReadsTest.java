@@ -10,6 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import zabra.peer.PeerHarness.Client;
 import zabra.peer.ensemble.MemberOptions;
+import zabra.peer.connection.WaitReason;
 import zabra.peer.exchange.Extensions;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.OpCode;
@@ -62,10 +63,12 @@ final class LinearizableReadsTest {
         members.pass(100);
         assertThat(ofLeader.xids()).containsExactly(1);
         assertThat(ofLeader.transport.reading).isFalse();
+        assertThat(ofLeader.connection.waitReasons()).containsExactly(WaitReason.READ_ROUND);
         members.followers().forEach(Members.One::arrives);
         members.pass(100);
         assertThat(ofLeader.xids()).hasSize(499).isSorted();
         assertThat(ofLeader.transport.reading).isTrue();
+        assertThat(ofLeader.connection.waitReasons()).isEmpty();
     }
 
     @Test

@@ -1,15 +1,23 @@
 package zabra.peer.connection;
 
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.Stream;
+import zabra.peer.connection.RequestDispatcher.Verdict;
 import zabra.peer.load.RequestClass;
 import zabra.peer.port.AdminRequests;
 import zabra.peer.tenant.LimitText;
+import zabra.protocol.ErrorCode;
+import zabra.protocol.Id;
 import zabra.protocol.JuteWriter;
+import zabra.protocol.OpCode;
 import zabra.protocol.ReplyHeader;
 import zabra.protocol.Stat;
+import zabra.tree.acl.Acls;
 
 /**
- * Handles a connection's requests for the paths that only administrators may use. Lane thread only.
+ * Handles a connection's requests for the paths that only administrators may use: the reports and
+ * the limits. Lane thread only.
  */
 final class AdminGate {
     private static final byte[] SYSTEM = RequestClass.subtree("/zookeeper");
@@ -18,34 +26,72 @@ final class AdminGate {
 
     private final ClientConnection connection;
     private final Lane scheduler;
-    private final LaneState lane;
 
     /** For the request that waits; null until it has come. */
     private AdminRequests.Answer answer;
 
+    /** The number of paths in {@code /zookeeper} of the request that was inspected last. */
+    private int systemParts;
+
+    /** Whether that request passes every ACL. */
+    private boolean overridesAcls;
+
     AdminGate(ClientConnection connection, Lane scheduler) {
         this.connection = connection;
         this.scheduler = scheduler;
-        this.lane = scheduler.state;
     }
 
-    /** The number of the request's paths in {@code /zookeeper}. */
-    static int systemParts(RequestClass request) {
-        return request.partsIn(SYSTEM);
+    boolean isAdministrator() {
+        return scheduler.context.isAdministrator(connection.identities());
     }
 
-    static boolean isReport(RequestClass request) {
-        return request.partsIn(REPORTS) > 0;
+    /** Call it for each request, before the methods below. */
+    void inspect(RequestClass request) {
+        systemParts = request.partsIn(SYSTEM);
+        overridesAcls =
+                systemParts > 0 && request.partsIn(LIMITS) == request.parts() && isAdministrator();
     }
 
-    /** Whether all of the request's paths are the znode of the limits, or below it. */
-    static boolean isOnlyForLimits(RequestClass request) {
-        return request.parts() > 0 && request.partsIn(LIMITS) == request.parts();
+    /** Whether the request passes all limits. An administrator must be able to remove any limit. */
+    boolean isPrivileged(RequestClass request) {
+        return (systemParts > 0 || request.op() == OpCode.PING)
+                && systemParts == request.parts()
+                && isAdministrator();
+    }
+
+    /** Refuses what the client may not do, and answers reports. Other requests pass. */
+    Verdict check(int xid, RequestClass request) {
+        if (systemParts == 0) {
+            return Verdict.PASS;
+        }
+        boolean report = request.partsIn(REPORTS) > 0;
+        OpCode op = request.op();
+        if (isForEverybody(op) || (!report && request.partsIn(LIMITS) == 0)) {
+            return Verdict.PASS;
+        }
+        if (!isAdministrator()) {
+            return connection.dispatcher.refuse(xid, ErrorCode.NOAUTH);
+        }
+        if (!report) {
+            return Verdict.PASS;
+        }
+        if (op != OpCode.GET_DATA && op != OpCode.DELETE) {
+            return connection.dispatcher.refuse(xid, ErrorCode.BADARGUMENTS);
+        }
+        if (!connection.dispatcher.mayAnswerNow()) {
+            return Verdict.WAIT;
+        }
+        if (answer == null) {
+            ask(request);
+            return Verdict.WAIT;
+        }
+        writeAnswer(xid);
+        return Verdict.ANSWERED;
     }
 
     /** Everybody may see that limits exist, so that tools can walk the tree. */
-    static boolean needsAdministrator(RequestClass request) {
-        return switch (request.op()) {
+    private static boolean isForEverybody(OpCode op) {
+        return switch (op) {
             case EXISTS,
                     GET_CHILDREN,
                     GET_CHILDREN2,
@@ -53,43 +99,45 @@ final class AdminGate {
                     GET_ACL,
                     GET_ALL_CHILDREN_NUMBER,
                     SYNC ->
-                    false;
-            default -> isReport(request) || request.partsIn(LIMITS) > 0;
+                    true;
+            default -> false;
         };
     }
 
-    boolean isAdministrator() {
-        return scheduler.context.isAdministrator(connection.identities());
+    /**
+     * The identities with which the request that was inspected last runs. For the limits, an
+     * administrator is the super user: any client may have set the ACLs in {@code /zookeeper}.
+     */
+    List<Id> identities() {
+        List<Id> own = connection.identities();
+        return overridesAcls ? Stream.concat(own.stream(), Stream.of(Acls.SUPER)).toList() : own;
     }
 
-    /**
-     * Answers a getData or a delete. Returns false if the connection pauses, and must pass the
-     * request again.
-     */
-    boolean answer(int xid, RequestClass request) {
-        if (answer == null) {
-            connection.flow().suspend();
-            String path = request.path(0, Integer.MAX_VALUE).substring(AdminRequests.PATH.length());
-            scheduler
-                    .context
-                    .admin()
-                    .handle(
-                            new AdminRequests.Request(
-                                    request.op(),
-                                    path,
-                                    connection.sessionId(),
-                                    connection.identities(),
-                                    connection.remoteAddress()),
-                            given ->
-                                    scheduler
-                                            .mailbox()
-                                            .execute(() -> {
-                                                answer = given;
-                                                connection.endSuspension();
-                                            }));
-            return false;
-        }
-        JuteWriter out = lane.out;
+    private void ask(RequestClass request) {
+        connection.waits.begin(WaitReason.REPORT);
+        connection.flow().pause();
+        String path = request.path(0, Integer.MAX_VALUE).substring(AdminRequests.PATH.length());
+        scheduler
+                .context
+                .admin()
+                .handle(
+                        new AdminRequests.Request(
+                                request.op(),
+                                path,
+                                connection.sessionId(),
+                                connection.identities(),
+                                connection.remoteAddress()),
+                        given -> scheduler.mailbox().execute(() -> answered(given)));
+    }
+
+    private void answered(AdminRequests.Answer given) {
+        answer = given;
+        connection.waits.end(WaitReason.REPORT);
+        connection.resumeSoon();
+    }
+
+    private void writeAnswer(int xid) {
+        JuteWriter out = scheduler.state.out;
         int frame = out.beginFrame();
         ReplyHeader.write(out, xid, scheduler.context.replica.lastZxid(), answer.error().code());
         if (answer.text() != null) {
@@ -99,7 +147,6 @@ final class AdminGate {
         }
         out.endFrame(frame);
         answer = null;
-        return true;
     }
 
     /** The request was refused after all, because the client's rights have changed. */

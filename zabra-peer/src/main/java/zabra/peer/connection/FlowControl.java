@@ -1,17 +1,24 @@
 package zabra.peer.connection;
 
+import java.util.List;
 import zabra.peer.limits.Account;
 import zabra.peer.limits.MemoryLimits;
 import zabra.peer.limits.RequestLimits;
 import zabra.peer.port.Transport;
 
 /**
- * Decides when the socket of a connection is read. It is not read while its session is being
- * opened, while it has too many requests in flight, while it waits for memory or a limit, or while
- * it has too much output that is unread or still to come. Lane thread only, except for the two
- * questions of operators.
+ * Decides when the input of a connection is processed, and its socket is read. The owner of a
+ * {@link WaitReason} begins it in {@link Waits}, and calls {@link #pause}. The pause lasts until
+ * those reasons have ended, and the requests, memory and output that this class measures are within
+ * their limits. Lane thread only, except for the two questions of operators.
  */
 public final class FlowControl {
+    private enum Input {
+        PROCESSED,
+        /** The socket is read, but its frames wait. */
+        COLLECTED,
+        UNREAD
+    }
 
     /** Replies that are still to come may be this many times the limit of unread ones. */
     private static final int RESERVED_FACTOR = 4;
@@ -24,12 +31,8 @@ public final class FlowControl {
     private final Account.Claim replyRoom;
     private final Transport transport;
     private final RequestLimits options;
-    private boolean opening;
-    private boolean paused;
-    private boolean suspended;
-    private boolean readsOn;
-    private boolean awaitsReplies;
-    private boolean finishing;
+    private final Waits waits;
+    private Input mode = Input.PROCESSED;
     private int inFlight;
     private long bytesInFlight;
     private long receivedMillis;
@@ -49,6 +52,7 @@ public final class FlowControl {
             FrameInput input,
             ConnectionOutput output,
             RequestLimits options,
+            Waits waits,
             Runnable granted) {
         this.memory = lane.memory;
         this.input = input;
@@ -58,6 +62,7 @@ public final class FlowControl {
         this.lane = lane;
         this.transport = transport;
         this.options = options;
+        this.waits = waits;
     }
 
     /** Requests in flight. Any thread may ask; the number may be slightly old. */
@@ -70,62 +75,22 @@ public final class FlowControl {
      * old.
      */
     public boolean isPaused() {
-        return paused;
-    }
-
-    /** The replica is opening the session: nothing is read until then. */
-    void setOpening(boolean now) {
-        opening = now;
-        if (now) {
-            pause();
-        }
-    }
-
-    /** Pauses until {@link #endSuspension}. */
-    void suspend() {
-        suspended = true;
-        pause();
-    }
-
-    /** The same, but reads on while little input waits. That saves two system calls. */
-    void suspendBriefly() {
-        suspended = true;
-        paused = true;
-        readsOn = true;
-    }
-
-    void endSuspension() {
-        suspended = false;
-    }
-
-    /** Whether a request waits for the server, and the client's pings wait behind it. */
-    boolean isDelayed() {
-        return suspended || awaitsReplies;
+        return mode != Input.PROCESSED;
     }
 
     boolean isReading() {
-        return !paused || readsOn;
+        return mode != Input.UNREAD;
     }
 
-    /** The same, and the server cannot see whether the client still sends. */
+    /** Whether the server delays a request, and cannot see whether the client still sends. */
     boolean isDelayedUnread() {
-        return isDelayed() && !readsOn;
+        return waits.delaysRequest() && !isReading();
     }
 
-    /** Pauses until no request is in flight. */
+    /** Pauses until no request is in flight. At least one must be. */
     void awaitReplies() {
-        awaitsReplies = true;
+        waits.begin(WaitReason.EARLIER_REQUESTS);
         pause();
-    }
-
-    /** The connection must end as soon as no request is in flight. */
-    void finish() {
-        finishing = true;
-    }
-
-    /** Whether the connection must end now. */
-    boolean isFinished() {
-        return finishing && !opening && inFlight == 0;
     }
 
     /**
@@ -166,8 +131,7 @@ public final class FlowControl {
         return hasClaims;
     }
 
-    /** Whether the connection waits for memory. */
-    boolean isWaiting() {
+    boolean awaitsMemory() {
         return hasClaims && (requestRoom.isWaiting() || replyRoom.isWaiting());
     }
 
@@ -178,7 +142,7 @@ public final class FlowControl {
 
     /** How long the client has sent nothing while its socket was read. */
     long silentMillis() {
-        return paused ? 0 : lane.nowMillis() - receivedMillis;
+        return isPaused() ? 0 : lane.nowMillis() - receivedMillis;
     }
 
     /** The length of all requests in flight. */
@@ -212,52 +176,79 @@ public final class FlowControl {
         reserved -= replyBytes;
         memory.replies.add(-replyBytes);
         lane.completed(bytes);
+        if (inFlight == 0) {
+            waits.end(WaitReason.EARLIER_REQUESTS);
+        }
         return isPausedWithFewInFlight();
     }
 
     /** Half of the limit, so that the socket is not switched on and off for every request. */
     private boolean isPausedWithFewInFlight() {
-        return paused && inFlight <= options.outstandingPerConnectionMax() / 2;
+        return isPaused() && inFlight <= options.outstandingPerConnectionMax() / 2;
     }
 
     /** Whether the reasons for a pause are gone. */
     boolean mayResume() {
-        return isPausedWithFewInFlight() && !isOverLimit();
+        return isPausedWithFewInFlight() && !mustWait();
     }
 
     void pauseIfOverLimit() {
-        if (paused ? !input.hasRoom() : isOverLimit()) {
+        if (isPaused() ? !input.hasRoom() : mustWait()) {
             pause();
         }
     }
 
     /** Ends the pause, unless there is still a reason for it. */
     boolean tryResume() {
-        if (!paused || isOverLimit()) {
+        if (!isPaused() || mustWait()) {
             return false;
         }
-        paused = false;
-        awaitsReplies = false;
+        mode = Input.PROCESSED;
         return true;
     }
 
-    /** Without another reason, the pause ends in the lane's next pass. */
+    /** Without a reason that stops the input, the pause ends in the lane's next pass. */
     void pause() {
-        paused = true;
-        readsOn = false;
+        mode = Input.UNREAD;
         transport.setReading(false);
     }
 
-    private boolean isOverLimit() {
+    /** Pauses, but reads on while little input waits. That saves two system calls. */
+    void pauseBriefly() {
+        mode = Input.COLLECTED;
+    }
+
+    private boolean mustWait() {
+        return waits.stopsInput() || measuredReasons() != 0;
+    }
+
+    /** These reasons change with the load of other connections, so they are never stored. */
+    private int measuredReasons() {
         int outputMax = memory.outputBytesMax();
-        return opening
-                || suspended
-                || (awaitsReplies && inFlight > 0)
-                || isWaiting()
-                || inFlight >= options.outstandingPerConnectionMax()
-                || (inFlight > 0 && lane.isOverLimit())
-                || output.bytes() > outputMax
-                || reserved > (long) RESERVED_FACTOR * outputMax
-                || ((inFlight > 0 || output.isBlocked()) && memory.replies.isReached());
+        int reasons = 0;
+        if (inFlight >= options.outstandingPerConnectionMax()
+                || reserved > (long) RESERVED_FACTOR * outputMax) {
+            reasons |= WaitReason.REQUESTS_IN_FLIGHT.bit();
+        }
+        if (inFlight > 0 && lane.isOverLimit()) {
+            reasons |= WaitReason.BUSY_SERVER.bit();
+        }
+        if (awaitsMemory()
+                || ((inFlight > 0 || output.isBlocked()) && memory.replies.isReached())) {
+            reasons |= WaitReason.MEMORY.bit();
+        }
+        if (output.bytes() > outputMax) {
+            reasons |= WaitReason.UNREAD_OUTPUT.bit();
+        }
+        return reasons;
+    }
+
+    /** All reasons for which the connection waits now. */
+    List<WaitReason> reasons() {
+        if (!isPaused()) {
+            return waits.with(0);
+        }
+        boolean draining = !mustWait() && !isPausedWithFewInFlight();
+        return waits.with(draining ? WaitReason.REQUESTS_IN_FLIGHT.bit() : measuredReasons());
     }
 }

@@ -9,7 +9,7 @@ import zabra.protocol.JuteReader;
  * of the tree lock, if a frame took it, is released after it. Lane thread only.
  */
 final class FrameInput {
-    /** The connection that gets the frames. */
+    /** Gets the frames. */
     interface Owner {
         /** Whether the next frame may be passed on now. */
         boolean wantsFrame();
@@ -38,7 +38,6 @@ final class FrameInput {
     /** What is read ahead from a socket while memory is short. */
     private static final int SCARCE_READ_BYTES = 1024;
 
-    private final Owner owner;
     private final LaneState lane;
     private final InputBuffer kept = new InputBuffer();
     private boolean busy;
@@ -51,8 +50,7 @@ final class FrameInput {
     private long receivedBytes;
     private long consumedBytes;
 
-    FrameInput(Owner owner, LaneState lane) {
-        this.owner = owner;
+    FrameInput(LaneState lane) {
         this.lane = lane;
     }
 
@@ -91,15 +89,15 @@ final class FrameInput {
      *
      * @return whether there was a complete frame
      */
-    boolean take(byte[] bytes, int offset, int length) {
+    boolean take(byte[] bytes, int offset, int length, Owner owner) {
         receivedBytes += length;
         if (!kept.isEmpty() || !owner.wantsFrame()) {
             kept.append(bytes, offset, length, expected);
             charge();
-            return owner.wantsFrame() && takeKept();
+            return owner.wantsFrame() && takeKept(owner);
         }
         int end = offset + length;
-        int consumed = process(bytes, offset, end);
+        int consumed = process(bytes, offset, end, owner);
         if (owner.isOpen()) {
             kept.append(bytes, consumed, end - consumed, expected);
             charge();
@@ -108,11 +106,11 @@ final class FrameInput {
     }
 
     /** Continues with the bytes that were kept; otherwise like {@link #take}. */
-    boolean takeKept() {
+    boolean takeKept(Owner owner) {
         int start = kept.start();
         int end = start + kept.length();
         byte[] bytes = kept.take();
-        int consumed = process(bytes, start, end);
+        int consumed = process(bytes, start, end, owner);
         if (owner.isOpen()) {
             kept.keepRest(bytes, consumed, end);
             charge();
@@ -140,7 +138,7 @@ final class FrameInput {
     }
 
     /** Passes on complete frames. Returns the position of the first one that was not accepted. */
-    private int process(byte[] bytes, int start, int end) {
+    private int process(byte[] bytes, int start, int end, Owner owner) {
         int position = start;
         busy = true;
         try {

@@ -16,6 +16,58 @@ public final class Lane {
         void schedule(Runnable task, long delayMillis);
     }
 
+    /** The place of one connection in the lane's three queues. */
+    final class Place {
+        private final ClientConnection connection;
+        private boolean inDirty;
+        private boolean inResumable;
+        private boolean inDeferred;
+
+        Place(ClientConnection connection) {
+            this.connection = connection;
+        }
+
+        /** Its output is sent at the end of this pass. */
+        void flushSoon() {
+            if (!inDirty) {
+                inDirty = true;
+                dirty.add(this);
+            }
+        }
+
+        /** Its input is processed at the end of this pass, unless it must still wait. */
+        void resumeSoon() {
+            if (!inResumable) {
+                inResumable = true;
+                resumable.add(this);
+            }
+        }
+
+        /** It has more to write or to read, and continues when the others had their turn. */
+        void defer() {
+            if (!inDeferred) {
+                inDeferred = true;
+                deferred.add(this);
+            }
+        }
+
+        private void flush() {
+            inDirty = false;
+            connection.sender.flush();
+        }
+
+        private void resume() {
+            inResumable = false;
+            connection.resume();
+        }
+
+        private void continueDeferred() {
+            inDeferred = false;
+            flushSoon();
+            resume();
+        }
+    }
+
     private final Timer timer;
     private final Mailbox mailbox;
     final ConnectionContext context;
@@ -23,9 +75,9 @@ public final class Lane {
 
     final SlowClients slow;
     final ReadRounds rounds;
-    private final List<ClientConnection> dirty = new ArrayList<>();
-    private final ArrayDeque<ClientConnection> resumable = new ArrayDeque<>();
-    private final ArrayDeque<ClientConnection> deferred = new ArrayDeque<>();
+    private final List<Place> dirty = new ArrayList<>();
+    private final ArrayDeque<Place> resumable = new ArrayDeque<>();
+    private final ArrayDeque<Place> deferred = new ArrayDeque<>();
     private boolean continuesLater;
 
     /** The connections that have a session, by its id. */
@@ -60,13 +112,6 @@ public final class Lane {
         state.readClock();
         mailbox.onWakeUp();
         flush();
-    }
-
-    /**
-     * The connection has more to write or to read, and continues when the others had their turn.
-     */
-    void defer(ClientConnection connection) {
-        deferred.add(connection);
     }
 
     private void continueDeferred() {
@@ -106,29 +151,22 @@ public final class Lane {
         sessions.forEach(all::add);
         for (ClientConnection connection : all) {
             try {
-                connection.admission().refresh();
+                connection.admission.refresh();
             } finally {
                 state.unlock();
             }
         }
     }
 
-    void resumeAfter(ClientConnection connection, long millis) {
+    /** Runs a task after a delay, and then ends a batch. */
+    void schedule(Runnable task, long millis) {
         timer.schedule(
                 () -> {
                     state.readClock();
-                    connection.endSuspension();
+                    task.run();
                     flush();
                 },
                 millis);
-    }
-
-    void markDirty(ClientConnection connection) {
-        dirty.add(connection);
-    }
-
-    void markResumable(ClientConnection connection) {
-        resumable.add(connection);
     }
 
     /**
@@ -138,9 +176,9 @@ public final class Lane {
     public void flush() {
         // The next round runs while the reads of the last one are answered.
         rounds.start();
-        ClientConnection connection;
-        while ((connection = resumable.poll()) != null) {
-            connection.resume();
+        Place place;
+        while ((place = resumable.poll()) != null) {
+            place.resume();
             if (isFull()) {
                 // Hundreds of connections may continue at once, each with a reply of a megabyte.
                 flushDirty();

@@ -14,16 +14,17 @@ final class LeaseGate {
     private final Clock clock;
     private final Mailbox mailbox;
     private final Runnable retry;
+    private final Waits waits;
     private int timeoutMillis;
-    private boolean waiting;
 
     /**
      * @param retry called when output that was kept back may be sent
      */
-    LeaseGate(ClientLease lease, Clock clock, Mailbox mailbox, Runnable retry) {
+    LeaseGate(ClientLease lease, Clock clock, Mailbox mailbox, Waits waits, Runnable retry) {
         this.lease = lease;
         this.clock = clock;
         this.mailbox = mailbox;
+        this.waits = waits;
         this.retry = retry;
     }
 
@@ -44,15 +45,15 @@ final class LeaseGate {
         if (lease.allows(timeoutMillis, nowMillis)) {
             return true;
         }
-        if (!waiting) {
-            waiting = true;
+        if (!waits.has(WaitReason.LEASE)) {
+            waits.begin(WaitReason.LEASE);
             lease.onRenewal(() -> mailbox.execute(this::renewed));
         }
         return lease.allows(timeoutMillis, nowMillis);
     }
 
     private void renewed() {
-        waiting = false;
+        waits.end(WaitReason.LEASE);
         retry.run();
     }
 }

@@ -40,13 +40,11 @@ final class ReadRounds implements ClientHandle.Connection {
     /** How much of one connection's input had arrived before its last round. */
     final class Ticket {
         private final ClientConnection connection;
-        private final FrameInput input;
         private long coveredBytes;
         private ErrorCode result;
 
-        Ticket(ClientConnection connection, FrameInput input) {
+        Ticket(ClientConnection connection) {
             this.connection = connection;
-            this.input = input;
         }
 
         /**
@@ -54,12 +52,19 @@ final class ReadRounds implements ClientHandle.Connection {
          * the next round.
          */
         ErrorCode await() {
-            if (input.frameEnd() <= coveredBytes) {
+            if (connection.input.frameEnd() <= coveredBytes) {
                 return result;
             }
-            connection.flow().suspendBriefly();
+            connection.waits.begin(WaitReason.READ_ROUND);
+            connection.flow().pauseBriefly();
             waiting.add(this);
             return null;
+        }
+
+        private void answered(ErrorCode error) {
+            result = error;
+            connection.waits.end(WaitReason.READ_ROUND);
+            connection.resumeSoon();
         }
     }
 
@@ -77,7 +82,7 @@ final class ReadRounds implements ClientHandle.Connection {
         running = waiting;
         waiting = empty;
         for (Ticket ticket : running) {
-            ticket.coveredBytes = ticket.input.receivedBytes();
+            ticket.coveredBytes = ticket.connection.input.receivedBytes();
         }
         first = running.getFirst().connection;
         lane.context.replica.enqueue(
@@ -125,11 +130,10 @@ final class ReadRounds implements ClientHandle.Connection {
                                                             ReplyHeader.LENGTH))
                                     .error());
             for (Ticket ticket : running) {
-                ticket.result = result;
-                ticket.connection.endSuspension();
+                ticket.answered(result);
             }
         } else {
-            running.forEach(ticket -> ticket.connection.abort());
+            running.forEach(ticket -> ticket.connection.close(CloseReason.ABORTED));
             // The replica refuses all requests of a handle that it has aborted.
             handle = new ClientHandle(this, lane.mailbox());
         }

@@ -54,14 +54,14 @@ public final class SlowClients implements Mailbox.SlowClientCheck {
     }
 
     private void check(ClientConnection connection) {
-        ConnectionOutput output = connection.output();
+        ConnectionOutput output = connection.output;
         FlowControl flow = connection.flow();
         boolean delaysRequests = flow.isReceiving() && memory.allRequests.hasWaiters();
         if (output.stalledMillis() >= STALLED_MILLIS) {
             if (delaysRequests || isOutputNeeded() || !connection.isOpen()) {
                 disconnect(connection, Limit.STALLED_READER);
             }
-        } else if (flow.isWaiting()
+        } else if (flow.awaitsMemory()
                 || flow.isDelayedUnread()
                 || output.isBlocked()
                 || output.hasBacklog()) {
@@ -84,14 +84,14 @@ public final class SlowClients implements Mailbox.SlowClientCheck {
     private void dropEvents(long bytesMax, int lanes) {
         Account all = memory.budget.of(MemoryKind.EVENTS);
         List<ClientConnection> behind = new ArrayList<>(connections);
-        behind.sort(Comparator.comparingLong(each -> -each.output().eventBytes()));
-        long keptHere = behind.stream().mapToLong(each -> each.output().eventBytes()).sum();
+        behind.sort(Comparator.comparingLong(each -> -each.output.eventBytes()));
+        long keptHere = behind.stream().mapToLong(each -> each.output.eventBytes()).sum();
         for (ClientConnection connection : behind) {
             // If this lane keeps little, the cause is in another one.
             if (all.used() <= bytesMax || keptHere <= bytesMax / (2L * lanes)) {
                 return;
             }
-            keptHere -= connection.output().eventBytes();
+            keptHere -= connection.output.eventBytes();
             disconnect(connection, Limit.EVENTS);
         }
     }

@@ -27,6 +27,7 @@ final class Turn {
 
     private final LaneState lane;
     private final Clock clock;
+    private final Waits waits;
     private final int id;
     private int pass;
     private int frames;
@@ -40,15 +41,29 @@ final class Turn {
     private boolean interrupted;
     private long heavyUntilMillis = Long.MIN_VALUE;
 
-    Turn(LaneState lane, Clock clock) {
+    Turn(LaneState lane, Clock clock, Waits waits) {
         this.lane = lane;
         this.clock = clock;
+        this.waits = waits;
         id = ++lane.lastTurnId;
         pass = lane.pass - 1;
     }
 
     /** Counts a frame. Returns false if it must wait for the lane's next pass. */
     boolean take(OpCode op, Route route, int length) {
+        if (hasRoom(op, route, length)) {
+            return true;
+        }
+        waits.begin(WaitReason.TURN);
+        return false;
+    }
+
+    /** The other connections have had their turn. */
+    void endWait() {
+        waits.end(WaitReason.TURN);
+    }
+
+    private boolean hasRoom(OpCode op, Route route, int length) {
         if (pass != lane.pass) {
             begin();
         } else if (isTimeOver()) {

@@ -24,11 +24,13 @@ final class LeaseGateTest implements Clock {
     void outputStaysIfTheLeaseHasEndedWhileItWasMade() {
         ClientLease lease = new ClientLease(0);
         lease.renew(0);
-        LeaseGate gate = new LeaseGate(lease, this, null, () -> {});
+        Waits waits = new Waits();
+        LeaseGate gate = new LeaseGate(lease, this, null, waits, () -> {});
         gate.setSessionTimeout(3000);
         ClientHandle connection = new ClientHandle(null, null);
         assertThat(gate.isOpen(connection)).isTrue();
         millis = 1001;
         assertThat(gate.isOpen(connection)).isFalse();
+        assertThat(waits.with(0)).containsExactly(WaitReason.LEASE);
     }
 }

@@ -1,0 +1,98 @@
+package zabra.peer.connection;
+
+import zabra.peer.exchange.OpenStep;
+import zabra.peer.limits.Account;
+import zabra.peer.limits.Limit;
+import zabra.peer.limits.MemoryKind;
+import zabra.protocol.ConnectRequest;
+import zabra.protocol.JuteReader;
+import zabra.protocol.MarshallingException;
+
+/**
+ * Takes a connection from its ConnectRequest to an open session. If the server requires a login, a
+ * returning client gets its session in two steps, one before the login and one after it. Lane
+ * thread only.
+ */
+final class SessionHandshake {
+    /** The heap that an idle connection takes, without and with TLS. */
+    private static final int PLAIN_BYTES = 2 << 10;
+
+    private static final int SECURE_BYTES = 8 << 10;
+
+    private final ClientConnection connection;
+    private final ConnectionContext context;
+    private final boolean secure;
+    private int charged;
+
+    /** The request of a returning client until it has logged in; otherwise null. */
+    private ConnectRequest returning;
+
+    SessionHandshake(ClientConnection connection, ConnectionContext context, boolean secure) {
+        this.connection = connection;
+        this.context = context;
+        this.secure = secure;
+    }
+
+    boolean awaitsLogin() {
+        return returning != null;
+    }
+
+    /** The first frame has come. */
+    void connect(JuteReader in) {
+        ConnectRequest request;
+        try {
+            request = ConnectRequest.read(in);
+        } catch (MarshallingException e) {
+            connection.close(CloseReason.ABORTED);
+            return;
+        }
+        if (!context.admit(connection.handle, request)) {
+            connection.close(CloseReason.ABORTED);
+            return;
+        }
+        if (account().isFull()) {
+            connection.disconnect(Limit.CONNECTIONS);
+            return;
+        }
+        charged = secure ? SECURE_BYTES : PLAIN_BYTES;
+        account().add(charged);
+        if (request.sessionId() == 0) {
+            connection.handle.limits().setNewSession(context.shared.limits().current());
+        }
+        returning = request.sessionId() != 0 && !connection.login.isEnough() ? request : null;
+        open(request, returning == null ? OpenStep.WHOLE : OpenStep.BEFORE_LOGIN);
+    }
+
+    /** An authentication packet or a SASL token was answered. */
+    void loginAnswered() {
+        if (returning != null && connection.login.isEnough()) {
+            open(returning, OpenStep.AFTER_LOGIN);
+            returning = null;
+        }
+    }
+
+    private void open(ConnectRequest request, OpenStep step) {
+        connection.moveTo(ConnectionState.OPENING);
+        connection.waits.begin(WaitReason.SESSION);
+        connection.flow().pause();
+        connection.sender.setSessionTimeout(context.clampTimeout(request.timeoutMillis()));
+        context.open(connection.handle, request, step);
+    }
+
+    /** The replica has done the step. */
+    void opened() {
+        connection.moveTo(returning == null ? ConnectionState.OPEN : ConnectionState.LOGIN);
+        connection.waits.end(WaitReason.SESSION);
+        connection.resumeSoon();
+    }
+
+    /** The socket is closed. */
+    void release() {
+        account().add(-charged);
+        charged = 0;
+    }
+
+    private Account account() {
+        return context.shared.budget().of(MemoryKind.CONNECTIONS);
+    }
+}

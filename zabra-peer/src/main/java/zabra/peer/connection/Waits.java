@@ -1,0 +1,47 @@
+package zabra.peer.connection;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The reasons for which one connection waits, as a set of bits. Lane thread only. */
+final class Waits {
+    private static final int DELAYING = bitsOf(WaitReason.Stops.REQUEST);
+    private static final int STOPPING_INPUT = DELAYING | bitsOf(WaitReason.Stops.INPUT);
+
+    private int bits;
+
+    private static int bitsOf(WaitReason.Stops what) {
+        return Stream.of(WaitReason.values())
+                .filter(reason -> reason.stops == what)
+                .mapToInt(WaitReason::bit)
+                .sum();
+    }
+
+    void begin(WaitReason reason) {
+        bits |= reason.bit();
+    }
+
+    void end(WaitReason reason) {
+        bits &= ~reason.bit();
+    }
+
+    boolean has(WaitReason reason) {
+        return (bits & reason.bit()) != 0;
+    }
+
+    boolean stopsInput() {
+        return (bits & STOPPING_INPUT) != 0;
+    }
+
+    /** Whether a request waits for the server, and the client's pings wait behind it. */
+    boolean delaysRequest() {
+        return (bits & DELAYING) != 0;
+    }
+
+    /** These reasons, and those with the given bits. */
+    List<WaitReason> with(int more) {
+        return Stream.of(WaitReason.values())
+                .filter(reason -> ((bits | more) & reason.bit()) != 0)
+                .toList();
+    }
+}
