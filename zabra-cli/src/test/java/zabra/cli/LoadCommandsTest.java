@@ -153,6 +153,8 @@ final class LoadCommandsTest {
                         "\"complete\":true",
                         "\"clients\":[{\"session\":\"" + session,
                         "leads epoch");
+        assertThat(admin(0, "session show " + session + " --json").out())
+                .contains("\"waitsFor\":[");
         servers.get(3).close();
         Run partial = admin(0, "top --json");
         assertThat(partial.out()).contains("\"complete\":false");

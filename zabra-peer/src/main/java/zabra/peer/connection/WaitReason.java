@@ -54,6 +54,7 @@ public enum WaitReason {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
+    @SuppressWarnings("EnumOrdinal") // The bits never leave the process.
     int bit() {
         return 1 << ordinal();
     }

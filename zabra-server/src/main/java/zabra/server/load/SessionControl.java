@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import zabra.network.client.ClientListener;
 import zabra.network.client.LocalConnection;
@@ -14,6 +15,7 @@ import zabra.network.client.LocalSocket;
 import zabra.peer.Peer;
 import zabra.peer.connection.ClientConnection;
 import zabra.peer.connection.Lane;
+import zabra.peer.connection.WaitReason;
 import zabra.peer.load.ClientInfo;
 import zabra.peer.load.EndedSessions;
 import zabra.peer.port.Clock;
@@ -36,11 +38,16 @@ record SessionControl(Peer peer, ClientListener listener, Clock clock) {
 
     /** Empty if the session is not connected to this server. */
     Optional<ClientInfo> find(long sessionId) {
-        return onConnection(sessionId, _ -> {});
+        return askConnection(sessionId, ClientConnection::info);
+    }
+
+    /** Why the session's connection waits. Empty if it is not connected to this server. */
+    Optional<List<WaitReason>> waitReasons(long sessionId) {
+        return askConnection(sessionId, ClientConnection::waitReasons);
     }
 
     boolean disconnect(long sessionId) {
-        return onConnection(sessionId, ClientConnection::closeConnection).isPresent();
+        return onConnection(sessionId, ClientConnection::closeConnection);
     }
 
     /**
@@ -48,7 +55,7 @@ record SessionControl(Peer peer, ClientListener listener, Clock clock) {
      * ask those, so this server becomes the session's server for that user.
      */
     boolean expire(long sessionId, List<Id> administrator) {
-        return onConnection(sessionId, ClientConnection::closeSession).isPresent()
+        return onConnection(sessionId, ClientConnection::closeSession)
                 || ask(peer.replica()::execute, () -> expireAsLeader(sessionId))
                 || (administrator.containsAll(LocalSocket.identities())
                         && takeOverAndClose(sessionId));
@@ -95,17 +102,23 @@ record SessionControl(Peer peer, ClientListener listener, Clock clock) {
         return known;
     }
 
-    private Optional<ClientInfo> onConnection(long sessionId, Consumer<ClientConnection> action) {
+    /** Returns whether the session is connected to this server. */
+    private boolean onConnection(long sessionId, Consumer<ClientConnection> action) {
+        return askConnection(
+                        sessionId,
+                        connection -> {
+                            action.accept(connection);
+                            return connection;
+                        })
+                .isPresent();
+    }
+
+    private <T> Optional<T> askConnection(long sessionId, Function<ClientConnection, T> question) {
         for (Lane lane : peer.lanes()) {
-            Optional<ClientInfo> found =
+            Optional<T> found =
                     ask(
                             lane.mailbox()::execute,
-                            () -> {
-                                Optional<ClientConnection> connection =
-                                        Optional.ofNullable(lane.connectionOf(sessionId));
-                                connection.ifPresent(action);
-                                return connection.map(ClientConnection::info);
-                            });
+                            () -> Optional.ofNullable(lane.connectionOf(sessionId)).map(question));
             if (found.isPresent()) {
                 return found;
             }

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import zabra.json.JsonObject;
 import zabra.peer.Peer;
+import zabra.peer.connection.WaitReason;
 import zabra.peer.exchange.ClientHandle;
 import zabra.peer.load.Accounting;
 import zabra.peer.load.ClientInfo;
@@ -95,6 +96,11 @@ record TreeReports(Peer peer, SessionControl sessions) {
         List<String> ephemerals = peer.readTree(tree -> tree.ephemerals(sessionId));
         return ReportJson.client(client.orElse(ClientInfo.unknown(sessionId)))
                 .put("connected", client.isPresent())
+                .put(
+                        "waitsFor",
+                        sessions.waitReasons(sessionId)
+                                .map(reasons -> reasons.stream().map(WaitReason::label))
+                                .orElse(null))
                 .put("timeoutMillis", timeout)
                 .put("ephemeralCount", ephemerals.size())
                 .put("ephemerals", ephemerals.stream().limit(LISTED_MAX).map(Accounting::cut));

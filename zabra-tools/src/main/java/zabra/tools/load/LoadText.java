@@ -125,14 +125,24 @@ public record LoadText(Row report, int rowsMax, boolean byBytes) {
                 table(
                         List.of(report),
                         0,
-                        CLIENT + "|TIMEOUT MS|EPHEMERALS",
+                        CLIENT + "|TIMEOUT MS|EPHEMERALS|WAITS FOR",
                         row ->
                                 join(
                                         client(row),
                                         List.of(
                                                 orDash(row.text("timeoutMillis")),
-                                                count(row, "ephemeralCount")))),
+                                                count(row, "ephemeralCount"),
+                                                waitsFor(row)))),
                 report.list("ephemerals").stream().map(path -> "  " + path).toList());
+    }
+
+    /** Servers of older releases do not say it, and a session may have no connection. */
+    private static String waitsFor(Row session) {
+        if (session.text("waitsFor").isEmpty()) {
+            return "-";
+        }
+        List<String> reasons = session.list("waitsFor").stream().map(Object::toString).toList();
+        return reasons.isEmpty() ? "nothing" : String.join(",", reasons);
     }
 
     private List<List<String>> subtreeTables() {
