@@ -52,6 +52,20 @@ final class ReadOnlyTest {
     }
 
     @Test
+    void admitsAWaitingClientIfItsWaitEndsInTheTurnInWhichReadsBegin() {
+        Members alone = new Members(3, new MemberOptions(false, false, true));
+        PeerHarness server = alone.start(1).harness;
+        alone.pass(100);
+        PeerHarness.Client client = server.new Client();
+        client.connect(0, new byte[16], true);
+        alone.settle();
+
+        server.pass(Members.TICK);
+        assertThat(client.transport.closed).isFalse();
+        assertThat(ConnectResponse.read(client.frames().getFirst()).readOnly()).isTrue();
+    }
+
+    @Test
     void turnsAwayWhoWantsToWrite() {
         cutOff();
         assertThat(connect(false).transport.closed).isTrue();

@@ -365,8 +365,9 @@ public final class Replica implements ReplicaInbox {
         nowMicros = clock.monotonicMicros();
         applier.time(nowMillis, nowMicros);
         requests.clients().time(nowMicros);
-        requests.handshakes().time(nowMillis);
+        // Read-only mode admits the waiting clients before their time runs out.
         serving.time(nowMillis, nowMicros);
+        requests.handshakes().time(nowMillis);
         if (member != null) {
             member.time(nowMillis);
         }
