@@ -113,6 +113,10 @@ final class Applier {
         slow.time(micros);
     }
 
+    void addLane(Mailbox lane) {
+        responder.addLane(lane);
+    }
+
     /** See {@link Responder#lanes}. */
     List<Mailbox> lanes() {
         return responder.lanes();
@@ -153,7 +157,7 @@ final class Applier {
         slow.committed(zxid);
     }
 
-    /** These transactions may still be removed, so they are not applied while clients are held. */
+    /** The transactions up to {@code zxid} may be applied, but may still be removed. */
     void deliverEarly(long zxid) {
         delivered = zxid;
     }
@@ -166,10 +170,11 @@ final class Applier {
     }
 
     /** Whether a transaction was delivered early, and is not applied. */
-    boolean hasUncommitted() {
+    boolean hasUncommittedToApply() {
         return delivered > Math.max(committed, tree.lastZxid());
     }
 
+    /** Held clients read the tree, so they must not find in it what may still be removed. */
     private long applicable() {
         return serving.isHolding() ? committed : delivered;
     }

@@ -347,7 +347,7 @@ public final class Replica implements ReplicaInbox {
 
     /** Adds a lane whose connections this replica answers. */
     public void addLane(Mailbox lane) {
-        applier.lanes().add(lane);
+        applier.addLane(lane);
     }
 
     /**

@@ -63,6 +63,10 @@ final class Responder {
         this.scratch = new ReadBuffers(null, stats.namespaceReads(), shared.pieces());
     }
 
+    void addLane(Mailbox lane) {
+        lanes.add(lane);
+    }
+
     /** The mailboxes of the lanes whose connections are answered here. */
     List<Mailbox> lanes() {
         return lanes;

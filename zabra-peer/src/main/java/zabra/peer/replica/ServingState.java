@@ -107,10 +107,11 @@ final class ServingState {
 
     /** Makes the transition that the table has for this event, if there is one. */
     void on(ServingEvent event) {
-        event.after(mode).ifPresent(next -> enter(next, event));
+        event.after(mode).ifPresent(this::enter);
     }
 
-    private void enter(ServingMode next, ServingEvent event) {
+    private void enter(ServingMode next) {
+        readOnlyAtMillis = NEVER;
         switch (next) {
             case PRIMARY, LEARNER -> serve(next);
             case HOLDING -> hold();
@@ -119,13 +120,7 @@ final class ServingState {
                 requests.handshakes().admitWaiting();
             }
             case LEAVING -> mode = next;
-            case IDLE -> {
-                // The time of an election in which clients were held counts for read-only mode.
-                if (event != ServingEvent.STOP_HOLDING || !looking) {
-                    readOnlyAtMillis = NEVER;
-                }
-                disconnectAll();
-            }
+            case IDLE -> disconnectAll();
         }
     }
 
@@ -140,7 +135,6 @@ final class ServingState {
             parts.applier().closeUnrecordedMoves();
         }
         mode = next;
-        readOnlyAtMillis = NEVER;
         if (next == ServingMode.PRIMARY) {
             requests.proposer().reset();
             parts.sessions().matchTree();
@@ -184,13 +178,20 @@ final class ServingState {
 
     /** Disconnects the clients if they are held, and logs why. */
     void stopHolding(String why) {
-        if (isHolding()) {
-            events.clientsDisconnected(why);
+        if (!isHolding()) {
+            return;
         }
+        events.clientsDisconnected(why);
+        // The time of the running election counts for read-only mode.
+        long readOnlyAt = looking ? readOnlyAtMillis : NEVER;
         on(ServingEvent.STOP_HOLDING);
+        readOnlyAtMillis = readOnlyAt;
     }
 
-    /** Consensus has begun this role. Without a lease, clients are held only in a handover. */
+    /**
+     * Consensus has begun this role. That disconnects all clients that are not held. Without a
+     * lease, clients are held only in a handover.
+     */
     void roleChanged(Role role) {
         looking = role == Role.LOOKING;
         if (looking && lease.isLimited()) {

@@ -13,8 +13,8 @@ import zabra.peer.port.PeerEvents;
 import zabra.tree.DataTree;
 
 /**
- * Replaces or cuts back the tree and the log of a learner, as its leader's history requires.
- * Replica thread only.
+ * Replaces or cuts back the tree and the log, as a leader's history or a restore requires. Replica
+ * thread only.
  */
 final class StateTransfer {
     private final DataTree tree;

@@ -195,7 +195,7 @@ public final class ZabAdapter implements EnsembleEffects {
 
     @Override
     public void applyDelivered() {
-        if (applier.hasUncommitted()) {
+        if (applier.hasUncommittedToApply()) {
             serving.stopHolding("the synchronization needs uncommitted transactions in the tree");
         }
         applier.applyAll();
