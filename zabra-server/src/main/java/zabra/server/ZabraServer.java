@@ -298,7 +298,7 @@ public final class ZabraServer implements AutoCloseable {
         ServerBeans beans = new ServerBeans(status, config);
         parts.push(beans);
         events.audit()
-                .whenStuck(() ->
+                .watch(() ->
                         fatal.end(
                                 "The audit log takes no entries, and no change may be missing in"
                                         + " it. Check its disk, or the program that reads it.",

@@ -29,14 +29,20 @@ final class ShutdownWatchdog {
                 .start(() -> {
                     try {
                         Thread.sleep(timeout);
+                        announce(timeout);
                     } catch (InterruptedException e) {
                         return;
                     }
-                    System.err.println(
-                            "zabra: could not stop within "
-                                    + timeout.toSeconds()
-                                    + " s after a failure, exiting anyway");
                     halt.accept(code);
                 });
+    }
+
+    /** Gives up after a second, because standard error may be a pipe that nobody reads. */
+    private static void announce(Duration timeout) throws InterruptedException {
+        String line =
+                "zabra: could not stop within "
+                        + timeout.toSeconds()
+                        + " s after a failure, exiting anyway";
+        Thread.ofPlatform().daemon().start(() -> System.err.println(line)).join(1000);
     }
 }

@@ -2,9 +2,12 @@ package zabra.cli.launcher;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 
 final class ShutdownWatchdogTest {
@@ -25,5 +28,25 @@ final class ShutdownWatchdogTest {
         waiting.join();
 
         assertThat(ended).isEmpty();
+    }
+
+    @Test
+    void endsAlsoIfNobodyReadsStandardError() throws Exception {
+        PrintStream before = System.err;
+        Semaphore reader = new Semaphore(0);
+        System.setErr(
+                new PrintStream(OutputStream.nullOutputStream()) {
+                    @Override
+                    public void println(String line) {
+                        reader.acquireUninterruptibly();
+                    }
+                });
+        try {
+            ShutdownWatchdog.after(Duration.ZERO, 3, ended::add).join(30_000);
+            assertThat(ended).containsExactly(3);
+        } finally {
+            System.setErr(before);
+            reader.release(Integer.MAX_VALUE);
+        }
     }
 }

@@ -52,6 +52,7 @@ public final class AuditLog implements AuditTrail, AutoCloseable {
     private final Consumer<AuditEntry> file;
     private final AtomicLong written = new AtomicLong();
     private volatile Runnable whenStuck = () -> {};
+    private volatile boolean closed;
 
     // Guarded by this object.
     private long checkedEntries;
@@ -85,9 +86,26 @@ public final class AuditLog implements AuditTrail, AutoCloseable {
         return kept;
     }
 
-    /** Sets the action that ends the server. */
-    public void whenStuck(Runnable action) {
+    /**
+     * Runs the action that ends the server when the file is stuck. A thread of its own checks that:
+     * if the server's log goes to the same file, the replica hangs in its next log line.
+     */
+    public void watch(Runnable action) {
+        whenStuck(action);
+        if (kept) {
+            Thread.ofPlatform().name("zabra-audit-watch").daemon().start(this::checkUntilClosed);
+        }
+    }
+
+    void whenStuck(Runnable action) {
         whenStuck = action;
+    }
+
+    private void checkUntilClosed() {
+        while (!closed) {
+            long millis = isBehind() ? CHECK_MILLIS / 10 : CHECK_MILLIS;
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(millis));
+        }
     }
 
     @Override
@@ -246,6 +264,7 @@ public final class AuditLog implements AuditTrail, AutoCloseable {
     /** Returns when all that was added is written, or the file takes no more. */
     @Override
     public void close() {
+        closed = true;
         waiting.add(END);
         try {
             do {

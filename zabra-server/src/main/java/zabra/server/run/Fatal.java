@@ -1,6 +1,7 @@
 package zabra.server.run;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,6 +25,8 @@ public final class Fatal {
             if (exitCode.isDone()) {
                 return;
             }
+            // The log itself may be what hangs.
+            exitCode.completeOnTimeout(ServerExit.FAILED.number(), 1, TimeUnit.SECONDS);
             LOG.error("{} This server exits now.", message, cause);
         }
         exitCode.complete(ServerExit.FAILED.number());

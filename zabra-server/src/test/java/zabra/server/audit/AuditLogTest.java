@@ -43,7 +43,7 @@ final class AuditLogTest {
     @Test
     void theServerEndsAtTheBoundAndNoEntryIsDroppedSilently() {
         long start = clock.millis;
-        while (!ended) {
+        while (!ended && clock.millis - start <= AuditLog.STUCK_MILLIS) {
             clock.millis += 10;
             assertThat(log.isBehind()).isTrue();
         }
