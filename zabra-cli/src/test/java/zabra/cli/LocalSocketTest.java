@@ -7,6 +7,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import zabra.server.ZabraServer;
 import zabra.server.ports.LocalAccess;
@@ -48,6 +50,49 @@ final class LocalSocketTest {
             if (own == 0) {
                 assertThat(ask(socket, 65534)).isEqualTo("refused");
             }
+        }
+    }
+
+    /** Serves the directory until its input ends. */
+    static final class Contained {
+        public static void main(String[] args) throws Exception {
+            Path data = Path.of(args[0]);
+            try (ZabraServer _ =
+                    TestServer.start(data, "preAllocSize=0", "admin.enableServer=false")) {
+                System.out.println("ready");
+                System.in.readAllBytes();
+            }
+        }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void refusesItsOwnUserFromOutsideItsContainer(@TempDir Path data) throws Exception {
+        // Only root can make a namespace of processes, and not in every container.
+        if (new ProcessBuilder("unshare", "--pid", "--fork", "true").start().waitFor() != 0) {
+            return;
+        }
+        Process server =
+                new ProcessBuilder(
+                                "unshare",
+                                "--pid",
+                                "--kill-child",
+                                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                                "-XX:TieredStopAtLevel=1",
+                                "-XX:-UsePerfData",
+                                "-cp",
+                                System.getProperty("java.class.path"),
+                                Contained.class.getName(),
+                                data.toString())
+                        .redirectErrorStream(true)
+                        .start();
+        try (var out = server.inputReader()) {
+            assertThat(out.lines().anyMatch("ready"::equals)).isTrue();
+            Path socket = LocalAccess.places(LocalAccess.TEMPORARY, data).getFirst();
+            assertThat(ask(socket, 0)).isEqualTo("refused");
+        } finally {
+            server.getOutputStream().close();
+            server.waitFor();
         }
     }
 }

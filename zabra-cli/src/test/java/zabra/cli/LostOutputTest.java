@@ -77,6 +77,13 @@ final class LostOutputTest {
     }
 
     @Test
+    void anExportThatWasCutOffFails() throws Exception {
+        Run run = run(FULL, "export", "/a", "--from", data.toString());
+        assertThat(run.code()).isEqualTo(1);
+        assertThat(run.err()).contains("standard output is incomplete");
+    }
+
+    @Test
     void aFullDiskFailsEveryOtherCommand() throws Exception {
         Run run = run(FULL, "log", data.toString(), "--json");
         assertThat(run.code()).isEqualTo(1);

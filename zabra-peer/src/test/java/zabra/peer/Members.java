@@ -39,6 +39,9 @@ final class Members {
     private final Membership membership;
     private final MemberOptions clients;
 
+    /** The options of the servers that start from now on. */
+    PeerOptions peerOptions = PeerOptions.defaults(TICK);
+
     Members(int size, MemberOptions clients) {
         this.clients = clients;
         List<Member> members = new ArrayList<>();
@@ -172,6 +175,9 @@ final class Members {
         /** Whether its answers to syncs are lost, and nothing else. */
         boolean answersNoSync;
 
+        /** Whether it pretends to send its state to a learner that reads nothing. */
+        boolean sendsState;
+
         /** Runs what this server does; a test may measure it. */
         Consumer<Runnable> runner = Runnable::run;
 
@@ -190,9 +196,7 @@ final class Members {
                             new ZabOptions.Sync(500, 8L << 20, 32L << 20, alwaysSnapshot),
                             ZabOptions.COUNTER_MAX);
             Ensemble ensemble = new Ensemble(options, new ZabState(0, 0, 0, 0), this, clients);
-            harness =
-                    new PeerHarness(
-                            PeerOptions.defaults(TICK).with(extensions), (int) sid, ensemble);
+            harness = new PeerHarness(peerOptions.with(extensions), (int) sid, ensemble);
         }
 
         /** What it sends on its links from now on is on its way until {@link #arrives}. */
@@ -222,6 +226,19 @@ final class Members {
                 harness.peer.replica().performed(step, new StepResult(true, null));
             }
             return true;
+        }
+
+        @Override
+        public boolean isSendingState() {
+            return sendsState;
+        }
+
+        @Override
+        public void giveUpStates(long idleMillis, Consumer<String> closed) {
+            if (sendsState) {
+                sendsState = false;
+                closed.accept("learner");
+            }
         }
 
         @Override

@@ -16,6 +16,7 @@ import zabra.peer.limits.Limit;
 import zabra.peer.limits.MemoryKind;
 import zabra.peer.limits.MemoryLimits;
 import zabra.peer.limits.Wait;
+import zabra.peer.port.AuditTrail;
 import zabra.peer.port.Clock;
 import zabra.peer.port.PeerEvents;
 import zabra.peer.port.PeerPorts;
@@ -63,6 +64,8 @@ public final class PeerHarness {
 
     private final List<Timed> timers = new ArrayList<>();
 
+    boolean auditBehind;
+
     PeerHarness() {
         this(PeerOptions.defaults(2000));
     }
@@ -105,6 +108,9 @@ public final class PeerHarness {
 
                     @Override
                     public boolean giveUp(long idleMillis) {
+                        if (!snapshotting) {
+                            return false;
+                        }
                         snapshotting = snapshotIdleMillis < idleMillis;
                         return !snapshotting;
                     }
@@ -134,6 +140,21 @@ public final class PeerHarness {
 
     private PeerEvents events() {
         return new PeerEvents() {
+            @Override
+            public AuditTrail auditTrail() {
+                return new AuditTrail() {
+                    @Override
+                    public boolean isKept() {
+                        return false;
+                    }
+
+                    @Override
+                    public boolean isBehind() {
+                        return auditBehind;
+                    }
+                };
+            }
+
             @Override
             public void limitReached(Limit limit, String address) {
                 limits.add(limit);

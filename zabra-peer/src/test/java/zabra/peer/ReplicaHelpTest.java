@@ -109,6 +109,24 @@ class ReplicaHelpTest {
     }
 
     @Test
+    void manyWatchesOfAClosedConnectionAreRemovedByTheReplicaThread() {
+        PeerHarness.Client client = harness.connect();
+        for (int xid = 1; xid <= 500; xid++) {
+            String path = "/" + "a".repeat(1000) + xid;
+            client.request(xid, OpCode.EXISTS, out -> out.writeString(path).writeBoolean(true));
+        }
+        harness.pass(2);
+        long bytes = harness.peer.watches().heapBytes();
+        sleep();
+        client.connection.onClosed();
+        replica.help();
+        assertThat(harness.peer.watches().heapBytes()).isEqualTo(bytes);
+
+        workAndSleep();
+        assertThat(harness.peer.watches().heapBytes()).isLessThan(bytes / 2);
+    }
+
+    @Test
     void aSessionWithManyEphemeralsIsClosedByTheReplicaThread() {
         PeerHarness.Client client = harness.connect();
         for (int xid = 1; xid <= 301; xid++) {

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import zabra.peer.connection.SlowClients;
+import zabra.peer.ensemble.MemberOptions;
 import zabra.peer.limits.Limit;
 import zabra.peer.limits.MemoryKind;
 import zabra.peer.limits.MemoryLimits;
@@ -155,6 +156,45 @@ final class WriteMemoryTest {
         harness.pass(1000);
         harness.pass(2);
         assertThat(harness.told).filteredOn("snapshot given up"::equals).hasSize(2);
+    }
+
+    @Test
+    void aStateThatALearnerDoesNotReadIsGivenUp() {
+        Members members = new Members(1, MemberOptions.DEFAULT);
+        members.peerOptions = members.peerOptions.with(MemoryLimits.ofHeap(32L << 20));
+        Members.One leader = members.start(1);
+        members.pass(1_000);
+        PeerHarness.Client client = members.connect(leader);
+        int count = 0;
+        do {
+            client.create(1, "/n" + count++, "x".repeat(600_000));
+            members.pass(10);
+        } while (client.errors().equals(List.of(ErrorCode.OK)));
+
+        leader.harness.saved.add(leader.harness.peer.tree().image());
+        leader.sendsState = true;
+        for (int i = 0; i < count - 1; i++) {
+            client.setData(2, "/n" + i, "y".repeat(600_000));
+            members.pass(10);
+        }
+        for (int i = 0; i < count; i++) {
+            leader.harness.pass(10);
+            members.settle();
+        }
+        assertThat(leader.harness.told).containsOnlyOnce("snapshot given up");
+        assertThat(client.errors()).hasSize(count - 1).containsOnly(ErrorCode.OK);
+    }
+
+    @Test
+    void writesWaitForTheAuditLogAndTheWaitIsMeasured() {
+        harness.auditBehind = true;
+        harness.pass(2);
+        writer.create(1, "/a", "");
+        harness.pass(1000);
+        assertThat(writer.errors()).isEmpty();
+        harness.auditBehind = false;
+        assertThat(answer()).isEqualTo(ErrorCode.OK);
+        assertThat(harness.waits.get(Wait.AUDIT)).isGreaterThanOrEqualTo(1000);
     }
 
     @Test

@@ -8,9 +8,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import jdk.jfr.Recording;
+import jdk.jfr.consumer.RecordedEvent;
+import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 final class DurableFilesTest {
@@ -110,5 +116,34 @@ final class DurableFilesTest {
         DurableFiles.replaceLike(old("zoo.cfg", "rw-r-----"), link, NEW);
         assertThat(other).hasContent("old");
         assertThat(link).hasContent("new");
+    }
+
+    /** The paths that were synced, in order. Only the JVM's flight recorder can see a sync. */
+    private List<String> synced(Executable action) throws Throwable {
+        Path events = directory.resolve("events.jfr");
+        try (Recording recording = new Recording()) {
+            recording.enable("jdk.FileForce").withThreshold(Duration.ZERO);
+            recording.start();
+            action.execute();
+            recording.stop();
+            recording.dump(events);
+        }
+        return RecordingFile.readAllEvents(events).stream()
+                .sorted(Comparator.comparing(RecordedEvent::getStartTime))
+                .map(event -> event.getString("path"))
+                .filter(path -> path != null && path.startsWith(directory.toString()))
+                .map(path -> path.replace(directory.toString(), "dir").replaceAll("\\d+", "N"))
+                .toList();
+    }
+
+    @Test
+    void syncsTheFileUnderItsFirstNameAndThenTheDirectory() throws Throwable {
+        Path file = old("zoo.cfg", "rw-r--r--");
+        assertThat(
+                        synced(() -> {
+                            DurableFiles.replace(file, NEW);
+                            DurableFiles.rename(file, directory.resolve("moved"));
+                        }))
+                .containsExactly("dir/.zoo.cfg.N.tmp", "dir", "dir/zoo.cfg", "dir");
     }
 }

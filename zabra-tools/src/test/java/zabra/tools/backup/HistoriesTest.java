@@ -330,6 +330,49 @@ final class HistoriesTest {
     }
 
     @Test
+    void anotherHistoryKeepsItsOldSnapshots() throws IOException {
+        ScriptedServer real = server(0, 1, 1);
+        copy("one", real, 1);
+        for (long zxid = 2; zxid <= 3; zxid++) {
+            twoDaysPass();
+            real.commit(zxid, zxid);
+            real.snapshot();
+            copy("one", real, zxid);
+        }
+        List<String> before = store.list("");
+        ScriptedServer other = server(500_000, 1, 9);
+        copy("one", other, 9);
+        twoDaysPass();
+        copy("one", other, 9);
+        assertThat(store.list("")).containsAll(before);
+    }
+
+    @Test
+    void theSnapshotOfARestoreDuringTheUpkeepDoesNotJoinTheOldSeries() throws IOException {
+        ScriptedServer server = server(0, 1, 9);
+        copy("one", server, 9);
+        twoDaysPass();
+        List<Runnable> upkeep = new ArrayList<>();
+        new ContinuousBackup(
+                        server.files(),
+                        new ContinuousBackup.Settings(store, "one", Optional.empty()),
+                        upkeep::add,
+                        notes::add,
+                        new BackupMetrics(() -> now, _ -> {}))
+                .copy(9, "", now);
+
+        ScriptedServer restored = server(500_000, 1, 7);
+        purge(restored);
+        for (DataFile log : server.files().logs()) {
+            Files.delete(server.file(log.name()));
+        }
+        Files.copy(restored.file("snapshot.7"), server.file("snapshot.7"));
+        assertThat(upkeep).hasSize(1);
+        upkeep.getFirst().run();
+        assertThat(series("one").getFirst().snapshots()).extracting(Piece::zxid).containsOnly(0L);
+    }
+
+    @Test
     void aSummaryShowsAHoleInTheLog() throws IOException {
         ScriptedServer server = server(0, 1, 4);
         for (long zxid = 1; zxid <= 4; zxid++) {
