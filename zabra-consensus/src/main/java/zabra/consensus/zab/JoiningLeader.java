@@ -403,7 +403,7 @@ final class JoiningLeader implements Phase {
             ReplicaQuestions.Comparison comparison =
                     history.hasData()
                             ? member.replica()
-                                    .compareSnapshot(link, required(), history.lastLogged(), ranges)
+                                    .compareSnapshot(required(), history.lastLogged(), ranges)
                             : ReplicaQuestions.Comparison.UNKNOWN;
             if (comparison.difference().isPresent()) {
                 refuse(comparison.difference().get());

@@ -33,13 +33,13 @@ public interface ReplicaQuestions {
     }
 
     /**
-     * Compares the snapshot that was received on this link with the tree.
+     * Compares the snapshot of {@link Zab#onSnapshotReceived} with the tree.
      *
      * @param committed the history of this server is committed up to here
      * @param lastLogged the end of that history
      * @param exact whether the snapshot contains nothing of later transactions
      */
-    Comparison compareSnapshot(Link link, long committed, long lastLogged, boolean exact);
+    Comparison compareSnapshot(long committed, long lastLogged, boolean exact);
 
     /**
      * For how long the clients of this leader could do without a leader. {@link Long#MAX_VALUE} if

@@ -23,7 +23,7 @@ public final class FixedAnswers implements ReplicaQuestions {
     }
 
     @Override
-    public Comparison compareSnapshot(Link link, long committed, long lastLogged, boolean exact) {
+    public Comparison compareSnapshot(long committed, long lastLogged, boolean exact) {
         return comparison;
     }
 

@@ -154,8 +154,12 @@ public final class ClientRequest implements ReplicaMessage, WriteRequest {
     }
 
     /** Whether it has writes of ClickHouse Keeper. Its reply then needs its body. */
-    @Override
     public boolean isKeeperWrite() {
+        return keeperWrite;
+    }
+
+    @Override
+    public boolean mayHaveKeeperWrites() {
         return keeperWrite;
     }
 

@@ -176,13 +176,13 @@ final class Handshakes {
             pending.refuse(open, known ? "the password is wrong" : UNKNOWN);
         } else if (open.step() == OpenStep.BEFORE_LOGIN && (known || local)) {
             // The client takes the answer for a renewal, and its login may take a while.
-            SessionTracker.Session session = sessions.touch(sessionId, !known);
+            SessionTracker.Session session = sessions.touch(sessionId, local);
             if (mode == ServingMode.LEARNER && !local) {
                 sessions.reports().addUnattached(session);
             }
             pending.answer(open, sessionId, false);
         } else if (local) {
-            move(open, true, false);
+            move(open, /* local= */ true, /* awaitsCommit= */ false);
             findOwnerSince(open.connection());
         } else if (mode == ServingMode.LEARNER) {
             // Only the leader knows, because this server's state may be behind.

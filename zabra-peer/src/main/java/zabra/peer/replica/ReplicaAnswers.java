@@ -1,6 +1,5 @@
 package zabra.peer.replica;
 
-import zabra.consensus.zab.Link;
 import zabra.consensus.zab.ReplicaQuestions;
 import zabra.peer.exchange.ClientHandle;
 import zabra.protocol.quorum.QuorumMessage;
@@ -31,7 +30,7 @@ record ReplicaAnswers(ReplicaParts parts, StateTransfer transfer) implements Rep
     }
 
     @Override
-    public Comparison compareSnapshot(Link link, long committed, long lastLogged, boolean exact) {
+    public Comparison compareSnapshot(long committed, long lastLogged, boolean exact) {
         boolean localSessions = parts.sessions().options().localSessions();
         StateComparison comparison =
                 new StateComparison(

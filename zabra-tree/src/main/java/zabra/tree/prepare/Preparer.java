@@ -160,7 +160,7 @@ public final class Preparer {
     private Txn multi(WriteRequest request, long nowMillis) {
         List<WriteOp> ops = MultiRequest.partsOf(request.op(), in);
         boolean extended = KeeperWrites.areIn(ops);
-        if (extended && !request.isKeeperWrite()) {
+        if (extended && !request.mayHaveKeeperWrites()) {
             throw new MarshallingException("a request of ClickHouse Keeper");
         }
         writes.begin(request, nowMillis);

@@ -26,7 +26,7 @@ public interface WriteRequest {
     List<Id> identities();
 
     /** Whether it may have ClickHouse Keeper's writes. */
-    boolean isKeeperWrite();
+    boolean mayHaveKeeperWrites();
 
     /** One that did not come from a client of this server. */
     record Indirect(
@@ -36,6 +36,6 @@ public interface WriteRequest {
             OpCode op,
             RequestRecord body,
             List<Id> identities,
-            boolean isKeeperWrite)
+            boolean mayHaveKeeperWrites)
             implements WriteRequest {}
 }
