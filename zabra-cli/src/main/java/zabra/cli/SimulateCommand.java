@@ -2,6 +2,8 @@ package zabra.cli;
 
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import zabra.cli.terminal.Durations;
@@ -99,11 +101,13 @@ final class SimulateCommand extends Subcommand {
         long answered = 0;
         long done = 0;
         int failures = 0;
+        Map<String, Long> reached = new TreeMap<>();
         for (long each = seed; each < seed + seeds && failures < FAILURES_MAX; each++) {
             Outcome outcome = new Simulation(options(each, out)).run();
             steps += outcome.steps();
             answered += outcome.answered();
             done++;
+            outcome.branches().forEach(branch -> reached.merge(branch.name(), 1L, Long::sum));
             if (!outcome.isGood() || seeds == 1) {
                 failures += outcome.isGood() ? 0 : 1;
                 report.result(() -> json(outcome), outcome::report);
@@ -114,16 +118,19 @@ final class SimulateCommand extends Subcommand {
         }
         if (seeds > 1) {
             out.println(
-                    "%d seeds from %d: %d broken; %d events, %d requests answered"
-                            .formatted(done, seed, failures, steps, answered));
+                    "%d seeds from %d: %d broken; %d events, %d requests answered; rare branches: %s"
+                            .formatted(done, seed, failures, steps, answered, reached));
         }
+        JsonObject branches = new JsonObject();
+        reached.forEach(branches::put);
         report.jsonResult(
                 new JsonObject()
                         .put("seeds", done)
                         .put("firstSeed", seed)
                         .put("broken", failures)
                         .put("steps", steps)
-                        .put("answered", answered));
+                        .put("answered", answered)
+                        .put("rareBranches", branches));
         return failures == 0 ? ExitCode.OK : ExitCode.FAILED;
     }
 

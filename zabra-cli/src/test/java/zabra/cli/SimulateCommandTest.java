@@ -28,6 +28,12 @@ class SimulateCommandTest {
     }
 
     @Test
+    void countsTheSeedsThatReachARareBranch() {
+        Run run = Run.of("simulate", "--seeds", "12", "--servers", "3", "--millis", "5000");
+        assertThat(run.out()).containsPattern("rare branches: \\{.*SNAPSHOT_SYNC=\\d+");
+    }
+
+    @Test
     void whatMakesNoSenseIsRefused() {
         assertThat(Run.of("simulate", "--servers", "10").code()).isEqualTo(ExitCode.INVALID);
     }
