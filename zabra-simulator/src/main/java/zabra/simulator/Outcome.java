@@ -15,7 +15,6 @@ import zabra.simulator.check.Violation;
  * @param virtualMillis how long it took the servers
  * @param transactions in history at the end
  * @param answered requests that clients got answers to
- * @param acknowledged writes among them that went well
  * @param starts of server processes
  * @param branches the rare branches that servers took
  * @param tail the end of the trace
@@ -28,7 +27,6 @@ public record Outcome(
         long virtualMillis,
         int transactions,
         long answered,
-        long acknowledged,
         long starts,
         Set<RareBranch> branches,
         List<String> tail) {

@@ -145,7 +145,6 @@ public final class Simulation {
                 checks.history().size(),
                 clients.stream().mapToLong(SimulatedClient::answered).sum()
                         + (applications == null ? 0 : applications.completed()),
-                clients.stream().mapToLong(SimulatedClient::acknowledged).sum(),
                 machines.stream().mapToLong(Machine::starts).sum(),
                 checks.branches().keySet(),
                 trace.tail());

@@ -80,8 +80,7 @@ class ScriptedEnsemble extends TamperedLinks {
                 new MachineOptions(
                         TICK_MILLIS,
                         1_000,
-                        new TxnLogOptions(0, 0, true),
-                        writer,
+                        new MachineOptions.Log(new TxnLogOptions(0, 0, true), writer),
                         Snapshots.Compression.NONE,
                         500,
                         new MachineOptions.Window(2, 0),

@@ -119,7 +119,6 @@ class SimulationTest {
                     drawn.tickMillis(),
                     drawn.snapCount(),
                     drawn.log(),
-                    drawn.writer(),
                     drawn.compression(),
                     3 * drawn.syncMicrosMax(),
                     new MachineOptions.Window(2, 0),

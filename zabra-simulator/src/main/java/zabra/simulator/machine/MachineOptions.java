@@ -23,7 +23,6 @@ import zabra.storage.TxnLogOptions;
  * @param tickMillis the servers' time unit
  * @param snapCount transactions between snapshots, roughly; small, so that there are many
  * @param log how the log is written
- * @param writer the limits of the log writer
  * @param compression of snapshots
  * @param syncMicrosMax the usual most that a sync takes; one in two hundred takes up to a hundred
  *     times as long
@@ -36,8 +35,7 @@ import zabra.storage.TxnLogOptions;
 public record MachineOptions(
         int tickMillis,
         int snapCount,
-        TxnLogOptions log,
-        WriterLimits writer,
+        Log log,
         Snapshots.Compression compression,
         long syncMicrosMax,
         Window window,
@@ -92,6 +90,9 @@ public record MachineOptions(
     /** A leader keeps at least this many transactions in memory, and more up to that size. */
     public record Window(int txns, long bytes) {}
 
+    /** How the files of the log grow, and when its writer syncs. */
+    public record Log(TxnLogOptions files, WriterLimits writer) {}
+
     /**
      * Simulated transactions are too small to reach the limits of a real server, so some seeds have
      * lower ones.
@@ -116,11 +117,12 @@ public record MachineOptions(
         return new MachineOptions(
                 dice.between(200, 1000),
                 dice.between(20, 400),
-                new TxnLogOptions(
-                        dice.oneIn(3) ? 0 : dice.between(4096L, 65_536L),
-                        dice.oneIn(3) ? dice.between(2000L, 50_000L) : 0,
-                        true),
-                WriterLimits.draw(dice.named("writer")),
+                new Log(
+                        new TxnLogOptions(
+                                dice.oneIn(3) ? 0 : dice.between(4096L, 65_536L),
+                                dice.oneIn(3) ? dice.between(2000L, 50_000L) : 0,
+                                true),
+                        WriterLimits.draw(dice.named("writer"))),
                 dice.oneIn(4) ? Snapshots.Compression.GZ : Snapshots.Compression.NONE,
                 dice.between(200L, 20_000L),
                 new Window(
@@ -148,7 +150,6 @@ public record MachineOptions(
                 tickMillis,
                 snapCount,
                 log,
-                writer,
                 compression,
                 syncMicrosMax,
                 window,
@@ -169,7 +170,7 @@ public record MachineOptions(
      */
     long queueWeight() {
         long realBytesMax = new MemoryBudget(peer().memory()).of(MemoryKind.LOG).max();
-        return Math.max(1, realBytesMax / writer.queuedBytesMax);
+        return Math.max(1, realBytesMax / log.writer.queuedBytesMax);
     }
 
     /** What the servers' peers are told. */

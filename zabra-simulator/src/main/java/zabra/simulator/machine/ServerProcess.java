@@ -126,7 +126,7 @@ final class ServerProcess {
         Memberships memberships = alone ? null : memberships(place, members, recovered.lastZxid());
         membership =
                 alone ? null : new LiveMembership(place.self(), memberships.current(), memberships);
-        TxnLog log = new TxnLog(files, options.log());
+        TxnLog log = new TxnLog(files, options.log().files());
         ReplacedData replaced = new ReplacedData(files, files, files, machine::trace);
         DurableSteps steps =
                 new DurableSteps(

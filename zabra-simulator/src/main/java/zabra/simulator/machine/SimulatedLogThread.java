@@ -38,7 +38,8 @@ final class SimulatedLogThread implements LogHost {
             BiConsumer<DurableStep, StepResult> performed) {
         this.machine = machine;
         this.process = process;
-        this.writer = new LogWriter(log, steps, machine.options().writer().syncBytesMax(), this);
+        int syncBytesMax = machine.options().log().writer().syncBytesMax();
+        this.writer = new LogWriter(log, steps, syncBytesMax, this);
         this.durable = durable;
         this.performed = performed;
     }
