@@ -6,6 +6,7 @@ import static zabra.interop.server.ServerKind.ZABRA;
 
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import zabra.interop.server.Authority;
@@ -13,6 +14,7 @@ import zabra.interop.server.ServerKind;
 import zabra.interop.server.ServerOptions;
 
 /** Servers that speak TLS to one another: ours, and one of the reference. */
+@Tag("alone")
 final class EncryptedEnsembleTest {
     private static final List<ServerKind> MIXED = List.of(ZABRA, ZABRA, REFERENCE);
     private static final String SPEAK = "sslQuorum";
