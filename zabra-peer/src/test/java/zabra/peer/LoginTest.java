@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import zabra.peer.ensemble.MemberOptions;
 import zabra.peer.exchange.Extensions;
 import zabra.peer.limits.RequestLimits;
 import zabra.peer.port.SaslExchange;
@@ -15,6 +16,7 @@ import zabra.protocol.Id;
 import zabra.protocol.JuteReader;
 import zabra.protocol.OpCode;
 import zabra.protocol.ReplyHeader;
+import zabra.tree.session.SessionPassword;
 import zabra.tree.session.SessionTracker;
 
 /** What a SASL exchange does to a connection. */
@@ -157,6 +159,50 @@ class LoginTest {
         session.takeTouch();
         returning(strict, owner);
         assertThat(session.takeTouch()).isTrue();
+    }
+
+    @Test
+    void aFollowerThatIsBehindMovesTheSessionOnlyAfterTheLogin() {
+        Members members = new Members(3, MemberOptions.DEFAULT);
+        members.peerOptions = requiring("sasl");
+        for (long sid = 1; sid <= 3; sid++) {
+            members.start(sid);
+        }
+        members.pass(1_000);
+        Members.One leader = members.leader();
+        PeerHarness.Client owner = leader.harness.new Client();
+        owner.connect(0, new byte[16]);
+        members.step();
+        // The followers have the proposal of the session, and do not get its commit yet.
+        leader.sendsSlowly();
+        members.settle();
+        ConnectResponse session = ConnectResponse.read(owner.frames().getFirst());
+
+        PeerHarness.Client next = members.follower().harness.new Client();
+        next.connect(session.sessionId(), session.password());
+        members.settle();
+        assertThat(next.frames()).isEmpty();
+        leader.arrives();
+        members.settle();
+        assertThat(ConnectResponse.read(next.frames().getFirst()).sessionId())
+                .isEqualTo(session.sessionId());
+
+        logIn(owner);
+        owner.create(2, "/owner", "");
+        members.settle();
+        assertThat(owner.errors()).containsExactly(ErrorCode.OK, ErrorCode.OK);
+
+        logIn(next);
+        next.create(2, "/a", "");
+        members.settle();
+        assertThat(next.transport.closed).isFalse();
+        assertThat(next.errors()).containsExactly(ErrorCode.OK, ErrorCode.OK);
+
+        long unknown = session.sessionId() + 1;
+        PeerHarness.Client late = members.follower().harness.new Client();
+        late.connect(unknown, SessionPassword.of(unknown));
+        members.settle();
+        assertThat(ConnectResponse.read(late.frames().getFirst()).timeoutMillis()).isZero();
     }
 
     @Test

@@ -24,6 +24,23 @@ final class Handshakes {
     /** A client that connected while nobody was served. It waits a tick for a leader. */
     private record Early(ReplicaMessage.OpenSession open, long untilMillis) {}
 
+    /**
+     * A client that must log in, and has returned to a session that this learner does not know. It
+     * waits a tick for the learner to catch up.
+     */
+    private static final class Unknown {
+        final ReplicaMessage.OpenSession open;
+        final long untilMillis;
+
+        /** If the session exists, this transaction or an earlier one has created it. */
+        long zxid = Long.MAX_VALUE;
+
+        Unknown(ReplicaMessage.OpenSession open, long untilMillis) {
+            this.open = open;
+            this.untilMillis = untilMillis;
+        }
+    }
+
     private final ServingState serving;
     private final Sessions sessions;
     private final PendingSessions pending;
@@ -37,6 +54,7 @@ final class Handshakes {
     private final PeerEvents events;
     private final int tickMillis;
     private final ArrayDeque<Early> early = new ArrayDeque<>();
+    private final ArrayDeque<Unknown> unknown = new ArrayDeque<>();
     private long nowMillis;
 
     /**
@@ -68,6 +86,16 @@ final class Handshakes {
         nowMillis = millis;
         while (!early.isEmpty() && early.getFirst().untilMillis() <= millis) {
             early.removeFirst().open().connection().abort();
+        }
+        while (!unknown.isEmpty()) {
+            Unknown first = unknown.getFirst();
+            if (first.zxid <= tree.lastZxid() && serving.mode() == ServingMode.LEARNER) {
+                answerBeforeLogin(unknown.removeFirst().open);
+            } else if (first.untilMillis <= millis) {
+                unknown.removeFirst().open.connection().abort();
+            } else {
+                break;
+            }
         }
     }
 
@@ -170,17 +198,19 @@ final class Handshakes {
     private void reopen(ReplicaMessage.OpenSession open, ServingMode mode) {
         long sessionId = open.sessionId();
         boolean local = sessions.isLocal(sessionId);
-        boolean known = sessions.isAlive(sessionId) && !pending.isOpening(sessionId);
+        boolean known = isOpen(sessionId);
         if (!isPasswordRight(open)) {
             // The present connection stays, because a wrong password must not disconnect it.
             pending.refuse(open, known ? "the password is wrong" : UNKNOWN);
-        } else if (open.step() == OpenStep.BEFORE_LOGIN && (known || local)) {
-            // The client takes the answer for a renewal, and its login may take a while.
-            SessionTracker.Session session = sessions.touch(sessionId, local);
-            if (mode == ServingMode.LEARNER && !local) {
-                sessions.reports().addUnattached(session);
+        } else if (open.step() == OpenStep.BEFORE_LOGIN) {
+            if (known || local || mode != ServingMode.LEARNER) {
+                answerBeforeLogin(open);
+            } else {
+                // REVALIDATE would move the session.
+                Unknown client = new Unknown(open, nowMillis + tickMillis);
+                unknown.add(client);
+                leader.sync(0, zxid -> client.zxid = zxid);
             }
-            pending.answer(open, sessionId, false);
         } else if (local) {
             move(open, /* local= */ true, /* awaitsCommit= */ false);
             findOwnerSince(open.connection());
@@ -200,6 +230,26 @@ final class Handshakes {
         } else {
             pending.refuse(open, UNKNOWN);
         }
+    }
+
+    private boolean isOpen(long sessionId) {
+        return sessions.isAlive(sessionId) && !pending.isOpening(sessionId);
+    }
+
+    /** Tells the client whether its session is alive, and leaves the session with its owner. */
+    private void answerBeforeLogin(ReplicaMessage.OpenSession open) {
+        long sessionId = open.sessionId();
+        boolean local = sessions.isLocal(sessionId);
+        if (!local && !isOpen(sessionId)) {
+            pending.refuse(open, UNKNOWN);
+            return;
+        }
+        // The client takes the answer for a renewal, and its login may take a while.
+        SessionTracker.Session session = sessions.touch(sessionId, local);
+        if (serving.mode() == ServingMode.LEARNER && !local) {
+            sessions.reports().addUnattached(session);
+        }
+        pending.answer(open, sessionId, false);
     }
 
     /** The leader has answered for the oldest client that has returned to this learner. */
