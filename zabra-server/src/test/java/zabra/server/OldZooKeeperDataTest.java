@@ -64,7 +64,7 @@ class OldZooKeeperDataTest {
         assertThat(Long.toHexString(recovered.lastZxid())).isEqualTo(last);
         assertThat(recovered.snapshotZxid())
                 .isEqualTo(snapshot.equals("-1") ? -1 : Long.parseLong(snapshot, 16));
-        assertThat(state.mismatches()).isZero();
+        assertThat(state.finish()).isZero();
         assertThat(tree.sessions()).hasSize(lives);
         assertThat(tree.ephemeralCount()).isEqualTo(lives);
         serves(lives, !version.startsWith("3.4"));

@@ -75,7 +75,7 @@ class ReleasedDataTest {
         Recovery.Recovered recovered =
                 new Recovery(disk, disk, RecoveryOptions.DEFAULT).recover(state);
         assertThat(recovered).isEqualTo(new Recovery.Recovered(LAST_ZXID, zxid, LAST_ZXID - zxid));
-        assertThat(state.mismatches()).isZero();
+        assertThat(state.finish()).isZero();
         assertThat(state.damagedSnapshots()).isZero();
         assertThat(tree.znodeCount()).isEqualTo(24);
         assertThat(tree.ephemeralCount()).isEqualTo(3);

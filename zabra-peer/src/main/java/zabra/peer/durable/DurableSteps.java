@@ -112,7 +112,9 @@ public final class DurableSteps {
 
     private DataTree reload(long zxid) throws IOException {
         DataTree tree = emptyTree.get();
-        Recovery.Recovered recovered = recovery.reload(new RecoveredState(tree, digests));
+        RecoveredState state = new RecoveredState(tree, digests);
+        Recovery.Recovered recovered = recovery.reload(state);
+        state.finish();
         if (recovered.lastZxid() != zxid || tree.lastZxid() != zxid) {
             throw new IllegalStateException(
                     "the history ended with "

@@ -27,6 +27,13 @@ public final class RecoveredState implements Recovery.Target {
     private long expectedDigest;
     private boolean compareTxns = true;
     private long mismatches;
+
+    /**
+     * A snapshot's digest that did not match; otherwise null. ZooKeeper changes its tree before it
+     * notes the digest, so its snapshot may have a part of the next transaction. That one decides.
+     */
+    private String suspicion;
+
     private int damagedSnapshots;
 
     /**
@@ -48,8 +55,9 @@ public final class RecoveredState implements Recovery.Target {
         this.alarm = alarm;
     }
 
-    /** The number of digests that did not match. */
-    public long mismatches() {
+    /** The recovery has ended. Returns the number of digests that did not match. */
+    public long finish() {
+        confirmSuspicion();
         return mismatches;
     }
 
@@ -72,6 +80,7 @@ public final class RecoveredState implements Recovery.Target {
     @Override
     public StateVisitor snapshot(long zxid) {
         expectedZxid = -1;
+        suspicion = null;
         // A state that another server sent may have no digest, because it has parts of later
         // transactions.
         compareTxns = false;
@@ -85,7 +94,7 @@ public final class RecoveredState implements Recovery.Target {
         }
         compareTxns = true;
         if (zxid == tree.lastZxid()) {
-            compare("the snapshot", zxid, digest);
+            suspicion = difference("the snapshot", zxid, digest);
         } else {
             // A fuzzy snapshot has later changes than its name says. It is consistent again at this
             // zxid.
@@ -103,10 +112,15 @@ public final class RecoveredState implements Recovery.Target {
         }
         long zxid = txn.zxid();
         if (zxid == expectedZxid) {
-            compare("the snapshot", zxid, expectedDigest);
+            suspicion = difference("the snapshot", zxid, expectedDigest);
             compareTxns = true;
         } else if (compareTxns && txn.hasDigest()) {
-            compare("the log", zxid, txn.digest());
+            String difference = difference("the log", zxid, txn.digest());
+            if (difference != null) {
+                confirmSuspicion();
+                count(difference);
+            }
+            suspicion = null;
         } else if (expectedZxid < 0 && txn.hasDigest()) {
             compareTxns = txn.digest() == tree.digest();
         }
@@ -117,21 +131,33 @@ public final class RecoveredState implements Recovery.Target {
                 && tree.heapBytes() > HEAP_BYTES / 2;
     }
 
-    private void compare(String source, long zxid, long expected) {
-        if (digests && expected != tree.digest()) {
-            if (mismatches++ > 0) {
-                // After one wrong znode every later digest is wrong.
-                return;
-            }
+    /** Null if the tree has this digest. */
+    private String difference(String source, long zxid, long expected) {
+        if (!digests || expected == tree.digest()) {
+            return null;
+        }
+        return Zxid.toString(zxid)
+                + ": "
+                + source
+                + " says "
+                + expected
+                + ", the tree has "
+                + tree.digest();
+    }
+
+    private void confirmSuspicion() {
+        if (suspicion != null) {
+            count(suspicion);
+            suspicion = null;
+        }
+    }
+
+    private void count(String difference) {
+        // After one wrong znode every later digest is wrong.
+        if (mismatches++ == 0) {
             alarm.accept(
                     "Digest mismatch at "
-                            + Zxid.toString(zxid)
-                            + ": "
-                            + source
-                            + " says "
-                            + expected
-                            + ", the tree has "
-                            + tree.digest()
+                            + difference
                             + ". Later ones are only counted. The state may be damaged: compare it"
                             + " with the other servers or a backup.");
         }

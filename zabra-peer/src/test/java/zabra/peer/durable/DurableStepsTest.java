@@ -55,7 +55,7 @@ class DurableStepsTest {
             Recovery recovery = new Recovery(disk, disk, RecoveryOptions.DEFAULT);
             RecoveredState state = new RecoveredState(tree, true);
             Recovery.Recovered recovered = recovery.recover(state);
-            assertThat(state.mismatches()).isZero();
+            assertThat(state.finish()).isZero();
             assertThat(recovered.lastZxid()).isEqualTo(tree.lastZxid());
             snapshots = new Snapshots(disk, disk, Snapshots.Compression.NONE);
             if (recovered.snapshotZxid() < 0) {

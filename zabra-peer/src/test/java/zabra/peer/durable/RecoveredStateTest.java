@@ -3,6 +3,8 @@ package zabra.peer.durable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import zabra.protocol.Acl;
 import zabra.protocol.JuteWriter;
@@ -69,7 +71,7 @@ final class RecoveredStateTest {
         RecoveredState state = new RecoveredState(tree, true);
         new Recovery(disk, disk, RecoveryOptions.DEFAULT).recover(state);
         assertThat(tree.digest()).isEqualTo(truth.digest());
-        return state.mismatches();
+        return state.finish();
     }
 
     @Test
@@ -82,6 +84,24 @@ final class RecoveredStateTest {
     void oneThatClaimsToBeExactDoes() throws IOException {
         receive(true);
         assertThat(mismatches()).isPositive();
+    }
+
+    /** Recovers a snapshot with the digest of 3 that has the znode of 4, as ZooKeeper may write. */
+    private long mismatchesOfSnapshotThatIsAhead(int lastLogged) {
+        DataTree ahead = new DataTree(TreeOptions.DEFAULT);
+        List<LoggedTxn> txns =
+                IntStream.rangeClosed(1, 4).mapToObj(zxid -> apply(ahead, zxid)).toList();
+        RecoveredState state = new RecoveredState(new DataTree(TreeOptions.DEFAULT), true, _ -> {});
+        ahead.image().accept(state.snapshot(3));
+        state.snapshotDigest(3, 2, txns.get(2).digest());
+        txns.subList(3, lastLogged).forEach(state::txn);
+        return state.finish();
+    }
+
+    @Test
+    void aSnapshotThatIsAheadOfItsDigestIsRightIfTheNextTransactionAgrees() {
+        assertThat(mismatchesOfSnapshotThatIsAhead(4)).isZero();
+        assertThat(mismatchesOfSnapshotThatIsAhead(3)).isEqualTo(1);
     }
 
     @Test

@@ -147,7 +147,7 @@ public final class ServerStorage {
                     () -> replaced.save("The file \"copying\" marks the data as incomplete"));
             RecoveredState state = new RecoveredState(tree, config.tree().tree().digest());
             Recovery.Recovered found = recover(recovery, state);
-            events.countDigestMismatches(state.mismatches());
+            events.countDigestMismatches(state.finish());
             stats.snapshotsDamaged(state.damagedSnapshots());
             return found;
         } catch (StorageException e) {

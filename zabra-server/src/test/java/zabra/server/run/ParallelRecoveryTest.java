@@ -69,7 +69,7 @@ final class ParallelRecoveryTest {
         assertThat(found.znodeCount()).isEqualTo(truth.znodeCount());
         assertThat(found.digest()).isEqualTo(truth.digest());
         assertThat(found.lastZxid()).isEqualTo(ZNODES);
-        assertThat(state.mismatches()).isZero();
+        assertThat(state.finish()).isZero();
     }
 
     @ParameterizedTest

@@ -253,6 +253,7 @@ final class DirectoryCheck {
             RecoveryOptions options =
                     config.map(known -> known.storage().recovery()).orElse(RecoveryOptions.DEFAULT);
             trial.recovered = new Recovery(snapshots, logs, options).recover(trial);
+            trial.state.finish();
             new EpochFiles(snapshots).load(trial.recovered.lastZxid());
             return trial;
         }
