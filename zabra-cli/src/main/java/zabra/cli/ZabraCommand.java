@@ -5,6 +5,7 @@ import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIS
 
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import picocli.CommandLine;
@@ -178,16 +179,38 @@ final class ZabraCommand implements Runnable {
     private static int explain(ParameterException wrong, String[] args) {
         CommandLine command = wrong.getCommandLine();
         PrintWriter err = command.getErr();
-        err.println(wrong.getMessage());
-        if (!UnmatchedArgumentException.printSuggestions(wrong, err)) {
+        String message = withoutSecrets(wrong.getMessage(), args);
+        err.println(message);
+        Optional<String> later =
+                Stream.of(args).filter(command.getSubcommands()::containsKey).findFirst();
+        if (command.getParent() == null && later.isPresent() && args[0].startsWith("-")) {
+            err.println(
+                    "Put the options after the command. Help: zabra " + later.get() + " --help");
+        } else if (!UnmatchedArgumentException.printSuggestions(wrong, err)) {
             if (command.getParent() == null) {
                 command.usage(err);
             } else {
                 err.println("Help: " + command.getCommandSpec().qualifiedName() + " --help");
             }
         }
-        printJsonIfAsked(command, wrong.getMessage(), args);
+        printJsonIfAsked(command, message, args);
         return command.getCommandSpec().exitCodeOnInvalidInput();
+    }
+
+    /** The parser repeats the words that it cannot place, and scripts write errors to logs. */
+    private static String withoutSecrets(String message, String[] args) {
+        String hidden = message;
+        for (int i = 0; i < args.length; i++) {
+            String word = args[i];
+            boolean isIdentity =
+                    word.matches("(?s)(-[^=]*=)?digest:.*:.*")
+                            || word.startsWith("--auth=")
+                            || (i > 0 && args[i - 1].equals("--auth"));
+            if (isIdentity && word.contains(":")) {
+                hidden = hidden.replace(word, word.substring(0, word.indexOf(':')) + ":***");
+            }
+        }
+        return hidden;
     }
 
     /** Reports wrong arguments. The parser may have stopped before it reached {@code --json}. */

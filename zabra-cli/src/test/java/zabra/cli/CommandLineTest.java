@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -135,6 +136,42 @@ final class CommandLineTest {
     @ValueSource(strings = {"sever --json", "get --json /\ufffd"})
     void soIsWhatReachesNoCommand(String line) {
         assertThat(Run.of(words(line)).out()).startsWith("{\"error\":\"INVALID\",\"message\":");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "--auth digest:ops:hunter2 --json get /a",
+                "--auth=token:hunter2 --json get /a",
+                "--auth token:hunter2 --json get /a",
+                "get --json --auht=digest:ops:hunter2 /a",
+                "get --json /a digest:ops:hunter2",
+                "top --json digest:ops:hunter2"
+            })
+    void wrongUsageDoesNotRepeatASecret(String line) {
+        Run run = Run.of(words(line));
+        assertThat(run.code()).isEqualTo(2);
+        assertThat(List.of(run.out(), run.err()))
+                .allSatisfy(text -> assertThat(text).contains(":***").doesNotContain("hunter2"));
+    }
+
+    @Test
+    void anOptionBeforeTheCommandIsSentBehindIt() {
+        Run run = Run.of(words("-s zk1:2181 get /a"));
+        assertThat(run.code()).isEqualTo(2);
+        assertThat(run.err().lines().skip(1))
+                .containsExactly("Put the options after the command. Help: zabra get --help");
+    }
+
+    @Test
+    void aBadAuthFileIsNamed(@TempDir Path directory) throws IOException {
+        Path typo = Files.writeString(directory.resolve("typo"), "digest:a:b\n\nhunter2\n");
+        Path binary = Files.write(directory.resolve("binary"), new byte[] {-1, -2});
+        Map.of(typo, ": line 3 is not SCHEME:SECRET", binary, ": not UTF-8 text", directory, ": ")
+                .forEach((file, reason) ->
+                        assertThat(Run.of("get", "--auth-file", file.toString(), "/a").err())
+                                .startsWith("zabra: " + file + reason)
+                                .doesNotContain("hunter2"));
     }
 
     @Test

@@ -2,6 +2,7 @@ package zabra.cli.client;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -214,12 +215,31 @@ public final class ConnectionOptions {
         for (String text : auth) {
             all.add(Credential.parse(text));
         }
-        for (String line : authFile == null ? List.<String>of() : Files.readAllLines(authFile)) {
-            if (!line.isBlank()) {
-                all.add(Credential.parse(line.strip()));
+        List<String> lines = authFile == null ? List.of() : authFileLines();
+        for (int i = 0; i < lines.size(); i++) {
+            try {
+                if (!lines.get(i).isBlank()) {
+                    all.add(Credential.parse(lines.get(i).strip()));
+                }
+            } catch (IOException e) {
+                throw new IOException(
+                        "%s: line %d is not SCHEME:SECRET, for example digest:super:PASSWORD"
+                                .formatted(authFile, i + 1),
+                        e);
             }
         }
         return all;
+    }
+
+    private List<String> authFileLines() throws IOException {
+        if (Files.isDirectory(authFile)) {
+            throw new IOException(authFile + ": is a directory");
+        }
+        try {
+            return Files.readAllLines(authFile);
+        } catch (CharacterCodingException e) {
+            throw new IOException(authFile + ": not UTF-8 text", e);
+        }
     }
 
     /**
