@@ -4,7 +4,9 @@ import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import zabra.cli.terminal.Durations;
 import zabra.cli.terminal.Subcommand;
@@ -12,6 +14,7 @@ import zabra.json.JsonObject;
 import zabra.simulator.Outcome;
 import zabra.simulator.Simulation;
 import zabra.simulator.SimulationOptions;
+import zabra.simulator.search.ParallelRuns;
 
 /** {@code zabra simulate}: whole servers and clients on virtual time, with faults, by seed. */
 @Command(
@@ -44,9 +47,7 @@ final class SimulateCommand extends Subcommand {
     @Option(names = "--seed", description = "The first seed (${DEFAULT-VALUE}).")
     private long seed = 1;
 
-    @Option(
-            names = "--seeds",
-            description = "How many seeds, one after the other (${DEFAULT-VALUE}).")
+    @Option(names = "--seeds", description = "How many seeds (${DEFAULT-VALUE}).")
     private long seeds = 1;
 
     @Option(
@@ -87,6 +88,14 @@ final class SimulateCommand extends Subcommand {
     @Option(names = "--trace", description = "Print everything that happens.")
     private boolean trace;
 
+    @Mixin private ThreadsOption threads;
+
+    private final Map<String, Long> reached = new TreeMap<>();
+    private long steps;
+    private long answered;
+    private long done;
+    private int failures;
+
     @Override
     protected int run() {
         if (seeds < 1 || servers < 0 || servers > 9 || faulty.isNegative()) {
@@ -97,25 +106,12 @@ final class SimulateCommand extends Subcommand {
                     "--recipes excludes --lose-disks: no lock survives the loss of its data");
         }
         PrintWriter out = report.text();
-        long steps = 0;
-        long answered = 0;
-        long done = 0;
-        int failures = 0;
-        Map<String, Long> reached = new TreeMap<>();
-        for (long each = seed; each < seed + seeds && failures < FAILURES_MAX; each++) {
-            Outcome outcome = new Simulation(options(each, out)).run();
-            steps += outcome.steps();
-            answered += outcome.answered();
-            done++;
-            outcome.branches().forEach(branch -> reached.merge(branch.name(), 1L, Long::sum));
-            if (!outcome.isGood() || seeds == 1) {
-                failures += outcome.isGood() ? 0 : 1;
-                report.result(() -> json(outcome), outcome::report);
-            } else if (done % PROGRESS_STEP == 0) {
-                out.println(done + " of " + seeds + " seeds, " + failures + " broken");
-            }
-            out.flush();
-        }
+        // A trace is printed while its run lasts.
+        ParallelRuns.run(
+                trace ? 1 : threads.count(),
+                LongStream.range(0, seeds).map(index -> seed + index).iterator(),
+                each -> new Simulation(options(each, out)).run(),
+                this::count);
         if (seeds > 1) {
             out.println(
                     "%d seeds from %d: %d broken; %d events, %d requests answered; rare branches: %s"
@@ -132,6 +128,22 @@ final class SimulateCommand extends Subcommand {
                         .put("answered", answered)
                         .put("rareBranches", branches));
         return failures == 0 ? ExitCode.OK : ExitCode.FAILED;
+    }
+
+    /** Returns whether to go on. */
+    private boolean count(Outcome outcome) {
+        steps += outcome.steps();
+        answered += outcome.answered();
+        done++;
+        outcome.branches().forEach(branch -> reached.merge(branch.name(), 1L, Long::sum));
+        if (!outcome.isGood() || seeds == 1) {
+            failures += outcome.isGood() ? 0 : 1;
+            report.result(() -> json(outcome), outcome::report);
+        } else if (done % PROGRESS_STEP == 0) {
+            report.text().println(done + " of " + seeds + " seeds, " + failures + " broken");
+        }
+        report.text().flush();
+        return failures < FAILURES_MAX;
     }
 
     private static JsonObject json(Outcome outcome) {

@@ -34,7 +34,16 @@ class SimulateCommandTest {
     }
 
     @Test
+    void theOutputDoesNotDependOnTheThreads() {
+        String line = "simulate --seeds 6 --servers 1 --millis 1000 --json --threads ";
+        Run one = Run.of((line + 1).split(" "));
+        assertThat(one.out()).contains("\"seeds\":6");
+        assertThat(Run.of((line + 3).split(" "))).isEqualTo(one);
+    }
+
+    @Test
     void whatMakesNoSenseIsRefused() {
         assertThat(Run.of("simulate", "--servers", "10").code()).isEqualTo(ExitCode.INVALID);
+        assertThat(Run.of("simulate", "--threads", "0").code()).isEqualTo(ExitCode.INVALID);
     }
 }
