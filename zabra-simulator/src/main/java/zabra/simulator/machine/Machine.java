@@ -50,6 +50,7 @@ public final class Machine {
     private Incarnation life;
     private FusedDisk fuse;
     private ServerProcess server;
+    private long syncs;
     private long slowUntilMicros;
     private long hangsUntilMicros;
     private boolean calm;
@@ -349,7 +350,13 @@ public final class Machine {
         }
     }
 
+    /** How often its servers have begun to wait for the disk of the log. */
+    public long syncs() {
+        return syncs;
+    }
+
     long syncMicros() {
+        syncs++;
         long most = options.syncMicrosMax();
         boolean slow = time.nowMicros() < slowUntilMicros;
         return Math.max(0, hangsUntilMicros - time.nowMicros())

@@ -37,6 +37,19 @@ public final class Network {
         Receiver accept(Socket socket);
     }
 
+    /** Sees the packets of all connections. */
+    public interface Observer {
+        /** That side has sent bytes, or the end of its stream. */
+        default void sent(Socket from) {}
+
+        /**
+         * A packet is about to arrive. A fault that the observer causes now precedes it.
+         *
+         * @param bytes null for the end of the stream
+         */
+        default void arriving(Socket to, byte[] bytes) {}
+    }
+
     private record Listening(Incarnation owner, Listener listener) {}
 
     final VirtualTime time;
@@ -53,6 +66,7 @@ public final class Network {
 
     private final Set<Socket> open = new LinkedHashSet<>();
     private long connections;
+    Observer observer = new Observer() {};
 
     /**
      * @param leastMicros the least delay of a packet
@@ -64,6 +78,10 @@ public final class Network {
         this.trace = trace;
         this.leastMicros = leastMicros;
         this.mostMicros = mostMicros;
+    }
+
+    public void observe(Observer only) {
+        observer = only;
     }
 
     long delay() {

@@ -21,6 +21,7 @@ public final class Socket {
     private Socket other;
     private Network.Receiver receiver;
     private long lastDueMicros;
+    private long lateMicros;
     private boolean closed;
     private boolean deaf;
 
@@ -100,6 +101,7 @@ public final class Socket {
     }
 
     private void arrive(byte[] bytes) {
+        network.observer.sent(other);
         // News of the end comes through even so; said twice it does no harm.
         if (closed || swallowed || (deaf && bytes != null)) {
             return;
@@ -108,7 +110,19 @@ public final class Socket {
         lastDueMicros = due;
         incoming.add(new Packet(due, bytes));
         incomingBytes += bytes == null ? 0 : bytes.length;
-        network.time.after(due - network.time.nowMicros(), this::pump);
+        pumpAt(due);
+    }
+
+    private void pumpAt(long dueMicros) {
+        network.time.after(
+                Math.max(0, dueMicros + lateMicros - network.time.nowMicros()), this::pump);
+    }
+
+    /** Packets arrive here that much later, also those on their way. 0 ends it. */
+    public void delayBy(long micros) {
+        network.trace.line("network", "delays " + connection + " by " + micros + " µs");
+        lateMicros = micros;
+        incoming.forEach(packet -> pumpAt(packet.dueMicros));
     }
 
     /** Closes: what was sent still arrives, and then the news. This side gets no event. */
@@ -154,6 +168,13 @@ public final class Socket {
         }
     }
 
+    /** The connection breaks, and all bytes on their way to this side are lost. */
+    public void breakBeforeArrival() {
+        incoming.clear();
+        incomingBytes = 0;
+        breakOff();
+    }
+
     /** Something between the two forgets the connection: nothing comes through, nobody is told. */
     public void swallow() {
         network.trace.line("network", "swallows " + connection);
@@ -187,12 +208,11 @@ public final class Socket {
 
     /** Hands over what is due, if the path is whole. */
     void pump() {
-        if (receiver == null || !reading || network.isCut(other.owner.host(), owner.host())) {
-            return;
-        }
-        while (!closed
-                && !incoming.isEmpty()
-                && incoming.peek().dueMicros <= network.time.nowMicros()) {
+        while (mayHandOver()) {
+            network.observer.arriving(this, incoming.peek().bytes);
+            if (!mayHandOver()) {
+                return;
+            }
             byte[] bytes = incoming.poll().bytes;
             incomingBytes -= bytes == null ? 0 : bytes.length;
             if (!other.closed && other.receiver != null) {
@@ -200,6 +220,15 @@ public final class Socket {
             }
             owner.after(0, () -> hand(bytes));
         }
+    }
+
+    private boolean mayHandOver() {
+        return !closed
+                && !incoming.isEmpty()
+                && incoming.peek().dueMicros + lateMicros <= network.time.nowMicros()
+                && receiver != null
+                && reading
+                && !network.isCut(other.owner.host(), owner.host());
     }
 
     private void hand(byte[] bytes) {
