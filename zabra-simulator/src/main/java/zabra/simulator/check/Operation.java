@@ -94,6 +94,11 @@ public final class Operation {
         return children;
     }
 
+    /** Whether its client still waits for the reply. */
+    public boolean isOpen() {
+        return outcome == Outcome.OPEN;
+    }
+
     public boolean isOk() {
         return outcome == Outcome.OK;
     }

@@ -22,7 +22,7 @@ final class Script {
 
     private static final int PERSISTENT = 0;
     static final int EPHEMERAL = 1;
-    private static final int SEQUENTIAL = 2;
+    static final int SEQUENTIAL = 2;
     private static final int EPHEMERAL_SEQUENTIAL = 3;
     private static final int ZNODES = 6;
     private static final int ANY_VERSION = -1;
@@ -76,7 +76,7 @@ final class Script {
             case 8, 9 -> create("/queue/n-", SEQUENTIAL);
             case 10 -> create("/members/" + client, EPHEMERAL);
             case 11 -> create("/members/m-", EPHEMERAL_SEQUENTIAL);
-            case 12 -> multi();
+            case 12 -> multi(znode(), "/queue/n-");
             case 13, 14, 15 -> read(OpCode.GET_DATA, znode());
             case 16 -> read(OpCode.EXISTS, znode());
             case 17 -> read(OpCode.GET_CHILDREN2, dice.oneIn(2) ? "/members" : "/data");
@@ -156,7 +156,7 @@ final class Script {
         return out.writeInt(mode).toByteArray();
     }
 
-    private static Request delete(String path) {
+    static Request delete(String path) {
         return new Request(
                 OpCode.DELETE,
                 path,
@@ -165,14 +165,13 @@ final class Script {
                 new JuteWriter().writeString(path).writeInt(ANY_VERSION).toByteArray());
     }
 
-    private Request multi() {
-        String path = znode();
+    Request multi(String path, String sequential) {
         JuteWriter out = new JuteWriter();
         byte[] data = value();
         new MultiHeader(OpCode.SET_DATA.code(), false, -1).write(out);
         out.writeString(path).writeBuffer(data).writeInt(ANY_VERSION);
         new MultiHeader(OpCode.CREATE2.code(), false, -1).write(out);
-        byte[] create = createBody("/queue/n-", data, SEQUENTIAL);
+        byte[] create = createBody(sequential, data, SEQUENTIAL);
         out.writeBytes(create, 0, create.length);
         if (dice.oneIn(3)) {
             new MultiHeader(OpCode.CHECK.code(), false, -1).write(out);

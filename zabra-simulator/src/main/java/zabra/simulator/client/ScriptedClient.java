@@ -7,7 +7,7 @@ import zabra.simulator.check.Checks;
 import zabra.simulator.check.Operation;
 import zabra.simulator.world.World;
 
-/** A simulated client of one server that sends the requests of a test instead of random ones. */
+/** A simulated client of one server that sends the requests of a script instead of random ones. */
 public final class ScriptedClient {
 
     private final SimulatedClient client;
@@ -57,6 +57,19 @@ public final class ScriptedClient {
         return client.ask(script.create(path, Script.EPHEMERAL));
     }
 
+    public Operation createSequential(String path) {
+        return client.ask(script.create(path, Script.SEQUENTIAL));
+    }
+
+    public Operation delete(String path) {
+        return client.ask(Script.delete(path));
+    }
+
+    /** Sets the znode, and creates a sequential child of it. */
+    public Operation multi(String path) {
+        return client.ask(script.multi(path, path + "/n-"));
+    }
+
     public Operation closeSession() {
         return client.ask(Script.closeSession());
     }
@@ -66,19 +79,23 @@ public final class ScriptedClient {
     }
 
     public Operation get(String path, boolean watch) {
-        JuteWriter body = new JuteWriter().writeString(path).writeBoolean(watch);
-        return client.ask(
-                new Script.Request(OpCode.GET_DATA, path, watch, null, body.toByteArray()));
+        return read(OpCode.GET_DATA, path, watch);
     }
 
-    public void reconfigure(String members) {
+    /** For the reads whose record is a path and a watch. */
+    public Operation read(OpCode op, String path, boolean watch) {
+        JuteWriter body = new JuteWriter().writeString(path).writeBoolean(watch);
+        return client.ask(new Script.Request(op, path, watch, null, body.toByteArray()));
+    }
+
+    public Operation reconfigure(String members) {
         JuteWriter body =
                 new JuteWriter()
                         .writeString(null)
                         .writeString(null)
                         .writeString(members)
                         .writeLong(-1);
-        client.ask(
+        return client.ask(
                 new Script.Request(
                         OpCode.RECONFIG, "/zookeeper/config", false, null, body.toByteArray()));
     }
