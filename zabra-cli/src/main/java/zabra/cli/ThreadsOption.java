@@ -12,7 +12,8 @@ final class ThreadsOption {
     @Option(
             names = "--threads",
             description =
-                    "How many runs at a time (one for each core). The output does not depend on it.")
+                    "How many runs at a time (one for each core). The output does not depend on"
+                            + " it.")
     private int threads = Math.min(THREADS_MAX, Runtime.getRuntime().availableProcessors());
 
     @Spec(Spec.Target.MIXEE)
