@@ -7,6 +7,7 @@ import zabra.simulator.world.Dice;
 import zabra.simulator.world.Network;
 import zabra.simulator.world.VirtualTime;
 import zabra.simulator.world.World;
+import zabra.storage.SimulatedDisk;
 
 /** Does harm to machines and network, as its dice say, until it is told to stop. */
 final class Nemesis {
@@ -108,11 +109,12 @@ final class Nemesis {
     }
 
     private void failingDisk(Machine machine) {
+        SimulatedDisk disk = dice.oneIn(2) ? machine.logDisk() : machine.disk();
         if (dice.oneIn(2)) {
-            machine.disk().failOnceAfter(dice.between(0, 40));
+            disk.failOnceAfter(dice.between(0, 40));
         } else {
-            machine.disk().setCapacity(dice.between(0L, 100_000L));
-            later(5_000_000L, machine.disk()::heal);
+            disk.setCapacity(dice.between(0L, 100_000L));
+            later(5_000_000L, disk::heal);
         }
     }
 

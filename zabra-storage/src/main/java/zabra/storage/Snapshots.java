@@ -109,25 +109,54 @@ public final class Snapshots {
      *     was written
      */
     public long write(StateImage image, long shown) throws IOException {
+        return begin(image).finish(shown);
+    }
+
+    /** The first half of {@link #write(StateImage, long)}: writes and syncs the temporary file. */
+    public Unfinished begin(StateImage image) throws IOException {
         String name = StorageNames.snapshot(image.lastZxid(), compression);
-        String temporary = name + StorageNames.TMP_SUFFIX;
-        boolean done = false;
+        Unfinished written = null;
         try {
-            long size = writeTemporary(image, temporary, digests);
-            lock.lock();
-            try {
-                if (shown == generation.get() && repair == null) {
-                    snapshots.rename(temporary, name);
-                    snapshots.syncDirectory();
-                    done = true;
-                }
-            } finally {
-                lock.unlock();
-            }
-            return done ? size : -1;
+            long size = writeTemporary(image, name + StorageNames.TMP_SUFFIX, digests);
+            written = new Unfinished(name, size);
+            return written;
         } finally {
-            if (!done) {
-                removeQuietly(temporary);
+            if (written == null) {
+                removeQuietly(name + StorageNames.TMP_SUFFIX);
+            }
+        }
+    }
+
+    /** A snapshot in its temporary file. */
+    public final class Unfinished {
+        private final String name;
+        private final long size;
+
+        private Unfinished(String name, long size) {
+            this.name = name;
+            this.size = size;
+        }
+
+        /** The second half of {@link Snapshots#write(StateImage, long)}, with its result. Once. */
+        public long finish(long shown) throws IOException {
+            String temporary = name + StorageNames.TMP_SUFFIX;
+            boolean done = false;
+            try {
+                lock.lock();
+                try {
+                    if (shown == generation.get() && repair == null) {
+                        snapshots.rename(temporary, name);
+                        snapshots.syncDirectory();
+                        done = true;
+                    }
+                } finally {
+                    lock.unlock();
+                }
+                return done ? size : -1;
+            } finally {
+                if (!done) {
+                    removeQuietly(temporary);
+                }
             }
         }
     }

@@ -1,13 +1,10 @@
 package zabra.simulator.machine;
 
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.Optional;
 import zabra.peer.durable.Repair;
 import zabra.peer.replica.ZabAdapter;
 import zabra.simulator.check.Checks;
@@ -18,23 +15,21 @@ import zabra.simulator.world.Network;
 import zabra.simulator.world.Trace;
 import zabra.simulator.world.VirtualTime;
 import zabra.simulator.world.World;
-import zabra.storage.Backup;
-import zabra.storage.Disk;
-import zabra.storage.DiskFile;
-import zabra.storage.Recovery;
-import zabra.storage.RecoveryOptions;
-import zabra.storage.ReplacedData;
 import zabra.storage.SimulatedDisk;
 import zabra.storage.StorageException;
-import zabra.storage.TrialDisk;
 import zabra.tree.DataTree;
-import zabra.tree.TreeOptions;
 
-/** A machine: a disk, and now and then a server process on it. */
+/**
+ * A machine: a disk for the transaction log, a data disk for the other files, and now and then a
+ * server process.
+ */
 public final class Machine {
-    /** The rest of a log is often unused. */
-    private static final long DAMAGE_OFFSET_MAX = 2_000;
+    private static final long EPOCH_MILLIS = 1_700_000_000_000L;
 
+    /** The wall clocks of the machines differ by up to twice as much. */
+    private static final long WALL_OFFSET_MILLIS_MAX = 60_000;
+
+    private final World world;
     private final MachineOptions.Place place;
     private final String name;
     private final VirtualTime time;
@@ -44,18 +39,28 @@ public final class Machine {
     private final MachineOptions options;
     private final Checks checks;
     private final Tampering tampering;
-    private SimulatedDisk disk;
+    private final Drive logDrive;
+    private final Drive dataDrive;
+    private final int lanes;
+    private final boolean oneDirectory;
+    private MachineFiles files;
+    private long wallOriginMillis;
 
     private int incarnations;
     private Incarnation life;
-    private FusedDisk fuse;
+    private Processor processor;
+    private Fuse fuse;
     private ServerProcess server;
-    private long syncs;
-    private long slowUntilMicros;
-    private long hangsUntilMicros;
     private boolean calm;
     private boolean stopping;
     private boolean damaged;
+    private boolean dataDiskFull;
+
+    /** Whether the files may have a flipped bit that no server has noticed yet. */
+    private boolean decayed;
+
+    /** The bit that was flipped since the last complete start; null if there is none. */
+    private MachineFiles.Bit flipped;
 
     public Machine(
             MachineOptions.Place place,
@@ -72,7 +77,15 @@ public final class Machine {
         this.options = options;
         this.checks = checks;
         this.tampering = tampering;
-        this.disk = new SimulatedDisk(name);
+        this.world = world;
+        Dice hardware = dice.named("hardware");
+        logDrive = new Drive(time, hardware, options.syncMicrosMax());
+        dataDrive = new Drive(time, hardware, options.syncMicrosMax());
+        lanes = hardware.oneIn(2) ? 1 : hardware.between(2, 3);
+        oneDirectory = hardware.oneIn(3);
+        files = MachineFiles.empty(name, oneDirectory);
+        wallOriginMillis =
+                EPOCH_MILLIS + hardware.between(-WALL_OFFSET_MILLIS_MAX, WALL_OFFSET_MILLIS_MAX);
     }
 
     public String name() {
@@ -103,9 +116,32 @@ public final class Machine {
         return checks;
     }
 
-    /** The disk itself, below all that is between it and the server. */
+    /** That of the last process. */
+    Processor processor() {
+        return processor;
+    }
+
+    Drive logDrive() {
+        return logDrive;
+    }
+
+    Drive dataDrive() {
+        return dataDrive;
+    }
+
+    /** What the wall clock would have shown at the beginning of the simulation. */
+    long wallOriginMillis() {
+        return wallOriginMillis;
+    }
+
+    /** The directory of snapshots, epochs and members, below all between it and the server. */
     public SimulatedDisk disk() {
-        return disk;
+        return files.data();
+    }
+
+    /** The directory of the transaction log. On some machines it is the same. */
+    public SimulatedDisk logDisk() {
+        return files.log();
     }
 
     /** How often a server was started. */
@@ -135,15 +171,7 @@ public final class Machine {
 
     /** The number in an epoch file, as it stands on the disk itself; -1 where there is none. */
     long epochOnDisk(String file) {
-        try {
-            if (!disk.exists(file)) {
-                return -1;
-            }
-            byte[] text = bytes(file);
-            return Long.parseLong(new String(text, StandardCharsets.US_ASCII).strip());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return files.epoch(file);
     }
 
     /** Starts a server on what the disk holds; it serves a little later. */
@@ -157,17 +185,18 @@ public final class Machine {
         if (dice.oneIn(5) && !calm) {
             network.moved(name, dice.between(100_000L, 15_000_000L));
         }
-        fuse = new FusedDisk(disk);
-        Incarnation born = life;
-        life.after(
-                dice.between(1_000L, 300_000L),
-                () -> {
-                    try {
-                        server = new ServerProcess(this, born, fuse, network, tampering);
-                    } catch (IOException e) {
-                        diskFailed("start", e);
-                    }
-                });
+        fuse = new Fuse();
+        processor = new Processor(this, life, world, lanes);
+        life.after(dice.between(1_000L, 300_000L), this::recover);
+    }
+
+    private void recover() {
+        try {
+            server = new ServerProcess(this, life, fuse, network, tampering);
+            flipped = null;
+        } catch (IOException e) {
+            diskFailed("start", e);
+        }
     }
 
     /** The process ends at once; what it wrote to files stays, as the operating system has it. */
@@ -200,7 +229,7 @@ public final class Machine {
         if (isUp()) {
             trace.line(life.name(), "loses power");
             end(dice.nextBoolean());
-            disk.crash(dice);
+            files.disks().forEach(disk -> disk.crash(dice));
         }
     }
 
@@ -208,7 +237,7 @@ public final class Machine {
     public void loseDisk() {
         crash();
         trace.line(name, "loses its disk");
-        disk = new SimulatedDisk(name);
+        files = MachineFiles.empty(name, oneDirectory);
     }
 
     /**
@@ -216,38 +245,58 @@ public final class Machine {
      * to copy a leader's state. The machine must be down.
      */
     public void damage(String prefix) {
+        List<MachineFiles.Bit> bits = new ArrayList<>();
+        for (String file : files.named(prefix)) {
+            bits.add(bit(file, dice.between(0, files.usedBytes(file) - 1)));
+        }
+        bits.forEach(MachineFiles.Bit::flip);
         try {
-            Map<String, Long> places = new TreeMap<>();
-            for (String file : disk.list()) {
-                if (file.startsWith(prefix) && disk.size(file) > 0) {
-                    places.put(
-                            file,
-                            dice.between(0L, Math.min(disk.size(file), DAMAGE_OFFSET_MAX) - 1));
-                }
-            }
-            places.forEach((file, at) -> disk.corrupt(file, at, 1));
-            damaged = needsRepair();
-            if (damaged) {
-                trace.line(name, "has flipped bits: " + places);
-            } else {
-                places.forEach((file, at) -> disk.corrupt(file, at, 1));
-            }
+            Optional<StorageException> damage = files.damage();
+            damaged = damage.isPresent() && isRepairable(damage.get());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-    }
-
-    private boolean needsRepair() throws IOException {
-        try (TrialDisk trial = new TrialDisk(disk)) {
-            long _ = digest(trial);
-            return false;
-        } catch (StorageException e) {
-            return isRepairable(e);
+        if (damaged) {
+            trace.line(name, "has flipped bits: " + bits);
+        } else {
+            bits.forEach(MachineFiles.Bit::flip);
         }
     }
 
-    boolean isRepairable(StorageException failure) throws IOException {
-        return Repair.isPossible(failure, disk, place.membership(), place.sid());
+    /**
+     * Flips one bit in the files of a machine that is down, whatever comes of it. If the server
+     * then refuses to start, the operator restores the bit, and starts it again. Only one machine
+     * of an ensemble may get such bits, because two damaged servers may wait for each other.
+     *
+     * @param prefix {@code log.} or {@code snapshot.}
+     * @param age 0 for the newest such file, 1 for the one before; it wraps around
+     * @param bytesBack counts from the last byte that is in use, and wraps around, too
+     */
+    public void flipBit(String prefix, int age, int bytesBack) {
+        List<String> names = files.named(prefix).reversed();
+        if (!isUp() && flipped == null && !names.isEmpty()) {
+            String file = names.get(age % names.size());
+            flipped = bit(file, Math.floorMod(-1 - bytesBack, files.usedBytes(file)));
+            flipped.flip();
+            decayed = true;
+            trace.line(name, "has a flipped bit: " + flipped);
+        }
+    }
+
+    private MachineFiles.Bit bit(String file, int offset) {
+        return new MachineFiles.Bit(files.diskOf(file), file, offset, dice.between(0, 7));
+    }
+
+    /** Whether a server whose recovery has failed goes on, and copies a leader's state. */
+    boolean awaitsRepairOf(StorageException failure) throws IOException {
+        boolean awaits = (damaged || decayed) && isRepairable(failure);
+        damaged |= awaits;
+        return awaits;
+    }
+
+    private boolean isRepairable(StorageException failure) throws IOException {
+        return place.membership() != null
+                && Repair.isPossible(failure, disk(), place.membership(), place.sid());
     }
 
     /** Whether its files were damaged, and it has not copied a leader's state yet. */
@@ -261,32 +310,11 @@ public final class Machine {
 
     /** The digests of the data on the disk and of each saved copy. Changes nothing. */
     public List<Long> readableDigests() {
-        List<Long> digests = new ArrayList<>();
-        try (TrialDisk trial = new TrialDisk(disk)) {
-            digests.add(digest(trial));
-            for (ReplacedData.Copy copy : ReplacedData.copies(disk)) {
-                SimulatedDisk restored = new SimulatedDisk(copy.name());
-                Backup.restore(new ByteArrayInputStream(bytes(copy.name())), restored, restored);
-                digests.add(digest(restored));
-            }
+        try {
+            return files.digests();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return digests;
-    }
-
-    private long digest(Disk files) throws IOException {
-        DataTree tree = new DataTree(TreeOptions.DEFAULT);
-        new RecoveredTree(name, tree).from(new Recovery(files, files, RecoveryOptions.DEFAULT));
-        return tree.digest();
-    }
-
-    private byte[] bytes(String file) throws IOException {
-        byte[] bytes = new byte[(int) disk.size(file)];
-        try (DiskFile opened = disk.openForRead(file)) {
-            opened.read(0, bytes, 0, bytes.length);
-        }
-        return bytes;
     }
 
     /** Power fails at some change of the disk that is about to come, or after it. */
@@ -310,20 +338,99 @@ public final class Machine {
         server.occupyReplica(micros);
     }
 
-    /** Syncs take long for a while. */
-    public void slowDisk(long micros) {
-        slowUntilMicros = time.nowMicros() + micros;
+    /**
+     * One thread does nothing for so long, but the others run.
+     *
+     * @param steps how many steps it does before that
+     */
+    public void stall(ServerThread thread, int steps, long micros) {
+        if (isUp()) {
+            trace("has a " + thread + " thread that stalls after " + steps + " for " + micros + " µs");
+            processor.stall(thread, steps, micros);
+        }
     }
 
-    /** No sync ends for a while. */
+    /**
+     * The process stops for so long in the middle of a step, right after it has read the clock.
+     * What the step sends after that leaves when the process runs again.
+     *
+     * @param readings how often it reads the clock before that reading
+     */
+    public void freeze(int readings, long micros) {
+        if (isUp()) {
+            processor.freeze(readings, micros);
+        }
+    }
+
+    /** For a while, some work takes milliseconds, and threads often wait for a core. */
+    public void overload(long micros) {
+        if (isUp()) {
+            trace("is overloaded for " + micros + " µs");
+            processor.overload(micros);
+        }
+    }
+
+    /** The wall clock jumps forward, or back if the number is negative. */
+    public void moveWallClock(long millis) {
+        trace.line(name, "has a wall clock that jumps by " + millis + " ms");
+        wallOriginMillis += millis;
+    }
+
+    /** Syncs of the log take long for a while. */
+    public void slowDisk(long micros) {
+        logDrive.slow(micros);
+    }
+
+    /** No sync of the log ends for a while. */
     public void hangDisk(long micros) {
         trace.line(name, "has a disk that hangs for " + micros + " µs");
-        hangsUntilMicros = time.nowMicros() + micros;
+        logDrive.hang(micros);
+    }
+
+    /** Snapshots, epochs and stored members take long for a while. */
+    public void slowDataDisk(long micros) {
+        dataDrive.slow(micros);
+    }
+
+    /** No snapshot, epoch or list of members is written for a while. */
+    public void hangDataDisk(long micros) {
+        trace.line(name, "has a data disk that hangs for " + micros + " µs");
+        dataDrive.hang(micros);
+    }
+
+    /** The data disk takes no more bytes until the machine is healed, or loses power. */
+    public void fillDataDisk() {
+        trace.line(name, "has a full data disk");
+        dataDiskFull = true;
+        disk().setCapacity(0);
+    }
+
+    /** Whether a server runs, and nothing hinders it or its disks. */
+    public boolean isHealthy() {
+        boolean dataDiskWorks = !dataDrive.hangs() && !dataDiskFull;
+        // A single server needs its data disk only for snapshots.
+        return isUp()
+                && !isSlow()
+                && !stopping
+                && !damaged
+                && !logDrive.hangs()
+                && (dataDiskWorks || place.membership() == null);
+    }
+
+    /** Whether its threads stall or its disks are slow, so that its work has no bound in time. */
+    public boolean isSlow() {
+        return isUp()
+                && (processor.isHindered()
+                        || (server != null && server.isBusy())
+                        || logDrive.isSlow()
+                        || dataDrive.isSlow());
     }
 
     /** From now on its name is always right, and no sync takes unusually long. */
     public void calm() {
         calm = true;
+        logDrive.calm();
+        dataDrive.calm();
         network.moved(name, 0);
     }
 
@@ -341,27 +448,20 @@ public final class Machine {
         if (stopping) {
             kill();
         }
-        disk.heal();
-        slowUntilMicros = 0;
-        hangsUntilMicros = 0;
+        files.disks().forEach(SimulatedDisk::heal);
+        dataDiskFull = false;
+        logDrive.heal();
+        dataDrive.heal();
         if (isUp()) {
             fuse.defuse();
+            processor.heal();
             life.goOn();
         }
     }
 
-    /** How often its servers have begun to wait for the disk of the log. */
+    /** How often its servers have begun to wait for a disk. */
     public long syncs() {
-        return syncs;
-    }
-
-    long syncMicros() {
-        syncs++;
-        long most = options.syncMicrosMax();
-        boolean slow = time.nowMicros() < slowUntilMicros;
-        return Math.max(0, hangsUntilMicros - time.nowMicros())
-                + dice.between(
-                        20L, slow ? most * 200 : dice.oneIn(200) && !calm ? most * 100 : most);
+        return logDrive.syncs() + dataDrive.syncs();
     }
 
     void diskFailed(String what, IOException cause) {
@@ -376,6 +476,17 @@ public final class Machine {
         network.ended(ended, silently);
     }
 
+    /** A server has met a flipped bit, and ends. */
+    private void restartAfter(StorageException refusal) {
+        trace("ends: " + refusal.problem());
+        if (flipped != null) {
+            flipped.flip();
+            flipped = null;
+        }
+        end(false);
+        start();
+    }
+
     /** What an action of the server threw. */
     private void failed(Throwable cause) {
         switch (cause) {
@@ -384,6 +495,8 @@ public final class Machine {
                 crash();
             }
             case Violation violation -> throw violation;
+            case StorageException refused when decayed && (flipped != null || server != null) ->
+                    restartAfter(refused);
             case StorageException refused ->
                     throw new Violation(
                             "a server starts on what its crash left", life.name(), refused);

@@ -7,7 +7,6 @@ import zabra.consensus.quorum.Membership;
 import zabra.consensus.quorum.Memberships;
 import zabra.consensus.zab.ZabState;
 import zabra.peer.Peer;
-import zabra.peer.connection.Lane;
 import zabra.peer.durable.DurableStep;
 import zabra.peer.durable.DurableSteps;
 import zabra.peer.durable.Journal;
@@ -21,7 +20,6 @@ import zabra.peer.ensemble.RareBranch;
 import zabra.peer.exchange.TreeLock;
 import zabra.peer.limits.Wait;
 import zabra.peer.network.DiskSyncStorage;
-import zabra.peer.port.Clock;
 import zabra.peer.port.PeerEvents;
 import zabra.peer.port.PeerPorts;
 import zabra.peer.replica.Replica;
@@ -59,8 +57,6 @@ import zabra.tree.prepare.PrepareOptions;
  * incarnation.
  */
 final class ServerProcess {
-    private static final long EPOCH_MILLIS = 1_700_000_000_000L;
-
     /** So small that the few znodes of a simulation move from chunk to chunk. */
     private static final ChunkLayout CHUNKS = new ChunkLayout(1 << 10, 8);
 
@@ -80,7 +76,11 @@ final class ServerProcess {
     private final long treeSeed;
     private DataTree tree;
     private final Peer peer;
-    private final Lane lane;
+    private final Processor processor;
+    private final SimulatedThread replicaThread;
+    private final List<SimulatedLane> lanes = new ArrayList<>();
+    private final Disk data;
+    private final Disk logs;
     private final boolean alone;
 
     /** Null for a server alone. */
@@ -94,12 +94,11 @@ final class ServerProcess {
     private long durable;
     private boolean turnDue;
     private long busyUntilMicros;
-    private boolean laneDue;
     private long timerMicros = Long.MAX_VALUE;
 
     /** Recovers; runs when this returns. */
     ServerProcess(
-            Machine machine, Incarnation life, Disk disk, Network network, Tampering tampering)
+            Machine machine, Incarnation life, Fuse fuse, Network network, Tampering tampering)
             throws IOException {
         this.machine = machine;
         this.name = machine.name();
@@ -112,29 +111,33 @@ final class ServerProcess {
         MachineOptions options = machine.options();
         MachineOptions.Place place = machine.place();
         alone = place.membership() == null;
-        Disk files = tampering.disk(disk);
+        processor = machine.processor();
+        replicaThread = processor.thread(ServerThread.REPLICA);
+        data = tampering.disk(fuse.on(machine.disk()));
+        boolean oneDirectory = machine.logDisk() == machine.disk();
+        logs = oneDirectory ? data : tampering.disk(fuse.on(machine.logDisk()));
 
         tree = newTree();
-        Recovery recovery = new Recovery(files, files, RecoveryOptions.DEFAULT);
-        Snapshots snapshots = new Snapshots(files, files, options.compression());
-        EpochFiles epochs = new EpochFiles(files);
-        Found found = recoverOrAwaitRepair(files, recovery, snapshots, epochs);
+        Recovery recovery = new Recovery(data, logs, RecoveryOptions.DEFAULT);
+        Snapshots snapshots = new Snapshots(data, logs, options.compression());
+        EpochFiles epochs = new EpochFiles(data);
+        Found found = recoverOrAwaitRepair(recovery, snapshots, epochs);
         Recovery.Recovered recovered = found.recovered();
         durable = recovered.lastZxid();
 
-        MembershipFiles members = new MembershipFiles(files);
+        MembershipFiles members = new MembershipFiles(data);
         Memberships memberships = alone ? null : memberships(place, members, recovered.lastZxid());
         membership =
                 alone ? null : new LiveMembership(place.self(), memberships.current(), memberships);
-        TxnLog log = new TxnLog(files, options.log().files());
-        ReplacedData replaced = new ReplacedData(files, files, files, machine::trace);
+        TxnLog log = new TxnLog(logs, options.log().files());
+        ReplacedData replaced = new ReplacedData(data, logs, data, machine::trace);
         DurableSteps steps =
                 new DurableSteps(
                         log, snapshots, replaced, epochs, members, recovery, true, this::newTree);
         Journal journal = journal(log, steps);
         SimulatedSnapshots saving =
-                new SimulatedSnapshots(life, snapshots, () -> dice.between(100L, 2_000_000L));
-        SimulatedConnections connections = connections(files, snapshots, network);
+                new SimulatedSnapshots(machine, snapshots, dice);
+        SimulatedConnections connections = connections(snapshots, network);
         Ensemble ensemble =
                 alone
                         ? null
@@ -144,7 +147,7 @@ final class ServerProcess {
                                 tampering.port(place.sid(), connections.port()),
                                 options.clients());
         peer = peer(ensemble, journal, saving);
-        lane = peer.newLane(this::wakeLane);
+        processor.lanes().forEach(thread -> lanes.add(new SimulatedLane(peer, thread, dice)));
         peer.replica().runBy(new Host());
         if (alone) {
             if (recovered.txnCount() > 0 && recovered.snapshotZxid() >= 0) {
@@ -163,15 +166,15 @@ final class ServerProcess {
     private record Found(Recovery.Recovered recovered, EpochFiles.Epochs epochs) {}
 
     private Found recoverOrAwaitRepair(
-            Disk files, Recovery recovery, Snapshots snapshots, EpochFiles epochs)
+            Recovery recovery, Snapshots snapshots, EpochFiles epochs)
             throws IOException {
         try {
-            UnfinishedCopy.discard(files, files, () -> {});
+            UnfinishedCopy.discard(data, logs, () -> {});
             Found found = recover(recovery, snapshots, epochs);
             machine.repaired();
             return found;
         } catch (StorageException e) {
-            if (!machine.isDamaged() || !machine.isRepairable(e)) {
+            if (!machine.awaitsRepairOf(e)) {
                 throw e;
             }
             machine.trace("is damaged: " + e.problem());
@@ -200,15 +203,14 @@ final class ServerProcess {
         return new Found(recovered, stored);
     }
 
-    private SimulatedConnections connections(Disk files, Snapshots snapshots, Network network) {
+    private SimulatedConnections connections(Snapshots snapshots, Network network) {
         return new SimulatedConnections(
                 machine,
                 life,
                 network,
                 dice,
                 new DiskSyncStorage(
-                        files,
-                        files,
+data, logs,
                         snapshots,
                         HistoryLocator.SNAPSHOT_SIZE_FACTOR,
                         tree::snapshotBytes,
@@ -239,17 +241,14 @@ final class ServerProcess {
                 mayChange ? CHANGING : PrepareOptions.DEFAULT,
                 (int) machine.place().sid(),
                 ensemble,
-                new PeerPorts(clock(), journal, saving, dice, events()));
+                new PeerPorts(processor, journal, saving, dice, events()));
     }
 
     private SimulatedTransport accept(Socket socket) {
-        SimulatedTransport client =
-                new SimulatedTransport(
-                        life,
-                        socket,
-                        lane,
-                        tampering,
-                        machine.options().isShortOfMemory() ? dice : null);
+        SimulatedLane lane = lanes.get(clients.size() % lanes.size());
+        boolean congested = machine.options().isShortOfMemory();
+        SimulatedTransport client = new SimulatedTransport(socket, lane, dice, congested);
+        processor.thread(ServerThread.ACCEPT).run(() -> client.open(tampering));
         clients.add(client);
         return client;
     }
@@ -292,20 +291,6 @@ final class ServerProcess {
                 });
     }
 
-    private Clock clock() {
-        return new Clock() {
-            @Override
-            public long wallMillis() {
-                return EPOCH_MILLIS + time.nowMillis();
-            }
-
-            @Override
-            public long monotonicMillis() {
-                return time.nowMillis();
-            }
-        };
-    }
-
     private PeerEvents events() {
         return new PeerEvents() {
             @Override
@@ -335,6 +320,11 @@ final class ServerProcess {
                 if (wait == Wait.LOG) {
                     took(RareBranch.DISK_BEHIND);
                 }
+            }
+
+            @Override
+            public void snapshotGivenUp(String learner) {
+                machine.trace("gives up a snapshot");
             }
 
             @Override
@@ -368,9 +358,7 @@ final class ServerProcess {
     private Journal journal(TxnLog log, DurableSteps steps) {
         SimulatedLogThread thread =
                 new SimulatedLogThread(
-                        machine,
-                        life,
-                        log,
+machine, log,
                         step -> {
                             beginning(step);
                             return steps.perform(step);
@@ -428,12 +416,12 @@ final class ServerProcess {
         peer.replica().performed(step, outcome);
     }
 
-    // ---- the replica thread and the lane
+    // ---- the replica thread
 
     private void wake() {
         if (!turnDue) {
             turnDue = true;
-            life.after(dice.between(1L, 50L), this::turn);
+            replicaThread.after(dice.between(1L, 50L), this::turn);
         }
     }
 
@@ -442,13 +430,13 @@ final class ServerProcess {
         busyUntilMicros = time.nowMicros() + micros;
     }
 
-    private boolean isBusy() {
+    boolean isBusy() {
         return time.nowMicros() < busyUntilMicros;
     }
 
     private void turn() {
         if (isBusy()) {
-            life.after(busyUntilMicros - time.nowMicros(), this::turn);
+            replicaThread.after(busyUntilMicros - time.nowMicros(), this::turn);
             return;
         }
         turnDue = false;
@@ -487,19 +475,7 @@ final class ServerProcess {
         long due = time.nowMicros() + millis * 1000;
         if (timerMicros <= time.nowMicros() || due < timerMicros) {
             timerMicros = due;
-            life.after(millis * 1000, this::wake);
-        }
-    }
-
-    private void wakeLane() {
-        if (!laneDue) {
-            laneDue = true;
-            life.after(
-                    dice.between(1L, 50L),
-                    () -> {
-                        laneDue = false;
-                        lane.onWakeUp();
-                    });
+            replicaThread.after(millis * 1000, this::wake);
         }
     }
 

@@ -37,6 +37,8 @@ final class SimulatedConnections {
 
     private final Machine machine;
     private final Incarnation life;
+    private final Processor processor;
+    private final SimulatedThread loop;
     private final Network network;
     private final Dice dice;
     private final ServerConnections connections;
@@ -50,6 +52,8 @@ final class SimulatedConnections {
             Supplier<Membership> membership) {
         this.machine = machine;
         this.life = life;
+        this.processor = machine.processor();
+        this.loop = processor.thread(ServerThread.QUORUM);
         this.network = network;
         this.dice = dice;
         Dialer dialer = new AllAtOnce();
@@ -63,7 +67,7 @@ final class SimulatedConnections {
                                 dialer,
                                 dialer,
                                 new OneByOne(),
-                                new SimulatedSyncThreads(life, dice, storage),
+                                new SimulatedSyncThreads(machine, dice, storage),
                                 storage,
                                 new Log()));
     }
@@ -95,8 +99,8 @@ final class SimulatedConnections {
                 life,
                 address,
                 socket -> {
-                    SimulatedWire wire = new SimulatedWire(machine, life, socket);
-                    accept.accept(wire);
+                    SimulatedWire wire = new SimulatedWire(machine, loop, socket);
+                    loop.run(() -> accept.accept(wire));
                     return wire;
                 });
     }
@@ -111,7 +115,7 @@ final class SimulatedConnections {
             tasks.add(task);
             if (!due) {
                 due = true;
-                life.after(dice.oneIn(8) ? dice.between(1L, 300L) : 0, this::run);
+                loop.after(dice.oneIn(8) ? dice.between(1L, 300L) : 0, this::run);
             }
         }
 
@@ -125,7 +129,7 @@ final class SimulatedConnections {
         @Override
         public Timer after(long millis, Runnable task) {
             boolean[] cancelled = new boolean[1];
-            life.after(
+            loop.after(
                     millis * 1000,
                     () -> {
                         if (!cancelled[0]) {
@@ -137,7 +141,7 @@ final class SimulatedConnections {
 
         @Override
         public long nanos() {
-            return machine.time().nowMicros() * 1000;
+            return processor.nanos();
         }
     }
 
@@ -145,7 +149,7 @@ final class SimulatedConnections {
         @Override
         public void dial(List<PeerAddress> addresses, Outcome outcome) {
             if (addresses.isEmpty()) {
-                life.after(0, () -> outcome.failed("no address is known"));
+                loop.after(0, () -> outcome.failed("no address is known"));
                 return;
             }
             int[] pending = {addresses.size()};
@@ -155,20 +159,21 @@ final class SimulatedConnections {
                         life,
                         address.toString(),
                         socket -> {
-                            SimulatedWire wire = new SimulatedWire(machine, life, socket);
+                            SimulatedWire wire = new SimulatedWire(machine, loop, socket);
+loop.run(() -> {
                             if (done[0]) {
                                 wire.close();
                             } else {
                                 done[0] = true;
                                 outcome.connected(wire);
-                            }
+                            }});
                             return wire;
                         },
-                        () -> {
+                        () -> loop.run(() -> {
                             if (--pending[0] == 0 && !done[0]) {
                                 outcome.failed("no answer");
                             }
-                        });
+                        }));
             }
         }
     }

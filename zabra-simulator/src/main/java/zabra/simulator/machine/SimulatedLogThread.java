@@ -7,7 +7,6 @@ import zabra.peer.durable.DurableStep;
 import zabra.peer.durable.LogHost;
 import zabra.peer.durable.LogWriter;
 import zabra.peer.durable.StepResult;
-import zabra.simulator.world.Incarnation;
 import zabra.storage.TxnLog;
 
 /**
@@ -19,7 +18,8 @@ final class SimulatedLogThread implements LogHost {
     private static final long SWITCH_MICROS = 10;
 
     private final Machine machine;
-    private final Incarnation process;
+    private final Processor processor;
+    private final SimulatedThread thread;
     private final LogWriter writer;
     private final LongConsumer durable;
     private final BiConsumer<DurableStep, StepResult> performed;
@@ -31,13 +31,13 @@ final class SimulatedLogThread implements LogHost {
      */
     SimulatedLogThread(
             Machine machine,
-            Incarnation process,
             TxnLog log,
             LogWriter.Steps steps,
             LongConsumer durable,
             BiConsumer<DurableStep, StepResult> performed) {
         this.machine = machine;
-        this.process = process;
+        this.processor = machine.processor();
+        this.thread = processor.thread(ServerThread.LOG);
         int syncBytesMax = machine.options().log().writer().syncBytesMax();
         this.writer = new LogWriter(log, steps, syncBytesMax, this);
         this.durable = durable;
@@ -56,13 +56,19 @@ final class SimulatedLogThread implements LogHost {
                 return;
             }
         }
-        process.after(
-                machine.syncMicros(),
-                () -> {
-                    if (work()) {
-                        process.after(SWITCH_MICROS, this::run);
-                    }
-                });
+        if (writer.next() == LogWriter.Work.SYNC) {
+            machine.logDrive().sync(thread, this::workOnDisk);
+        } else {
+            // A step may change the files of both disks.
+            Runnable step = () -> machine.logDrive().await(thread, this::workOnDisk);
+            machine.dataDrive().sync(thread, step);
+        }
+    }
+
+    private void workOnDisk() {
+        if (work()) {
+            thread.after(SWITCH_MICROS, this::run);
+        }
     }
 
     /** Returns false if there was no work, or if the disk has failed. */
@@ -77,14 +83,14 @@ final class SimulatedLogThread implements LogHost {
 
     @Override
     public long nanoTime() {
-        return machine.time().nowMicros() * 1000;
+        return processor.nanos();
     }
 
     @Override
     public void wakeUp() {
         if (!awake) {
             awake = true;
-            process.after(SWITCH_MICROS, this::run);
+            thread.after(SWITCH_MICROS, this::run);
         }
     }
 
@@ -94,7 +100,7 @@ final class SimulatedLogThread implements LogHost {
     /** The checks believe the disk itself, not the server. */
     @Override
     public void synced(long nanos, int txns, long lastZxid) {
-        if (!machine.disk().hasUnsynced("log.")) {
+        if (!machine.logDisk().hasUnsynced("log.")) {
             machine.checks().synced(machine.name(), lastZxid);
         }
     }

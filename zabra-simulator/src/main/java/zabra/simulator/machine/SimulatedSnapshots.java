@@ -1,28 +1,43 @@
 package zabra.simulator.machine;
 
 import java.io.IOException;
-import java.util.function.LongSupplier;
 import zabra.peer.port.SnapshotPort;
+import zabra.protocol.snapshot.ImageReleasedException;
 import zabra.protocol.snapshot.StateImage;
-import zabra.simulator.world.Incarnation;
+import zabra.simulator.world.Dice;
 import zabra.storage.Snapshots;
 
-/** The snapshot thread of a simulated server: writes one image at a time, and purges old files. */
+/**
+ * The snapshot thread of a simulated server. It writes an image into a temporary file, renames
+ * that, and purges old files. It waits for the data disk before each of these steps.
+ *
+ * <p>As in the server, a failure only ends this snapshot, because the log has everything.
+ */
 final class SimulatedSnapshots implements SnapshotPort {
     private static final int RETAIN = 3;
+    private static final long READ_MICROS_MAX = 2_000_000;
 
-    private final Incarnation process;
+    private final Machine machine;
+    private final Processor processor;
+    private final SimulatedThread thread;
     private final Snapshots snapshots;
-    private final LongSupplier writeMicros;
+    private final Dice dice;
     private boolean busy;
 
-    /**
-     * @param writeMicros how long after it was asked for the next one is written
-     */
-    SimulatedSnapshots(Incarnation process, Snapshots snapshots, LongSupplier writeMicros) {
-        this.process = process;
+    /** Null when it is written or given up. */
+    private StateImage held;
+
+    /** Whether the thread is still on its way through a large tree, which is progress. */
+    private boolean reading;
+
+    private long progressMillis;
+
+    SimulatedSnapshots(Machine machine, Snapshots snapshots, Dice dice) {
+        this.machine = machine;
+        this.processor = machine.processor();
+        this.thread = processor.thread(ServerThread.SNAPSHOT);
         this.snapshots = snapshots;
-        this.writeMicros = writeMicros;
+        this.dice = dice;
     }
 
     @Override
@@ -31,18 +46,78 @@ final class SimulatedSnapshots implements SnapshotPort {
     }
 
     @Override
-    public void save(StateImage image) {
-        busy = true;
-        process.after(writeMicros.getAsLong(), () -> write(image));
+    public boolean holdsImage() {
+        return held != null;
     }
 
-    private void write(StateImage image) {
+    @Override
+    public boolean giveUp(long idleMillis) {
+        long now = processor.monotonicMillis();
+        if (reading && !thread.isStalled()) {
+            progressMillis = now;
+        }
+        if (held == null || now - progressMillis < idleMillis) {
+            return false;
+        }
+        held.release();
+        held = null;
+        return true;
+    }
+
+    @Override
+    public void save(StateImage image) {
+        busy = true;
+        held = image;
+        reading = true;
+        progressMillis = processor.monotonicMillis();
+        long generation = snapshots.generation();
+        thread.after(
+                dice.between(100L, READ_MICROS_MAX),
+                () -> {
+                    reading = false;
+                    onDisk(() -> write(image, generation));
+                });
+    }
+
+    private void onDisk(Runnable step) {
+        machine.dataDrive().sync(thread, step);
+    }
+
+    private void write(StateImage image, long generation) {
         try {
-            snapshots.write(image);
+            Snapshots.Unfinished file = snapshots.begin(image);
+            progressMillis = processor.monotonicMillis();
+            onDisk(() -> finish(file, generation));
+        } catch (IOException | ImageReleasedException e) {
+            failed("write a snapshot", e);
+            end();
+        }
+    }
+
+    private void finish(Snapshots.Unfinished file, long generation) {
+        try {
+            file.finish(generation);
+            onDisk(this::purge);
+        } catch (IOException e) {
+            failed("finish a snapshot", e);
+        }
+        end();
+    }
+
+    private void end() {
+        busy = false;
+        held = null;
+    }
+
+    private void purge() {
+        try {
             snapshots.purge(RETAIN);
         } catch (IOException e) {
-            // As in the server, a later one is tried; the log has everything.
+            failed("purge", e);
         }
-        busy = false;
+    }
+
+    private void failed(String what, Exception cause) {
+        machine.trace("cannot " + what + ": " + cause.getMessage());
     }
 }

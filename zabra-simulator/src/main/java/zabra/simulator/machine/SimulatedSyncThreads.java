@@ -16,31 +16,36 @@ import zabra.peer.network.Wire;
 import zabra.protocol.MarshallingException;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.simulator.world.Dice;
-import zabra.simulator.world.Incarnation;
 import zabra.storage.StorageException;
 
 /** What takes long happens later, all at once. */
 final class SimulatedSyncThreads implements SyncThreads {
     private static final int PIECE_BYTES = 4096;
 
-    private final Incarnation life;
+    private final Machine machine;
+    private final SimulatedThread thread;
+    private final SimulatedThread loop;
     private final Dice dice;
     private final SyncStorage storage;
 
-    SimulatedSyncThreads(Incarnation life, Dice dice, SyncStorage storage) {
-        this.life = life;
+    SimulatedSyncThreads(Machine machine, Dice dice, SyncStorage storage) {
+        this.machine = machine;
+        this.thread = machine.processor().thread(ServerThread.SYNC);
+        this.loop = machine.processor().thread(ServerThread.QUORUM);
         this.dice = dice;
         this.storage = storage;
     }
 
     @Override
     public void run(String name, Runnable task) {
-        life.after(dice.between(100L, 20_000L), task);
+        // To plan a history, it needs the log and the lock of the snapshots.
+        Runnable reads = () -> machine.logDrive().await(thread, task);
+        thread.after(dice.between(100L, 20_000L), () -> machine.dataDrive().await(thread, reads));
     }
 
     @Override
     public void send(Transfer transfer, Wire wire, Progress progress) {
-        life.after(
+        thread.after(
                 dice.between(100L, 50_000L),
                 () -> {
                     if (!wire.isOpen()) {
@@ -51,7 +56,7 @@ final class SimulatedSyncThreads implements SyncThreads {
                         transfer.writeTo(out, storage);
                         out.flush();
                         progress.moved();
-                        life.after(0, progress::done);
+                        loop.after(0, progress::done);
                     } catch (IOException | StorageException e) {
                         wire.close();
                     }
@@ -110,7 +115,7 @@ final class SimulatedSyncThreads implements SyncThreads {
         public boolean write(byte[] bytes) {
             all.writeBytes(bytes);
             pipe.write(bytes);
-            life.after(0, this::read);
+            thread.after(0, this::read);
             return true;
         }
 
@@ -122,12 +127,12 @@ final class SimulatedSyncThreads implements SyncThreads {
                 storage.readState(zxid, new ByteArrayInputStream(all.toByteArray()));
                 done = true;
                 ReceivedState state = storage.readState(zxid, pipe);
-                receiver.received(state.tree(), state.length());
+                loop.after(0, () -> receiver.received(state.tree(), state.length()));
             } catch (EOFException e) {
                 // More will come.
             } catch (IOException | MarshallingException e) {
                 done = true;
-                receiver.failed(e.toString());
+                loop.after(0, () -> receiver.failed(e.toString()));
             }
         }
 

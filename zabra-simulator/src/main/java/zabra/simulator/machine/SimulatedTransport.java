@@ -1,60 +1,124 @@
 package zabra.simulator.machine;
 
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import zabra.peer.connection.ClientConnection;
-import zabra.peer.connection.Lane;
 import zabra.peer.port.Transport;
 import zabra.protocol.JuteWriter;
 import zabra.simulator.world.Dice;
-import zabra.simulator.world.Incarnation;
 import zabra.simulator.world.Network;
 import zabra.simulator.world.Socket;
 
 /** A client's connection at the server: what the event loop and its channel are in production. */
 final class SimulatedTransport implements Transport, Network.Receiver {
-    private final Incarnation process;
+    private static final int BUFFER_BYTES = 64 << 10;
+    private static final long LINGER_MICROS = 10_000_000;
+
     private final Socket socket;
-    private final Lane lane;
-    private final ClientConnection connection;
+    private final SimulatedLane lane;
+    private final SimulatedThread thread;
+    private final Dice dice;
+    private final boolean congested;
+
+    /** The kernel takes no more output while so many bytes are under way. */
+    private final int bufferBytes;
+
     private final JuteWriter queued = new JuteWriter();
-    private final ArrayDeque<byte[]> held = new ArrayDeque<>();
+    private final ArrayDeque<byte[]> unread = new ArrayDeque<>();
+    private final Runnable read = this::read;
+
+    /** Null until the lane has got the socket. */
+    private ClientConnection connection;
+
+    /** How much of the first unread array was read. */
+    private int readBytes;
+
     private boolean reading = true;
+    private boolean inputEnded;
+    private boolean closing;
     private boolean closed;
 
-    /** Decides when the socket is full for a moment; null for never. */
-    private final Dice congestion;
-
+    /** Whether the kernel refuses output for a moment, whatever is under way. */
     private boolean full;
 
-    SimulatedTransport(
-            Incarnation process, Socket socket, Lane lane, Tampering tampering, Dice congestion) {
+    private boolean awaitsRoom;
 
-        this.congestion = congestion;
-        this.process = process;
+    /**
+     * @param congested whether the socket often takes only a part of the output
+     */
+    SimulatedTransport(Socket socket, SimulatedLane lane, Dice dice, boolean congested) {
         this.socket = socket;
         this.lane = lane;
-        this.connection = new ClientConnection(lane, tampering.transport(this));
+        this.thread = lane.thread();
+        this.dice = dice;
+        this.congested = congested;
+        this.bufferBytes = congested && dice.oneIn(2) ? dice.between(256, 4096) : BUFFER_BYTES;
+    }
+
+    /** The accepting thread passes the socket to the lane. */
+    void open(Tampering tampering) {
+        thread.after(
+                0,
+                () -> {
+                    connection = new ClientConnection(lane.lane(), tampering.transport(this));
+                    read();
+                });
     }
 
     // From the network.
 
     @Override
     public void bytes(byte[] bytes) {
-        held.add(bytes);
-        read();
+        unread.add(bytes);
+        thread.run(read);
     }
 
     private void read() {
-        byte[] bytes;
-        while (reading && !closed && (bytes = held.poll()) != null) {
-            connection.onBytes(bytes, 0, bytes.length);
-            lane.flush();
+        boolean any = false;
+        while (mayRead() && !unread.isEmpty()) {
+            byte[] bytes = unread.element();
+            int from = readBytes;
+            int length = Math.clamp(connection.readBytesMax(), 1, bytes.length - from);
+            readBytes += length;
+            if (readBytes == bytes.length) {
+                unread.remove();
+                readBytes = 0;
+            }
+            connection.onBytes(bytes, from, length);
+            any = true;
+        }
+        if (any) {
+            lane.flushSoon();
+        }
+        if (inputEnded && mayRead() && unread.isEmpty()) {
+            endInput();
         }
     }
 
+    private boolean mayRead() {
+        return connection != null && reading && !closing && !closed;
+    }
+
+    /** The client has closed its socket, or the connection was reset. */
     @Override
     public void closed() {
-        gone();
+        inputEnded = true;
+        boolean reset = dice.oneIn(3);
+        thread.run(() -> {
+            if (connection != null && (reset || closing || awaitsRoom)) {
+                gone();
+            } else {
+                read();
+            }
+        });
+    }
+
+    private void endInput() {
+        if (closed || connection.onInputEnded()) {
+            gone();
+        } else {
+            thread.after(0, this::endInput);
+        }
     }
 
     private void gone() {
@@ -64,11 +128,23 @@ final class SimulatedTransport implements Transport, Network.Receiver {
         }
     }
 
+    @Override
+    public void taken() {
+        if (awaitsRoom) {
+            awaitsRoom = false;
+            thread.after(0, this::writeRest);
+        }
+    }
+
     /** The server stops. */
     void finish() {
-        if (!closed) {
-            connection.finish();
-        }
+        thread.after(
+                0,
+                () -> {
+                    if (connection != null && !closed) {
+                        connection.finish();
+                    }
+                });
     }
 
     // From the connection.
@@ -80,27 +156,47 @@ final class SimulatedTransport implements Transport, Network.Receiver {
 
     @Override
     public void flush() {
-        if (!full && congestion != null && queued.position() > 0 && congestion.oneIn(8)) {
+        if (full || awaitsRoom || queued.position() == 0) {
+            return;
+        }
+        if (congested && dice.oneIn(8)) {
+            write(dice.between(0, queued.position() - 1));
             full = true;
-            process.after(
-                    congestion.between(10L, 20_000L),
+            thread.after(
+                    dice.between(10L, 20_000L),
                     () -> {
                         full = false;
-                        if (!closed) {
-                            write();
-                            connection.onWritable();
-                        }
+                        writeRest();
                     });
-        }
-        if (!full) {
-            write();
+        } else {
+            fillBuffer();
         }
     }
 
-    private void write() {
+    private void fillBuffer() {
+        write(queued.position());
+        awaitsRoom = queued.position() > 0;
+    }
+
+    private void write(int wanted) {
+        long room = socket.isClosed() ? wanted : bufferBytes - socket.pendingBytes();
+        int taken = Math.clamp(room, 0, wanted);
         byte[] bytes = queued.toByteArray();
         queued.clear();
-        socket.send(bytes);
+        queued.writeBytes(bytes, taken, bytes.length - taken);
+        socket.send(taken == bytes.length ? bytes : Arrays.copyOf(bytes, taken));
+    }
+
+    private void writeRest() {
+        if (closed || full) {
+            return;
+        }
+        fillBuffer();
+        if (!awaitsRoom && closing) {
+            close();
+        } else if (!awaitsRoom) {
+            connection.onWritable();
+        }
     }
 
     @Override
@@ -110,23 +206,36 @@ final class SimulatedTransport implements Transport, Network.Receiver {
 
     @Override
     public void closeAfterFlush() {
-        write();
-        socket.close();
-        process.after(0, this::gone);
+        closing = true;
+        writeRest();
+        if (!socket.isClosed()) {
+            thread.after(LINGER_MICROS, this::abort);
+        }
+    }
+
+    /** Input that nobody has read makes the kernel reset the connection. */
+    private void close() {
+        if (unread.isEmpty()) {
+            socket.closeOrReset();
+        } else {
+            socket.abort();
+        }
+        thread.after(0, this::gone);
     }
 
     @Override
     public void abort() {
+        closing = true;
         queued.clear();
         socket.abort();
-        process.after(0, this::gone);
+        thread.after(0, this::gone);
     }
 
     @Override
     public void setReading(boolean wanted) {
         reading = wanted;
         if (wanted) {
-            process.after(0, this::read);
+            thread.after(0, read);
         }
     }
 

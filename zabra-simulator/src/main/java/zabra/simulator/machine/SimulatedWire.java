@@ -6,7 +6,6 @@ import zabra.peer.network.Receiver;
 import zabra.peer.network.Wire;
 import zabra.protocol.Zxid;
 import zabra.protocol.quorum.QuorumMessage;
-import zabra.simulator.world.Incarnation;
 import zabra.simulator.world.Network;
 import zabra.simulator.world.Socket;
 
@@ -16,15 +15,17 @@ final class SimulatedWire implements Wire, Network.Receiver {
     private static final int PENDING_BYTES_MAX = 16 << 10;
 
     private final Machine machine;
-    private final Incarnation life;
+    private final SimulatedThread loop;
     private final Socket socket;
     private Receiver receiver;
     private boolean told;
+    private boolean closedHere;
+    private boolean ended;
     private boolean full;
 
-    SimulatedWire(Machine machine, Incarnation life, Socket socket) {
+    SimulatedWire(Machine machine, SimulatedThread loop, Socket socket) {
         this.machine = machine;
-        this.life = life;
+        this.loop = loop;
         this.socket = socket;
     }
 
@@ -46,7 +47,7 @@ final class SimulatedWire implements Wire, Network.Receiver {
     @Override
     public void send(byte[] bytes, int length, Runnable sent) {
         socket.send(Arrays.copyOf(bytes, length));
-        life.after(0, sent);
+        loop.after(0, sent);
     }
 
     @Override
@@ -81,14 +82,15 @@ final class SimulatedWire implements Wire, Network.Receiver {
 
     @Override
     public boolean isOpen() {
-        return !socket.isClosed();
+        return !closedHere && !ended;
     }
 
     @Override
     public void close() {
-        if (!socket.isClosed()) {
+        if (isOpen()) {
+            closedHere = true;
             socket.closeOrReset();
-            life.after(0, this::closed);
+            loop.after(0, this::tellClosed);
         }
     }
 
@@ -105,7 +107,11 @@ final class SimulatedWire implements Wire, Network.Receiver {
 
     @Override
     public void bytes(byte[] bytes) {
-        if (receiver != null) {
+        loop.run(() -> read(bytes));
+    }
+
+    private void read(byte[] bytes) {
+        if (receiver != null && !closedHere) {
             receiver.bytes(bytes, bytes.length);
             // In production the next bytes come in the same array.
             Arrays.fill(bytes, (byte) -1);
@@ -117,12 +123,17 @@ final class SimulatedWire implements Wire, Network.Receiver {
     public void taken() {
         if (full && socket.pendingBytes() <= PENDING_BYTES_MAX / 2) {
             full = false;
-            life.after(0, receiver::writable);
+            loop.after(0, receiver::writable);
         }
     }
 
     @Override
     public void closed() {
+        loop.run(this::tellClosed);
+    }
+
+    private void tellClosed() {
+        ended = true;
         if (!told && receiver != null) {
             told = true;
             receiver.closed();

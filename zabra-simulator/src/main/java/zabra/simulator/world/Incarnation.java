@@ -15,6 +15,7 @@ public final class Incarnation {
     private final Consumer<Throwable> failed;
     private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
     private long pausedUntilMicros;
+    private long frozenUntilMicros;
     private boolean alive = true;
 
     /**
@@ -53,9 +54,20 @@ public final class Incarnation {
         time.after(micros, this::drain);
     }
 
-    /** Ends a pause. */
+    /** It pauses in the middle of an action, whose rest counts as done after the pause. */
+    void freeze(long micros) {
+        frozenUntilMicros = nowMicros() + micros;
+        pause(frozenUntilMicros - time.nowMicros());
+    }
+
+    /** The time of its running action. After a freeze, that is ahead of the simulation. */
+    public long nowMicros() {
+        return Math.max(time.nowMicros(), frozenUntilMicros);
+    }
+
+    /** Ends a pause, but not a freeze. */
     public void goOn() {
-        pausedUntilMicros = 0;
+        pausedUntilMicros = frozenUntilMicros;
         time.after(0, this::drain);
     }
 
@@ -65,7 +77,7 @@ public final class Incarnation {
 
     /** Does {@code action} that much later, or when it can. */
     public void after(long delayMicros, Runnable action) {
-        time.after(delayMicros, () -> meet(action));
+        time.after(nowMicros() - time.nowMicros() + delayMicros, () -> meet(action));
     }
 
     private void meet(Runnable action) {

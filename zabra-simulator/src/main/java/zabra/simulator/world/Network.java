@@ -64,6 +64,9 @@ public final class Network {
     /** Until when the names of hosts lead to addresses that they no longer have. */
     private final Map<String, Long> staleUntilMicros = new TreeMap<>();
 
+    /** The end of the last freeze of each host. */
+    private final Map<String, Long> frozenMicros = new TreeMap<>();
+
     private final Set<Socket> open = new LinkedHashSet<>();
     private long connections;
     Observer observer = new Observer() {};
@@ -174,6 +177,12 @@ public final class Network {
         }
     }
 
+    /** The process stops in the middle of an action. What that still sends leaves so much later. */
+    public void freeze(Incarnation process, long micros) {
+        process.freeze(micros);
+        frozenMicros.put(process.host(), process.nowMicros());
+    }
+
     /** Breaks one connection between two servers or to one, if there is any, in mid-sentence. */
     public void breakOne() {
         if (!open.isEmpty()) {
@@ -224,8 +233,11 @@ public final class Network {
         return cut.contains(from + ">" + to);
     }
 
-    /** Whether either direction between two hosts was cut within that time. */
+    /** Whether either direction between two hosts was cut within that time, or the second has frozen while it sent. */
     public boolean wasCut(String one, String other, long withinMicros) {
+        if (frozenMicros.getOrDefault(other, Long.MIN_VALUE) > time.nowMicros() - withinMicros) {
+            return true;
+        }
         return Stream.of(one + ">" + other, other + ">" + one)
                 .anyMatch(path ->
                         cut.contains(path)

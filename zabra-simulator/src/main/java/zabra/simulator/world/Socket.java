@@ -106,7 +106,7 @@ public final class Socket {
         if (closed || swallowed || (deaf && bytes != null)) {
             return;
         }
-        long due = Math.max(lastDueMicros, network.time.nowMicros() + network.delay());
+        long due = Math.max(lastDueMicros, other.owner.nowMicros() + network.delay());
         lastDueMicros = due;
         incoming.add(new Packet(due, bytes));
         incomingBytes += bytes == null ? 0 : bytes.length;

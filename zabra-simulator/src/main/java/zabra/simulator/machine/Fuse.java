@@ -6,18 +6,19 @@ import zabra.storage.Disk;
 import zabra.storage.DiskFile;
 
 /**
- * A disk as one incarnation of a server sees it, with a fuse: power fails right before or right
- * after the operation at which it burns out, so that a crash can fall between any two steps that
- * the server makes, inside of one call as well. After that every operation fails in the same way.
+ * The fuse of the disks of one incarnation of a server: power fails right before or right after the
+ * operation at which it burns out, so that a crash can fall between any two steps that the server
+ * makes, inside of one call as well. After that every operation fails in the same way.
  */
-final class FusedDisk extends DelegatingDisk {
+final class Fuse {
     private static final long NEVER = Long.MAX_VALUE;
 
     private long left = NEVER;
     private boolean before;
 
-    FusedDisk(Disk disk) {
-        super(disk);
+    /** The disk, behind this fuse. */
+    Disk on(Disk disk) {
+        return new FusedDisk(disk);
     }
 
     /**
@@ -56,6 +57,11 @@ final class FusedDisk extends DelegatingDisk {
         }
     }
 
+private final class FusedDisk extends DelegatingDisk {
+FusedDisk(Disk disk) {
+super(disk);
+}
+
     @Override
     public DiskFile open(String name) throws IOException {
         DiskFile[] opened = new DiskFile[1];
@@ -77,6 +83,8 @@ final class FusedDisk extends DelegatingDisk {
     public void syncDirectory() throws IOException {
         change("sync directory", super::syncDirectory);
     }
+
+}
 
     private final class FusedFile implements DiskFile {
         private final String name;

@@ -1,0 +1,79 @@
+package zabra.simulator.machine;
+
+import java.util.ArrayList;
+import java.util.List;
+import zabra.simulator.world.Dice;
+import zabra.simulator.world.VirtualTime;
+
+/** How long one of a machine's two disks takes for its work. */
+final class Drive {
+    private final VirtualTime time;
+    private final Dice dice;
+    private final long syncMicrosMax;
+    private final List<Runnable> waiting = new ArrayList<>();
+    private long slowUntilMicros;
+    private long hangsUntilMicros;
+    private boolean calm;
+    private long syncs;
+
+    Drive(VirtualTime time, Dice dice, long syncMicrosMax) {
+        this.time = time;
+        this.dice = dice;
+        this.syncMicrosMax = syncMicrosMax;
+    }
+
+    /** The thread waits for one sync, and then does the step. */
+    void sync(SimulatedThread thread, Runnable step) {
+        syncs++;
+        long factor = isSlow() ? 200 : dice.oneIn(200) && !calm ? 100 : 1;
+        thread.after(dice.between(20L, syncMicrosMax * factor), () -> await(thread, step));
+    }
+
+    /** The thread does the step as soon as the disk does not hang. */
+    void await(SimulatedThread thread, Runnable step) {
+        if (hangs()) {
+            waiting.add(() -> sync(thread, step));
+        } else {
+            step.run();
+        }
+    }
+
+    long syncs() {
+        return syncs;
+    }
+
+    void slow(long micros) {
+        slowUntilMicros = time.nowMicros() + micros;
+    }
+
+    void hang(long micros) {
+        hangsUntilMicros = time.nowMicros() + micros;
+        time.after(micros, this::goOn);
+    }
+
+    /** No sync takes unusually long by chance any more. */
+    void calm() {
+        calm = true;
+    }
+
+    void heal() {
+        slowUntilMicros = 0;
+        hangsUntilMicros = 0;
+        goOn();
+    }
+
+    boolean isSlow() {
+        return time.nowMicros() < slowUntilMicros;
+    }
+
+    boolean hangs() {
+        return time.nowMicros() < hangsUntilMicros;
+    }
+
+    private void goOn() {
+        if (!hangs()) {
+            waiting.forEach(Runnable::run);
+            waiting.clear();
+        }
+    }
+}

@@ -1,0 +1,126 @@
+package zabra.simulator.machine;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import zabra.storage.Backup;
+import zabra.storage.Disk;
+import zabra.storage.DiskFile;
+import zabra.storage.Recovery;
+import zabra.storage.RecoveryOptions;
+import zabra.storage.ReplacedData;
+import zabra.storage.SimulatedDisk;
+import zabra.storage.StorageException;
+import zabra.storage.TrialDisk;
+import zabra.tree.DataTree;
+import zabra.tree.TreeOptions;
+
+/**
+ * The files of a machine, as the simulation sees them. Reading changes nothing.
+ *
+ * @param data has the snapshots, the epochs and the stored members
+ * @param log has the transaction log; it may be the same directory
+ */
+record MachineFiles(String server, SimulatedDisk data, SimulatedDisk log) {
+    /** One bit of a file. */
+    record Bit(SimulatedDisk disk, String file, long offset, int index) {
+        void flip() {
+            disk.corrupt(file, offset, 1 << index);
+        }
+
+        @Override
+        public String toString() {
+            return file + ":" + offset + "." + index;
+        }
+    }
+
+    static MachineFiles empty(String server, boolean oneDirectory) {
+        SimulatedDisk data = new SimulatedDisk(server);
+        return new MachineFiles(
+                server, data, oneDirectory ? data : new SimulatedDisk(server + "-log"));
+    }
+
+    List<SimulatedDisk> disks() {
+        return data == log ? List.of(data) : List.of(data, log);
+    }
+
+    SimulatedDisk diskOf(String file) {
+        return file.startsWith("log.") ? log : data;
+    }
+
+    /** The finished logs or snapshots that are not empty, oldest first. */
+    List<String> named(String prefix) {
+        return diskOf(prefix).list().stream()
+                .filter(file -> file.startsWith(prefix) && !file.endsWith(".tmp"))
+                .filter(file -> usedBytes(file) > 0)
+                .sorted(Comparator.comparing(file -> Long.parseLong(file.split("\\.", -1)[1], 16)))
+                .toList();
+    }
+
+    /** The length without the zeros at the end, which a log writes ahead. */
+    int usedBytes(String file) {
+        byte[] bytes = bytes(file);
+        int used = bytes.length;
+        while (used > 0 && bytes[used - 1] == 0) {
+            used--;
+        }
+        return used;
+    }
+
+    /** The number in an epoch file; -1 where there is none. */
+    long epoch(String file) {
+        return data.exists(file)
+                ? Long.parseLong(new String(bytes(file), StandardCharsets.US_ASCII).strip())
+                : -1;
+    }
+
+    /** Why a server would not recover. */
+    Optional<StorageException> damage() throws IOException {
+        try {
+            long _ = digest();
+            return Optional.empty();
+        } catch (StorageException e) {
+            return Optional.of(e);
+        }
+    }
+
+    /** The digests of the data and of each saved copy. */
+    List<Long> digests() throws IOException {
+        List<Long> digests = new ArrayList<>(List.of(digest()));
+        for (ReplacedData.Copy copy : ReplacedData.copies(data)) {
+            SimulatedDisk restored = new SimulatedDisk(copy.name());
+            Backup.restore(new ByteArrayInputStream(bytes(copy.name())), restored, restored);
+            digests.add(digest(restored, restored));
+        }
+        return digests;
+    }
+
+    private long digest() throws IOException {
+        try (TrialDisk snapshots = new TrialDisk(data);
+                TrialDisk logs = new TrialDisk(log)) {
+            return digest(snapshots, data == log ? snapshots : logs);
+        }
+    }
+
+    private long digest(Disk snapshots, Disk logs) throws IOException {
+        DataTree tree = new DataTree(TreeOptions.DEFAULT);
+        new RecoveredTree(server, tree)
+                .from(new Recovery(snapshots, logs, RecoveryOptions.DEFAULT));
+        return tree.digest();
+    }
+
+    private byte[] bytes(String file) {
+        try (DiskFile opened = diskOf(file).openForRead(file)) {
+            byte[] bytes = new byte[(int) opened.size()];
+            opened.read(0, bytes, 0, bytes.length);
+            return bytes;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}
