@@ -57,7 +57,7 @@ final class DiskLoss {
         for (Machine survivor : survivors) {
             checks.lastCommitted(survivor.name()).ifPresent(txn -> committed.put(survivor, txn));
         }
-        checks.disksLost();
+        checks.disksLost(emptied.stream().map(Machine::name).toList());
         emptied.forEach(Machine::loseDisk);
         startFirst(emptied, survivors, pass);
         nemesis.start();

@@ -6,29 +6,66 @@ import zabra.simulator.machine.Machine;
 import zabra.simulator.world.Dice;
 
 /**
- * Damages the logs or all snapshots of one server after the other, beside the usual faults. Only
- * one is damaged at a time, so every rule must hold.
+ * Damages the files of stopped servers, beside the usual faults. Only one server is damaged at a
+ * time, so every rule must hold.
  */
 final class FileDamage {
     private static final long PAUSE_MILLIS_MAX = 3_000;
 
-    private FileDamage() {}
+    /** More than the last batch of a log usually has. */
+    private static final int END_BYTES = 1_500;
+
+    private final Dice dice;
+    private final List<Machine> machines;
+
+    /** The only machine whose bits flip anywhere; null if each is damaged and repaired in turn. */
+    private final Machine decaying;
+
+    FileDamage(Dice dice, List<Machine> machines) {
+        this.dice = dice;
+        this.machines = machines;
+        this.decaying = machines.size() == 1 || dice.oneIn(2) ? dice.pick(machines) : null;
+    }
 
     /**
      * @param runUntil lets the time pass up to that millisecond
      */
-    static void run(Dice dice, List<Machine> machines, long faultyMillis, LongConsumer runUntil) {
+    void run(long faultyMillis, LongConsumer runUntil) {
         for (long at = 0; at < faultyMillis; at += dice.between(1L, PAUSE_MILLIS_MAX)) {
             runUntil.accept(at);
-            Machine machine = dice.pick(machines);
+            Machine machine = decaying == null ? dice.pick(machines) : decaying;
             if (machine.isUp() && machines.stream().noneMatch(Machine::isDamaged)) {
-                machine.crash();
-                machine.damage(dice.oneIn(4) ? "snapshot." : "log.");
+                damage(machine);
                 machine.start();
                 if (dice.oneIn(2)) {
                     machine.crashAtDisk(dice.between(0, 60), dice.nextBoolean());
                 }
             }
+        }
+    }
+
+    private void damage(Machine machine) {
+        String prefix = dice.oneIn(4) ? "snapshot." : "log.";
+        if (decaying != null) {
+            flipBit(machine, prefix);
+        } else if (dice.oneIn(4) && machine.isDispensable()) {
+            machine.replaceDisk();
+        } else {
+            machine.crash();
+            machine.damage(prefix);
+        }
+    }
+
+    private void flipBit(Machine machine, String prefix) {
+        if (dice.oneIn(3)) {
+            machine.kill();
+        } else {
+            machine.crash();
+        }
+        if (dice.oneIn(2)) {
+            machine.flipBit(prefix, 0, dice.between(0, dice.between(0, END_BYTES)));
+        } else {
+            machine.flipBit(prefix, dice.between(0, 3), dice.between(0, 1 << 20));
         }
     }
 }

@@ -20,6 +20,7 @@ final class Nemesis {
     /** The usual most between two faults. */
     private final long restMicrosMax;
 
+    private final MachineFaults parts;
     private boolean stopped;
 
     Nemesis(World world, Dice dice, List<Machine> machines, List<String> clients) {
@@ -29,15 +30,18 @@ final class Nemesis {
         this.machines = machines;
         this.clients = clients;
         this.restMicrosMax = this.dice.between(200_000L, 5_000_000L);
+        this.parts = new MachineFaults(time, dice.named("parts"), machines);
     }
 
     void start() {
+        parts.start();
         time.after(dice.between(0L, 2 * restMicrosMax), this::strike);
     }
 
     /** No harm from now on; all that was done is undone, and every machine runs. */
     void stop() {
         stopped = true;
+        parts.stop();
         network.mendAll();
         machines.forEach(machine -> {
             machine.heal();
@@ -77,8 +81,8 @@ final class Nemesis {
             case 16 -> machine.stop();
             case 17 -> roll(0, dice.between(100_000L, 5_000_000L));
             case 18 -> machine.hangDisk(dice.between(1_000_000L, 8_000_000L));
-            case 19 -> leaderOr(machine).pause(dice.between(300_000L, 5_000_000L));
-            case 20 -> cutOff(leaderOr(machine));
+            case 19 -> leaderOr(machine, machines).pause(dice.between(300_000L, 5_000_000L));
+            case 20 -> cutOff(leaderOr(machine, machines));
             default -> split();
         }
         for (Machine down : machines) {
@@ -104,7 +108,7 @@ final class Nemesis {
                 });
     }
 
-    private Machine leaderOr(Machine other) {
+    static Machine leaderOr(Machine other, List<Machine> machines) {
         return machines.stream().filter(Machine::isLeading).findFirst().orElse(other);
     }
 

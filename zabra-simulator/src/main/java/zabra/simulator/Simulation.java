@@ -11,6 +11,7 @@ import zabra.simulator.client.SimulatedClient;
 import zabra.simulator.machine.Ensembles;
 import zabra.simulator.machine.Machine;
 import zabra.simulator.machine.MachineOptions;
+import zabra.simulator.machine.WritesGoOn;
 import zabra.simulator.world.Dice;
 import zabra.simulator.world.Network;
 import zabra.simulator.world.Trace;
@@ -31,6 +32,9 @@ public final class Simulation {
 
     /** More events than any run has: something turns without end. */
     private static final long STEPS_MAX = 20_000_000;
+
+    private static final int LASTING_WRITES = 6;
+    private static final long LASTING_MICROS = 2_000 * SERVES_WITHIN_MILLIS * LASTING_WRITES;
 
     private static final List<Integer> SIZES = List.of(1, 3, 3, 3, 4, 5, 5, 6);
 
@@ -105,6 +109,7 @@ public final class Simulation {
                         ? new Applications(
                                 world, checks.history(), names, machineOptions.tickMillis())
                         : null;
+        WritesGoOn.watch(world, checks, machines);
         List<String> clientNames = clientNames();
         nemesis = new Nemesis(world, dice, machines, clientNames);
         Dice loss = dice.named("loss");
@@ -161,12 +166,9 @@ public final class Simulation {
             diskLoss.run(nemesis, options.faultyMillis(), this::runFor);
             return;
         }
-        if (options.damagesFiles() && machines.size() > 1) {
-            FileDamage.run(
-                    new Dice(options.seed()).named("damage"),
-                    machines,
-                    options.faultyMillis(),
-                    this::runUntil);
+        if (options.damagesFiles()) {
+            new FileDamage(new Dice(options.seed()).named("damage"), machines)
+                    .run(options.faultyMillis(), this::runUntil);
         }
         runUntil(options.faultyMillis());
         trace.line("simulation", "heals");
@@ -177,22 +179,49 @@ public final class Simulation {
             return;
         }
 
-        long served = time.nowMillis() + SERVES_WITHIN_MILLIS;
-        List<Long> before = clients.stream().map(SimulatedClient::acknowledged).toList();
-        while (!haveAllWritten(before)) {
-            runFor(100);
-            if (time.nowMillis() > served) {
-                throw new Violation(
-                        "healed servers serve", "no write for every client: " + clients());
-            }
-        }
+        awaitWrites("healed servers serve");
         trace.line("simulation", "serves");
+        if (!options.tampering().neverHeals()) {
+            outliveOneDisk(new Dice(options.seed()).named("lasting"));
+        }
         clients.forEach(SimulatedClient::walkAway);
 
         settle("not all sessions end, or states differ");
         machines.forEach(machine -> checks.settled(machine.name(), machine.tree()));
         trace.line("simulation", "is settled");
         restartAll();
+    }
+
+    private void awaitWrites(String rule) {
+        long served = time.nowMillis() + SERVES_WITHIN_MILLIS;
+        List<Long> before = clients.stream().map(SimulatedClient::acknowledged).toList();
+        while (!haveAllWritten(before)) {
+            runFor(100);
+            if (time.nowMillis() > served) {
+                throw new Violation(rule, "no write for every client: " + clients());
+            }
+        }
+    }
+
+    /** In some seeds, one disk hangs or is full until every client has written several times. */
+    private void outliveOneDisk(Dice dice) {
+        Machine any = dice.pick(machines);
+        Machine victim = dice.oneIn(3) ? any : Nemesis.leaderOr(any, machines);
+        List<Machine> others = machines.stream().filter(each -> each != victim).toList();
+        boolean spared = Machine.areQuorum(others) && others.stream().allMatch(Machine::isServing);
+        if (!dice.oneIn(3) || !(spared || others.isEmpty())) {
+            return;
+        }
+        switch (others.isEmpty() ? 0 : dice.between(0, 3)) {
+            case 0, 1 -> victim.hangDataDisk(LASTING_MICROS);
+            case 2 -> victim.hangDisk(LASTING_MICROS);
+            default -> victim.fillDataDisk();
+        }
+        for (int i = 0; i < LASTING_WRITES; i++) {
+            awaitWrites("every client writes although one disk has failed");
+        }
+        victim.heal();
+        victim.start();
     }
 
     private boolean haveAllWritten(List<Long> before) {

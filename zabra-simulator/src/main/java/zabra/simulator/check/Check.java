@@ -10,6 +10,14 @@ import zabra.tree.DataTree;
  */
 public interface Check {
     /**
+     * Whether it still holds after servers have lost their disks, and have voted without data. It
+     * then hears nothing of the history any more, because there may be several.
+     */
+    default boolean outlivesLostDisks() {
+        return false;
+    }
+
+    /**
      * The state of {@code server} is that of {@code zxid}, and what it shows clients is history.
      */
     default void applied(String server, long zxid, DataTree tree) {}

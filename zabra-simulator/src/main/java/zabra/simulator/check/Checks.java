@@ -77,6 +77,11 @@ public final class Checks {
         }
     }
 
+    /** Adds a rule that needs to know more than this package does. */
+    public void add(Check check) {
+        all.add(check);
+    }
+
     public History history() {
         return history;
     }
@@ -103,10 +108,21 @@ public final class Checks {
                 .findFirst();
     }
 
-    /** Servers lose their disks and vote without data. The rules of one history end here. */
-    public void disksLost() {
+    /**
+     * These servers lose their disks, and vote without data. The rules of one history end here.
+     * Those about one server, its files and its connections go on.
+     */
+    public void disksLost(Collection<String> servers) {
         oneHistory = false;
-        all.clear();
+        all.removeIf(check -> !check.outlivesLostDisks());
+        servers.forEach(server -> ledgers.put(server, new Ledger(server)));
+    }
+
+    /** The server gets an empty disk, and does not vote until it has data. All rules go on. */
+    public void diskReplaced(String server) {
+        Ledger empty = new Ledger(server);
+        empty.damaged = true;
+        ledgers.put(server, empty);
     }
 
     private Ledger ledger(String server) {
@@ -119,6 +135,11 @@ public final class Checks {
      */
     private NavigableMap<Long, byte[]> upTo(long zxid) {
         NavigableMap<Long, byte[]> state = new TreeMap<>();
+        if (!oneHistory) {
+            // A zxid may stand for several transactions now, so only the end is known.
+            state.put(zxid, new byte[0]);
+            return state;
+        }
         for (long at = zxid; at != 0; ) {
             Logged txn = logged.get(at);
             if (txn == null) {
@@ -143,9 +164,6 @@ public final class Checks {
      */
     public void recovered(
             String server, long base, NavigableMap<Long, byte[]> log, long accepted, long current) {
-        if (!oneHistory) {
-            return;
-        }
         Ledger ledger = ledger(server);
         long last = log.isEmpty() ? base : log.lastKey();
         for (long zxid : ledger.log.headMap(ledger.durable, true).keySet()) {
@@ -236,14 +254,14 @@ public final class Checks {
     public void truncated(String server, long zxid) {
         Ledger ledger = ledger(server);
         ledger.after(zxid).clear();
+        if (!ledger.holds(zxid)) {
+            ledger.log.putAll(upTo(zxid));
+        }
         ledger.shown = Math.min(ledger.shown, zxid);
         all.forEach(check -> check.changed(ledger));
     }
 
     public void installed(String server, long zxid) {
-        if (!oneHistory) {
-            return;
-        }
         Ledger ledger = ledger(server);
         NavigableMap<Long, byte[]> state = upTo(zxid);
         ledger.log.clear();

@@ -15,6 +15,11 @@ final class DigestsAgree implements Check {
     private final Map<Long, Long> digests = new TreeMap<>();
 
     @Override
+    public boolean outlivesLostDisks() {
+        return true;
+    }
+
+    @Override
     public void applied(String server, long zxid, DataTree tree) {
         Long before = digests.putIfAbsent(zxid, tree.digest());
         if (before != null && before != tree.digest()) {

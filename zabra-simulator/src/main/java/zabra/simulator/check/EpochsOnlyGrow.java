@@ -10,6 +10,11 @@ final class EpochsOnlyGrow implements Check {
     private static final String RULE = "epochs only grow";
 
     @Override
+    public boolean outlivesLostDisks() {
+        return true;
+    }
+
+    @Override
     public void epochs(Ledger ledger, long accepted, long current) {
         if (accepted < ledger.acceptedEpoch()
                 || current < ledger.currentEpoch()

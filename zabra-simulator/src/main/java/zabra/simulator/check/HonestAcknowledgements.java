@@ -22,6 +22,11 @@ final class HonestAcknowledgements implements Check {
     }
 
     @Override
+    public boolean outlivesLostDisks() {
+        return true;
+    }
+
+    @Override
     public void sent(Ledger from, String to, String connection, QuorumMessage message) {
         switch (message) {
             case QuorumMessage.FollowerInfo _ when from.damaged ->

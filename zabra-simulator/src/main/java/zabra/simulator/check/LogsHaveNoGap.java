@@ -5,6 +5,11 @@ import zabra.protocol.Zxid;
 /** The zxids in a log increase, within an epoch by one; the first of an epoch has the counter 1. */
 final class LogsHaveNoGap implements Check {
     @Override
+    public boolean outlivesLostDisks() {
+        return true;
+    }
+
+    @Override
     public void appending(Ledger ledger, long zxid, byte[] txn) {
         long last = ledger.last();
         boolean next =

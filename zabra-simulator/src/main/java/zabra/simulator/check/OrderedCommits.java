@@ -18,6 +18,11 @@ final class OrderedCommits implements Check {
     private final Map<String, Progress> connections = new TreeMap<>();
 
     @Override
+    public boolean outlivesLostDisks() {
+        return true;
+    }
+
+    @Override
     public void sent(Ledger from, String to, String connection, QuorumMessage message) {
         switch (message) {
             case QuorumMessage.Proposal proposal -> {

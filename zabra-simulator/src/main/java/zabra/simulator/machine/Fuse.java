@@ -57,34 +57,33 @@ final class Fuse {
         }
     }
 
-private final class FusedDisk extends DelegatingDisk {
-FusedDisk(Disk disk) {
-super(disk);
-}
+    private final class FusedDisk extends DelegatingDisk {
+        FusedDisk(Disk disk) {
+            super(disk);
+        }
 
-    @Override
-    public DiskFile open(String name) throws IOException {
-        DiskFile[] opened = new DiskFile[1];
-        change("open " + name, () -> opened[0] = super.open(name));
-        return new FusedFile(name, opened[0]);
+        @Override
+        public DiskFile open(String name) throws IOException {
+            DiskFile[] opened = new DiskFile[1];
+            change("open " + name, () -> opened[0] = super.open(name));
+            return new FusedFile(name, opened[0]);
+        }
+
+        @Override
+        public void rename(String from, String to) throws IOException {
+            change("rename " + from, () -> super.rename(from, to));
+        }
+
+        @Override
+        public void delete(String name) throws IOException {
+            change("delete " + name, () -> super.delete(name));
+        }
+
+        @Override
+        public void syncDirectory() throws IOException {
+            change("sync directory", super::syncDirectory);
+        }
     }
-
-    @Override
-    public void rename(String from, String to) throws IOException {
-        change("rename " + from, () -> super.rename(from, to));
-    }
-
-    @Override
-    public void delete(String name) throws IOException {
-        change("delete " + name, () -> super.delete(name));
-    }
-
-    @Override
-    public void syncDirectory() throws IOException {
-        change("sync directory", super::syncDirectory);
-    }
-
-}
 
     private final class FusedFile implements DiskFile {
         private final String name;

@@ -5,6 +5,8 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import zabra.peer.durable.Repair;
 import zabra.peer.replica.ZabAdapter;
 import zabra.simulator.check.Checks;
@@ -15,6 +17,7 @@ import zabra.simulator.world.Network;
 import zabra.simulator.world.Trace;
 import zabra.simulator.world.VirtualTime;
 import zabra.simulator.world.World;
+import zabra.storage.RecoveryOptions;
 import zabra.storage.SimulatedDisk;
 import zabra.storage.StorageException;
 import zabra.tree.DataTree;
@@ -55,6 +58,7 @@ public final class Machine {
     private boolean stopping;
     private boolean damaged;
     private boolean dataDiskFull;
+    private RecoveryOptions recovery = RecoveryOptions.DEFAULT;
 
     /** Whether the files may have a flipped bit that no server has noticed yet. */
     private boolean decayed;
@@ -241,6 +245,39 @@ public final class Machine {
     }
 
     /**
+     * The machine gets an empty disk, and {@code db.autocreate=false} from now on. So its server
+     * does not vote until it has copied the data of the others.
+     */
+    public void replaceDisk() {
+        loseDisk();
+        recovery = new RecoveryOptions(false, false);
+        damaged = true;
+        checks.diskReplaced(name);
+    }
+
+    RecoveryOptions recovery() {
+        return recovery;
+    }
+
+    /** Whether it votes in the first membership, and the others are a quorum without it. */
+    public boolean isDispensable() {
+        Set<Long> others = new TreeSet<>(place.membership().voters());
+        return others.remove(sid()) && place.membership().quorums().containsQuorum(others);
+    }
+
+    /** Whether these machines run servers, and are a quorum in the eyes of each. */
+    public static boolean areQuorum(List<Machine> some) {
+        Set<Long> sids = new TreeSet<>(some.stream().map(Machine::sid).toList());
+        return !some.isEmpty() && some.stream().allMatch(each -> each.takesForQuorum(sids));
+    }
+
+    private boolean takesForQuorum(Set<Long> sids) {
+        return tree() != null
+                && (place.membership() == null
+                        || member().zab().memberships().quorums().containsQuorum(sids));
+    }
+
+    /**
      * Flips a bit in each file whose name has this prefix. It undoes that unless the next start has
      * to copy a leader's state. The machine must be down.
      */
@@ -334,8 +371,10 @@ public final class Machine {
 
     /** The replica does nothing for so long, but the other threads of the server run. */
     public void occupyReplica(long micros) {
-        trace.line(life.name(), "has a busy replica for " + micros + " µs");
-        server.occupyReplica(micros);
+        if (tree() != null) {
+            trace.line(life.name(), "has a busy replica for " + micros + " µs");
+            server.occupyReplica(micros);
+        }
     }
 
     /**
@@ -345,7 +384,14 @@ public final class Machine {
      */
     public void stall(ServerThread thread, int steps, long micros) {
         if (isUp()) {
-            trace("has a " + thread + " thread that stalls after " + steps + " for " + micros + " µs");
+            trace(
+                    "has a "
+                            + thread
+                            + " thread that stalls after "
+                            + steps
+                            + " for "
+                            + micros
+                            + " µs");
             processor.stall(thread, steps, micros);
         }
     }
@@ -456,6 +502,9 @@ public final class Machine {
             fuse.defuse();
             processor.heal();
             life.goOn();
+            if (server != null) {
+                server.freeReplica();
+            }
         }
     }
 

@@ -58,7 +58,9 @@ record MachineFiles(String server, SimulatedDisk data, SimulatedDisk log) {
         return diskOf(prefix).list().stream()
                 .filter(file -> file.startsWith(prefix) && !file.endsWith(".tmp"))
                 .filter(file -> usedBytes(file) > 0)
-                .sorted(Comparator.comparing(file -> Long.parseLong(file.split("\\.", -1)[1], 16)))
+                .sorted(
+                        Comparator.comparingLong(
+                                file -> Long.parseLong(file.split("\\.", -1)[1], 16)))
                 .toList();
     }
 

@@ -38,7 +38,6 @@ import zabra.storage.EpochFiles;
 import zabra.storage.HistoryLocator;
 import zabra.storage.MembershipFiles;
 import zabra.storage.Recovery;
-import zabra.storage.RecoveryOptions;
 import zabra.storage.ReplacedData;
 import zabra.storage.Snapshots;
 import zabra.storage.StorageException;
@@ -118,7 +117,7 @@ final class ServerProcess {
         logs = oneDirectory ? data : tampering.disk(fuse.on(machine.logDisk()));
 
         tree = newTree();
-        Recovery recovery = new Recovery(data, logs, RecoveryOptions.DEFAULT);
+        Recovery recovery = new Recovery(data, logs, machine.recovery());
         Snapshots snapshots = new Snapshots(data, logs, options.compression());
         EpochFiles epochs = new EpochFiles(data);
         Found found = recoverOrAwaitRepair(recovery, snapshots, epochs);
@@ -135,8 +134,7 @@ final class ServerProcess {
                 new DurableSteps(
                         log, snapshots, replaced, epochs, members, recovery, true, this::newTree);
         Journal journal = journal(log, steps);
-        SimulatedSnapshots saving =
-                new SimulatedSnapshots(machine, snapshots, dice);
+        SimulatedSnapshots saving = new SimulatedSnapshots(machine, snapshots, dice);
         SimulatedConnections connections = connections(snapshots, network);
         Ensemble ensemble =
                 alone
@@ -165,14 +163,11 @@ final class ServerProcess {
     /** What was on the disk; no epochs for a server alone. */
     private record Found(Recovery.Recovered recovered, EpochFiles.Epochs epochs) {}
 
-    private Found recoverOrAwaitRepair(
-            Recovery recovery, Snapshots snapshots, EpochFiles epochs)
+    private Found recoverOrAwaitRepair(Recovery recovery, Snapshots snapshots, EpochFiles epochs)
             throws IOException {
         try {
             UnfinishedCopy.discard(data, logs, () -> {});
-            Found found = recover(recovery, snapshots, epochs);
-            machine.repaired();
-            return found;
+            return recover(recovery, snapshots, epochs);
         } catch (StorageException e) {
             if (!machine.awaitsRepairOf(e)) {
                 throw e;
@@ -180,16 +175,24 @@ final class ServerProcess {
             machine.trace("is damaged: " + e.problem());
             tree = newTree();
             snapshots.expectRepair(machine::trace);
-            EpochFiles.Epochs stored = epochs.load(-1);
-            checks.damaged(name, stored.accepted(), stored.current());
-            return new Found(Repair.NO_DATA, stored);
+            return withoutData(epochs);
         }
+    }
+
+    private Found withoutData(EpochFiles epochs) throws IOException {
+        EpochFiles.Epochs stored = epochs.load(-1);
+        checks.damaged(name, stored.accepted(), stored.current());
+        return new Found(Repair.NO_DATA, stored);
     }
 
     private Found recover(Recovery recovery, Snapshots snapshots, EpochFiles epochs)
             throws IOException {
         RecoveredTree recovering = new RecoveredTree(name, tree);
         Recovery.Recovered recovered = recovering.from(recovery);
+        if (recovered.lastZxid() < 0) {
+            snapshots.expectCopy();
+            return withoutData(epochs);
+        }
         if (recovered.snapshotZxid() < 0 || tampering.savesWhatItFinds()) {
             snapshots.write(tree.image());
         }
@@ -200,6 +203,7 @@ final class ServerProcess {
                 recovering.log(),
                 alone ? -1 : machine.epochOnDisk("acceptedEpoch"),
                 alone ? -1 : machine.epochOnDisk("currentEpoch"));
+        machine.repaired();
         return new Found(recovered, stored);
     }
 
@@ -210,7 +214,8 @@ final class ServerProcess {
                 network,
                 dice,
                 new DiskSyncStorage(
-data, logs,
+                        data,
+                        logs,
                         snapshots,
                         HistoryLocator.SNAPSHOT_SIZE_FACTOR,
                         tree::snapshotBytes,
@@ -358,7 +363,8 @@ data, logs,
     private Journal journal(TxnLog log, DurableSteps steps) {
         SimulatedLogThread thread =
                 new SimulatedLogThread(
-machine, log,
+                        machine,
+                        log,
                         step -> {
                             beginning(step);
                             return steps.perform(step);
@@ -428,6 +434,14 @@ machine, log,
     /** The replica does nothing for so long, as if one request took that time. */
     void occupyReplica(long micros) {
         busyUntilMicros = time.nowMicros() + micros;
+        life.after(micros, this::wake);
+    }
+
+    void freeReplica() {
+        if (isBusy()) {
+            busyUntilMicros = 0;
+            wake();
+        }
     }
 
     boolean isBusy() {
@@ -435,11 +449,10 @@ machine, log,
     }
 
     private void turn() {
+        turnDue = false;
         if (isBusy()) {
-            replicaThread.after(busyUntilMicros - time.nowMicros(), this::turn);
             return;
         }
-        turnDue = false;
         Replica replica = peer.replica();
         replica.awake();
         boolean worked = replica.work();

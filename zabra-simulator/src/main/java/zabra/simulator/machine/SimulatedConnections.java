@@ -160,20 +160,22 @@ final class SimulatedConnections {
                         address.toString(),
                         socket -> {
                             SimulatedWire wire = new SimulatedWire(machine, loop, socket);
-loop.run(() -> {
-                            if (done[0]) {
-                                wire.close();
-                            } else {
-                                done[0] = true;
-                                outcome.connected(wire);
-                            }});
+                            loop.run(() -> {
+                                if (done[0]) {
+                                    wire.close();
+                                } else {
+                                    done[0] = true;
+                                    outcome.connected(wire);
+                                }
+                            });
                             return wire;
                         },
-                        () -> loop.run(() -> {
-                            if (--pending[0] == 0 && !done[0]) {
-                                outcome.failed("no answer");
-                            }
-                        }));
+                        () ->
+                                loop.run(() -> {
+                                    if (--pending[0] == 0 && !done[0]) {
+                                        outcome.failed("no answer");
+                                    }
+                                }));
             }
         }
     }

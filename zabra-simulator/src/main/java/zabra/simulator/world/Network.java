@@ -229,11 +229,18 @@ public final class Network {
         }
     }
 
+    public boolean isWhole() {
+        return cut.isEmpty();
+    }
+
     public boolean isCut(String from, String to) {
         return cut.contains(from + ">" + to);
     }
 
-    /** Whether either direction between two hosts was cut within that time, or the second has frozen while it sent. */
+    /**
+     * Whether either direction between two hosts was cut within that time, or the second has frozen
+     * while it sent.
+     */
     public boolean wasCut(String one, String other, long withinMicros) {
         if (frozenMicros.getOrDefault(other, Long.MIN_VALUE) > time.nowMicros() - withinMicros) {
             return true;

@@ -1,0 +1,92 @@
+package zabra.simulator.machine;
+
+import java.util.ArrayDeque;
+import java.util.List;
+import zabra.simulator.check.Check;
+import zabra.simulator.check.Checks;
+import zabra.simulator.check.Operation;
+import zabra.simulator.check.Violation;
+import zabra.simulator.world.World;
+
+/**
+ * While a quorum is healthy, no write waits for longer than five seconds and 20 ticks: its client
+ * gets the answer, or loses the connection and can try another server. The other servers may be
+ * down, and their disks may hang or be full. The 20 ticks are the longest session timeout, within
+ * which a client notices a dead connection.
+ *
+ * <p>The time only counts while the healthy servers stay the same, no path is cut, and no server is
+ * slow. A slow server makes progress, so nothing bounds the work that waits for it.
+ */
+public final class WritesGoOn implements Check {
+    private static final long BASE_MILLIS = 5_000;
+    private static final int TICKS = 20;
+    private static final long LOOK_MICROS = 500_000;
+
+    private record Waiting(Operation write, long sinceMillis) {}
+
+    private final World world;
+    private final List<Machine> machines;
+    private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
+    private List<Machine> healthy = List.of();
+    private long starts;
+    private long calmSinceMillis;
+
+    private WritesGoOn(World world, List<Machine> machines) {
+        this.world = world;
+        this.machines = machines;
+    }
+
+    /** Checks the rule from now on. The list of machines may still grow. */
+    public static void watch(World world, Checks checks, List<Machine> machines) {
+        WritesGoOn rule = new WritesGoOn(world, machines);
+        checks.add(rule);
+        world.time().after(LOOK_MICROS, rule::look);
+    }
+
+    /** The longest wait that the rule allows. */
+    public static long boundMillis(int tickMillis) {
+        return BASE_MILLIS + (long) TICKS * tickMillis;
+    }
+
+    @Override
+    public void invoked(Operation operation) {
+        if (operation.isWrite()) {
+            waiting.add(new Waiting(operation, world.time().nowMillis()));
+        }
+    }
+
+    private void look() {
+        world.time().after(LOOK_MICROS, this::look);
+        long now = world.time().nowMillis();
+        while (!waiting.isEmpty() && !waiting.element().write.isOpen()) {
+            waiting.remove();
+        }
+        if (waiting.isEmpty() || !staysCalm()) {
+            calmSinceMillis = now;
+            return;
+        }
+        Waiting oldest = waiting.element();
+        long millis = now - Math.max(oldest.sinceMillis, calmSinceMillis);
+        if (millis > boundMillis(healthy.getFirst().options().tickMillis())) {
+            throw new Violation(
+                    "writes go on while a quorum is healthy",
+                    "%s has waited for %d ms, and %s are healthy"
+                            .formatted(
+                                    oldest.write,
+                                    millis,
+                                    healthy.stream().map(Machine::name).toList()));
+        }
+    }
+
+    private boolean staysCalm() {
+        List<Machine> before = healthy;
+        long startsBefore = starts;
+        healthy = machines.stream().filter(Machine::isHealthy).toList();
+        starts = machines.stream().mapToLong(Machine::starts).sum();
+        return healthy.equals(before)
+                && starts == startsBefore
+                && world.network().isWhole()
+                && machines.stream().noneMatch(Machine::isSlow)
+                && Machine.areQuorum(healthy);
+    }
+}
