@@ -26,6 +26,7 @@ import zabra.simulator.search.ParallelRuns;
                     + " decides everything that happens.",
             "A seed repeats a run exactly, as long as the code is the same."
         },
+        subcommands = {SearchCommand.class, ReplayCommand.class},
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:every check passed, with every seed",
@@ -38,10 +39,11 @@ import zabra.simulator.search.ParallelRuns;
             "  zabra simulate --seeds 1000                  a thousand runs, with 3 to 5 servers",
             "  zabra simulate --seeds 1000 --seed 7000      another thousand",
             "  zabra simulate --seed 7042 --trace           repeat one run and print all events",
-            "  zabra simulate --seeds 100 --servers 5"
+            "  zabra simulate --seeds 100 --servers 5",
+            "  zabra simulate search                        every placement of two faults"
         })
 final class SimulateCommand extends Subcommand {
-    private static final int FAILURES_MAX = 10;
+    static final int FAILURES_MAX = 10;
     private static final int PROGRESS_STEP = 100;
 
     @Option(names = "--seed", description = "The first seed (${DEFAULT-VALUE}).")

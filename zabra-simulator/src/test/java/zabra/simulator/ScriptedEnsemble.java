@@ -9,21 +9,16 @@ import java.util.Map;
 import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
-import zabra.consensus.quorum.Membership;
 import zabra.peer.ensemble.MemberOptions;
 import zabra.peer.ensemble.RareBranch;
 import zabra.protocol.quorum.QuorumMessage;
-import zabra.simulator.check.Checks;
 import zabra.simulator.check.Operation;
 import zabra.simulator.client.ScriptedClient;
-import zabra.simulator.machine.Ensembles;
 import zabra.simulator.machine.Machine;
 import zabra.simulator.machine.MachineOptions;
+import zabra.simulator.search.SmallEnsemble;
 import zabra.simulator.world.Dice;
 import zabra.simulator.world.Network;
-import zabra.simulator.world.Trace;
-import zabra.simulator.world.VirtualTime;
 import zabra.simulator.world.World;
 import zabra.storage.Snapshots;
 import zabra.storage.TxnLogOptions;
@@ -40,14 +35,8 @@ class ScriptedEnsemble extends TamperedLinks {
 
     static final int TICK_MILLIS = 2_000;
     private static final int TIMEOUT_MILLIS = 60_000;
-    private static final Membership VOTERS =
-            Membership.majority(0, Stream.of(1L, 2L, 3L).map(Ensembles::candidate).toList());
 
-    private final VirtualTime time = new VirtualTime();
-    private final Checks checks = new Checks(VOTERS, List.of("s1", "s2", "s3", "s4"), true);
-    private final World world;
-    private final MachineOptions options;
-    private final List<Machine> machines = new ArrayList<>();
+    private final SmallEnsemble servers;
     private final List<QuorumMessage> sent = new ArrayList<>();
     private final Map<Tampered, List<QuorumMessage>> delayed = new LinkedHashMap<>();
     private BiPredicate<Tampered, QuorumMessage> delays = (_, _) -> false;
@@ -72,11 +61,8 @@ class ScriptedEnsemble extends TamperedLinks {
             MemberOptions sessions,
             boolean shortOfMemory,
             MachineOptions.WriterLimits writer) {
-        Dice dice = new Dice(seed);
-        Trace trace = new Trace(time, null);
-        world = new World(time, trace, dice, new Network(time, dice, trace, 100, 500));
         // A leader keeps two transactions in memory, so a learner that lags far gets a snapshot.
-        options =
+        MachineOptions options =
                 new MachineOptions(
                         TICK_MILLIS,
                         1_000,
@@ -88,21 +74,14 @@ class ScriptedEnsemble extends TamperedLinks {
                         EPOCH_LENGTH,
                         shortOfMemory,
                         FAILOVER_MILLIS);
-        for (int i = 0; i < 3; i++) {
-            add(VOTERS);
-        }
-    }
-
-    private Machine add(Membership known) {
-        var place = new MachineOptions.Place(machines.size() + 1L, known, true);
-        machines.add(new Machine(place, world, options, checks, this));
-        start(machines.getLast());
-        return machines.getLast();
+        servers = new SmallEnsemble(new Dice(seed), options, this, null);
+        machines().forEach(this::start);
     }
 
     /** Starts server 4, which follows the leader without a vote. */
     Machine addLearner() {
-        Machine added = add(Ensembles.with(VOTERS, Ensembles.candidate(4)));
+        Machine added = servers.addLearner();
+        start(added);
         serving();
         return added;
     }
@@ -116,15 +95,15 @@ class ScriptedEnsemble extends TamperedLinks {
     }
 
     List<Machine> machines() {
-        return machines;
+        return servers.machines();
     }
 
     World world() {
-        return world;
+        return servers.world();
     }
 
     Network network() {
-        return world.network();
+        return world().network();
     }
 
     /** The server that sent the last NEWLEADER. */
@@ -134,7 +113,7 @@ class ScriptedEnsemble extends TamperedLinks {
     }
 
     Machine follower(int index) {
-        return machines.stream().filter(each -> each != leader()).toList().get(index);
+        return machines().stream().filter(each -> each != leader()).toList().get(index);
     }
 
     ScriptedClient connect(Machine server) {
@@ -142,8 +121,7 @@ class ScriptedEnsemble extends TamperedLinks {
     }
 
     ScriptedClient connect(Machine server, int sessionMillis) {
-        var client =
-                new ScriptedClient("c" + ++clients, world, checks, server.name(), sessionMillis);
+        var client = servers.client("c" + ++clients, server.name(), sessionMillis);
         await("the client connects", client::isConnected);
         return client;
     }
@@ -154,7 +132,7 @@ class ScriptedEnsemble extends TamperedLinks {
     }
 
     Map<RareBranch, Long> branches() {
-        return checks.branches();
+        return servers.checks().branches();
     }
 
     /** Nothing passes between these two. */
@@ -169,7 +147,7 @@ class ScriptedEnsemble extends TamperedLinks {
     ScriptedEnsemble serving() {
         await(
                 "all running servers serve",
-                () -> machines.stream().filter(Machine::isUp).allMatch(Machine::isServing));
+                () -> machines().stream().filter(Machine::isUp).allMatch(Machine::isServing));
         return this;
     }
 
@@ -180,17 +158,12 @@ class ScriptedEnsemble extends TamperedLinks {
     }
 
     void run(long millis) {
-        long end = time.nowMillis() + millis;
-        time.after(millis * 1_000, () -> {});
-        await("time passes", () -> time.nowMillis() >= end);
+        servers.run(millis);
     }
 
     void await(String what, BooleanSupplier condition) {
-        long deadline = time.nowMillis() + TIMEOUT_MILLIS;
-        while (!condition.getAsBoolean()) {
-            if (!time.step() || time.nowMillis() > deadline) {
-                fail("timed out waiting until " + what);
-            }
+        if (!servers.runUntil(condition, TIMEOUT_MILLIS)) {
+            fail("timed out waiting until " + what);
         }
     }
 
@@ -231,7 +204,7 @@ class ScriptedEnsemble extends TamperedLinks {
 
     /** Kills all servers. Delayed messages are lost. */
     void killAll() {
-        machines.forEach(Machine::kill);
+        machines().forEach(Machine::kill);
         delayed.clear();
         release();
     }
@@ -242,7 +215,7 @@ class ScriptedEnsemble extends TamperedLinks {
         if (message instanceof QuorumMessage.NewLeader) {
             // The address of a simulated link has the form learner>leader.
             leader =
-                    machines.stream()
+                    machines().stream()
                             .filter(each -> link.remoteAddress().contains(each.name() + ":"))
                             .findFirst()
                             .orElseThrow();

@@ -1,0 +1,80 @@
+package zabra.simulator.search;
+
+import java.util.Map;
+import java.util.TreeMap;
+import zabra.simulator.check.Operation;
+import zabra.simulator.check.Violation;
+import zabra.simulator.client.ScriptedClient;
+
+/**
+ * Performs the steps of a schedule's clients. A fault does not stop a script: a step gives up after
+ * a while, and a client without a connection tries the next server.
+ */
+final class Clients {
+    /** How long a step waits for its reply. That is time for a failover. */
+    private static final long PATIENCE_MILLIS = 900;
+
+    /** As in a simulation. */
+    private static final long SERVED_WITHIN_MILLIS = 60_000;
+
+    private final SmallEnsemble ensemble;
+    private final Map<String, ScriptedClient> clients = new TreeMap<>();
+
+    /** Where each client went last. */
+    private final Map<String, Step.Connect> places = new TreeMap<>();
+
+    Clients(SmallEnsemble ensemble) {
+        this.ensemble = ensemble;
+    }
+
+    void connect(Step.Connect step) {
+        places.put(step.client(), step);
+        ScriptedClient client = clients.get(step.client());
+        if (client == null) {
+            client = ensemble.client(step.client(), step.server(), step.sessionMillis());
+            clients.put(step.client(), client);
+        } else {
+            client.moveTo(step.server(), step.sessionMillis());
+        }
+        boolean _ = ensemble.runUntil(client::isConnected, PATIENCE_MILLIS);
+    }
+
+    /** A client whose schedule does not say where it connects begins at the first server. */
+    ScriptedClient get(String name) {
+        if (!clients.containsKey(name)) {
+            connect(new Step.Connect(name, "s1", Step.SESSION_MILLIS));
+        }
+        return clients.get(name);
+    }
+
+    /** Returns null if the client has found no server. */
+    Operation send(Step.Send step) {
+        ScriptedClient client = get(step.client());
+        if (!client.isConnected()) {
+            Step.Connect last = places.get(step.client());
+            int next = Integer.parseInt(last.server().substring(1)) % SmallEnsemble.SERVERS + 1;
+            connect(new Step.Connect(step.client(), "s" + next, last.sessionMillis()));
+        }
+        if (!client.isConnected()) {
+            return null;
+        }
+        Operation operation = step.request().send(client, step.argument());
+        if (step.waits()) {
+            boolean _ = ensemble.runUntil(() -> !operation.isOpen(), PATIENCE_MILLIS);
+        }
+        return operation;
+    }
+
+    /** Each client must be able to write. */
+    void checkServed() {
+        long deadline = ensemble.world().time().nowMillis() + SERVED_WITHIN_MILLIS;
+        for (String name : clients.keySet()) {
+            Step.Send write = new Step.Send(name, Request.SEQUENTIAL, "/healed-", true);
+            for (Operation sent = send(write); sent == null || !sent.isOk(); sent = send(write)) {
+                if (ensemble.world().time().nowMillis() > deadline) {
+                    throw new Violation("healed servers serve", name + " cannot write: " + sent);
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package zabra.simulator.search;
+
+import java.util.List;
+
+/**
+ * Steps among which the search places faults. In a new ensemble, s3 leads.
+ *
+ * @param setup the number of steps at the beginning that get no fault
+ * @param paired the faults of which every pair is tried. Alone and in the sample, all are
+ */
+record Script(String name, Schedule schedule, int setup, List<Fault> paired) {
+    private static final List<Fault> COMMON =
+            List.of(
+                    Fault.KILL,
+                    Fault.RESET,
+                    Fault.STOP,
+                    Fault.PAUSE,
+                    Fault.CUT_OFF,
+                    Fault.HANG_DISK,
+                    Fault.HANG_ALL_DISKS,
+                    Fault.HOLD,
+                    Fault.BREAK);
+
+    /** A new script needs one more entry here. */
+    static final List<Script> ALL =
+            List.of(
+                    of("write", "c1 connect s1; c2 connect s3", "c1 create /a; c2 get /a"),
+                    of(
+                            "move",
+                            "c1 connect s1; c1 create /a",
+                            "c1 set /a; c1 connect s2; c1 set /a"),
+                    of(
+                            "xids",
+                            "c1 connect s1; c1 xids restarting; c2 connect s2",
+                            "c1 create /a &; wait 5; c1 connect s2; c2 sync /a &; c1 create /a"),
+                    of(
+                            "timeout",
+                            "c1 connect s1 1000; c1 ephemeral /e",
+                            "c1 connect s1; wait 2000"),
+                    of(
+                            "expiry",
+                            "c1 connect s1 1000; c1 ephemeral /e; c2 connect s2; c2 watch /e",
+                            "c1 leave; wait 1500; c1 connect s3 1000"),
+                    of("session", "", "c1 connect s1; c1 ephemeral /e &; c1 close"),
+                    of(
+                            "watch",
+                            "c1 connect s1; c2 connect s3; c2 create /a; c1 watch /a",
+                            "c2 set /a &; c1 connect s2; c1 get /a"),
+                    of(
+                            "pipeline",
+                            "c1 connect s1; c2 connect s3; c1 create /a",
+                            "c1 sync /a &; c1 multi /a &; c2 sequential /a/n- &; c1 get /a"),
+                    of(
+                            "linearizable",
+                            "c1 connect s1; c2 connect s3; c2 create /tree",
+                            "c1 get /tree &; c2 set /tree; c1 get /tree"),
+                    of(
+                            "local",
+                            "with local-sessions; c1 connect s1",
+                            "c1 ephemeral /e; c1 connect s2; c1 close"),
+                    of("members", "c1 connect s1", "c1 members s1,s2 &; c1 create /a"),
+                    of(
+                            "snapshot",
+                            "with snapshots; c1 connect s2; kill s1; c1 create /a; c1 set /a;"
+                                    + " c1 set /a; c1 set /a; wait 1500",
+                            "c1 set /a &"),
+                    of(
+                            "epoch",
+                            "with short-epochs; c1 connect s1; c1 create /a; c1 set /a",
+                            "c1 set /a &; c1 set /a"));
+
+    private static Script of(String name, String setup, String steps) {
+        return new Script(
+                name,
+                Schedule.parse(setup + ";" + steps + "; heal"),
+                Schedule.parse(setup).steps().size(),
+                COMMON);
+    }
+}

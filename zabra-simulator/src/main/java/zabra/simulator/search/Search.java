@@ -1,0 +1,174 @@
+package zabra.simulator.search;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import zabra.simulator.check.Violation;
+import zabra.simulator.world.Dice;
+
+/**
+ * Runs all scripts without a fault, then with every single fault, then with every pair, and then
+ * with a sample of three. The places of a fault are those of the run that the faults before it have
+ * produced. {@link Positions} says which they are.
+ */
+public final class Search {
+    /** In the sample, so many third faults follow each pair. */
+    private static final int THIRDS = 10;
+
+    /** Is told how the search goes, on the thread that runs it. */
+    public interface Listener {
+        /** So many of the parts with this script and this number of faults are done. */
+        default void progress(String script, int faults, int done, int parts, Tally all) {}
+
+        /** All schedules with this script and this number of faults are done. */
+        default void searched(String script, int faults, Tally these) {}
+
+        /**
+         * A script has broken a rule for the first time. The schedule is shrunk.
+         *
+         * @return whether to go on
+         */
+        boolean found(String script, Finding finding);
+    }
+
+    /** A schedule, and the index of the first step before which a fault may be added. */
+    private record Node(Schedule schedule, int from) {
+        Node with(Placement placement) {
+            return new Node(placement.in(schedule), placement.index() + 1);
+        }
+    }
+
+    private final SearchOptions options;
+    private final Listener listener;
+    private final Tally all = new Tally();
+    private final Set<String> reported = new TreeSet<>();
+    private boolean ended;
+
+    private Search(SearchOptions options, Listener listener) {
+        this.options = options;
+        this.listener = listener;
+    }
+
+    public static Tally run(SearchOptions options, Listener listener) {
+        Search search = new Search(options, listener);
+        for (int faults = 0; faults <= 3; faults++) {
+            boolean wanted = faults == 3 ? options.sample() > 0 : faults <= options.faults();
+            for (Script script : Script.ALL) {
+                if (wanted && !search.ended && options.scripts().contains(script.name())) {
+                    search.search(script, faults);
+                }
+            }
+        }
+        return search.all;
+    }
+
+    private void search(Script script, int faults) {
+        List<Supplier<Tally>> parts = parts(script, faults);
+        Tally these = new Tally();
+        int[] done = new int[1];
+        ParallelRuns.run(
+                options.threads(),
+                parts.iterator(),
+                Supplier::get,
+                part -> {
+                    these.add(part);
+                    all.add(part);
+                    listener.progress(script.name(), faults, ++done[0], parts.size(), all);
+                    report(script, part);
+                    return !ended;
+                });
+        listener.searched(script.name(), faults, these);
+    }
+
+    private void report(Script script, Tally part) {
+        for (Map.Entry<String, Schedule> broken : part.firstBroken().entrySet()) {
+            if (!ended && reported.add(script.name() + " " + broken.getKey())) {
+                Schedule shrunk = Shrinker.shrink(broken.getValue(), broken.getKey());
+                Violation violation = Replay.run(shrunk, null).violation();
+                ended = !listener.found(script.name(), new Finding(shrunk, violation));
+            }
+        }
+    }
+
+    /** The pieces of work for the threads. */
+    private List<Supplier<Tally>> parts(Script script, int faults) {
+        Node root = new Node(script.schedule(), script.setup());
+        return switch (faults) {
+            case 0 -> List.of(() -> runAll(List.of(root)));
+            case 1 ->
+                    children(root, List.of(Fault.values())).stream()
+                            .<Supplier<Tally>>map(node -> () -> runAll(List.of(node)))
+                            .toList();
+            case 2 -> {
+                List<Node> firsts = children(root, script.paired());
+                yield IntStream.range(0, firsts.size())
+                        .<Supplier<Tally>>mapToObj(i -> () -> pairs(script, firsts.get(i), i))
+                        .toList();
+            }
+            default ->
+                    IntStream.range(0, Math.ceilDiv(options.sample(), THIRDS))
+                            .<Supplier<Tally>>mapToObj(i -> () -> sample(script, root, i))
+                            .toList();
+        };
+    }
+
+    private Tally pairs(Script script, Node first, int number) {
+        List<Node> seconds = children(first, script.paired());
+        // The slices of as many seeds in a row are all pairs.
+        long offset = dice(script, 0, number).nextInt(options.slice()) + options.seed();
+        return runAll(
+                IntStream.range(0, seconds.size())
+                        .filter(i -> Math.floorMod(offset + i, options.slice()) == 0)
+                        .mapToObj(seconds::get)
+                        .toList());
+    }
+
+    /** The delays are drawn, too. A schedule that breaks a rule gets no further fault. */
+    private Tally sample(Script script, Node root, int number) {
+        Dice dice = dice(script, options.seed(), number);
+        Node node = new Node(root.schedule.withSeed(dice.between(1, 999_999)), root.from);
+        for (int faults = 1; ; faults++) {
+            List<Node> children = children(node, List.of(Fault.values()));
+            if (children.isEmpty()) {
+                return runAll(List.of(node));
+            } else if (faults == 3) {
+                int count = Math.min(THIRDS, options.sample() - number * THIRDS);
+                return runAll(
+                        IntStream.range(0, count).mapToObj(_ -> dice.pick(children)).toList());
+            }
+            node = dice.pick(children);
+        }
+    }
+
+    private static Dice dice(Script script, long seed, int number) {
+        return new Dice(seed).named(script.name() + " " + number);
+    }
+
+    /** The schedules with one more of these faults; none if this one breaks a rule. */
+    private static List<Node> children(Node node, List<Fault> faults) {
+        Replay replay = new Replay(node.schedule, node.from, null);
+        if (replay.run().violation() != null) {
+            return List.of();
+        }
+        return replay.placements().stream()
+                .filter(placement -> faults.contains(placement.strike().fault()))
+                .map(node::with)
+                .toList();
+    }
+
+    private static Tally runAll(List<Node> nodes) {
+        Tally tally = new Tally();
+        for (Node node : nodes) {
+            Replay.Result result = Replay.run(node.schedule, null);
+            if (!result.missed().isEmpty()) {
+                throw new IllegalStateException(
+                        "a replay differs from its first run: " + node.schedule);
+            }
+            tally.add(node.schedule, result);
+        }
+        return tally;
+    }
+}

@@ -1,0 +1,42 @@
+package zabra.simulator.search;
+
+import java.util.List;
+
+/**
+ * How much to search.
+ *
+ * @param scripts names from {@link #allScripts}
+ * @param faults every placement of up to so many is tried: 0, 1 or 2
+ * @param slice of the pairs, only one in so many is tried
+ * @param sample the number of schedules with three faults, for each script
+ * @param seed chooses the slice and the sample
+ * @param threads the results do not depend on them
+ */
+public record SearchOptions(
+        List<String> scripts, int faults, int slice, int sample, long seed, int threads) {
+    public static final int SAMPLE_DEFAULT = 2_000;
+
+    /**
+     * @throws IllegalArgumentException for an unknown script, or a number out of its range
+     */
+    public SearchOptions {
+        for (String script : scripts) {
+            if (!allScripts().contains(script)) {
+                throw new IllegalArgumentException(
+                        "the script " + script + " is none of " + allScripts());
+            }
+        }
+        if (faults < 0 || faults > 2 || slice < 1 || sample < 0) {
+            throw new IllegalArgumentException("--faults 0 to 2, --slice from 1, --sample from 0");
+        }
+    }
+
+    public static List<String> allScripts() {
+        return Script.ALL.stream().map(Script::name).toList();
+    }
+
+    /** The whole search. */
+    public static SearchOptions whole(int threads) {
+        return new SearchOptions(allScripts(), 2, 1, SAMPLE_DEFAULT, 1, threads);
+    }
+}

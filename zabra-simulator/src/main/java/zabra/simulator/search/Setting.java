@@ -1,0 +1,41 @@
+package zabra.simulator.search;
+
+import java.util.List;
+import zabra.consensus.zab.ZabOptions;
+import zabra.peer.ensemble.MemberOptions;
+import zabra.simulator.machine.MachineOptions;
+import zabra.storage.Snapshots;
+import zabra.storage.TxnLogOptions;
+
+/** How the servers of a schedule differ from the usual ones. */
+enum Setting {
+    LOCAL_SESSIONS,
+    READ_ONLY_MODE,
+    /** Servers take a snapshot every few transactions, and a learner that lags gets one. */
+    SNAPSHOTS,
+    /** A leader runs out of zxids after a few transactions. */
+    SHORT_EPOCHS;
+
+    /** Sessions may have timeouts from 1 to 10 seconds. */
+    static final int TICK_MILLIS = 500;
+
+    private static final int FAILOVER_MILLIS = 500;
+    private static final int FEW = 4;
+
+    static MachineOptions machines(List<Setting> settings) {
+        boolean snapshots = settings.contains(SNAPSHOTS);
+        return new MachineOptions(
+                TICK_MILLIS,
+                snapshots ? FEW : 1_000,
+                new MachineOptions.Log(
+                        new TxnLogOptions(0, 0, true), MachineOptions.WriterLimits.REAL),
+                Snapshots.Compression.NONE,
+                2_000,
+                new MachineOptions.Window(snapshots ? 2 : 500, 0),
+                new MemberOptions(
+                        settings.contains(LOCAL_SESSIONS), true, settings.contains(READ_ONLY_MODE)),
+                settings.contains(SHORT_EPOCHS) ? FEW : ZabOptions.COUNTER_MAX,
+                false,
+                FAILOVER_MILLIS);
+    }
+}

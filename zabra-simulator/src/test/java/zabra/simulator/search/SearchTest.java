@@ -1,0 +1,28 @@
+package zabra.simulator.search;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import zabra.peer.ensemble.RareBranch;
+
+final class SearchTest {
+    private static final int THREADS = Runtime.getRuntime().availableProcessors();
+
+    private static Tally hold(SearchOptions options) {
+        List<String> reports = new ArrayList<>();
+        Tally all = Search.run(options, (script, finding) -> reports.add(finding.report()));
+        System.out.println(all.schedules() + " schedules. Rare branches: " + all.branches());
+        assertThat(reports).isEmpty();
+        return all;
+    }
+
+    @Tag("soak")
+    @Test
+    void allSchedulesHold() {
+        assertThat(hold(SearchOptions.whole(THREADS)).branches())
+                .containsKeys(RareBranch.TRUNCATION, RareBranch.SESSION_MOVED);
+    }
+}
