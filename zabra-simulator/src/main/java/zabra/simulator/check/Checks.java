@@ -3,6 +3,7 @@ package zabra.simulator.check;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -21,11 +22,11 @@ public final class Checks {
     private final boolean ensemble;
     private final History history;
     private final LastCopyStays lastCopy = new LastCopyStays();
-    private final Map<String, Ledger> ledgers = new TreeMap<>();
+    private final Map<String, Ledger> ledgers = new LinkedHashMap<>();
     private final List<Check> all = new ArrayList<>();
 
     /** Every transaction that a server ever logged; no server need have it any more. */
-    private final Map<Long, Logged> logged = new TreeMap<>();
+    private final Map<Long, Logged> logged = new LinkedHashMap<>();
 
     private final Map<RareBranch, Long> branches = new EnumMap<>(RareBranch.class);
     private boolean oneHistory = true;

@@ -1,7 +1,7 @@
 package zabra.simulator.check;
 
+import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.TreeMap;
 import zabra.protocol.Zxid;
 import zabra.tree.DataTree;
 
@@ -12,7 +12,7 @@ import zabra.tree.DataTree;
 final class DigestsAgree implements Check {
     private static final String RULE = "equal zxids, equal digests";
 
-    private final Map<Long, Long> digests = new TreeMap<>();
+    private final Map<Long, Long> digests = new LinkedHashMap<>();
 
     @Override
     public boolean outlivesLostDisks() {

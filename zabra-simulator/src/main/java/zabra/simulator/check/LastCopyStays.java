@@ -2,10 +2,10 @@ package zabra.simulator.check;
 
 import java.util.ArrayDeque;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import zabra.protocol.Zxid;
 import zabra.protocol.txn.LoggedTxn;
@@ -19,8 +19,8 @@ import zabra.tree.DataTree;
  * digest, and notes from which state each leader made it.
  */
 public final class LastCopyStays {
-    private final Map<Long, Set<Long>> successors = new TreeMap<>();
-    private final Map<String, Long> lastProposed = new TreeMap<>();
+    private final Map<Long, Set<Long>> successors = new LinkedHashMap<>();
+    private final Map<String, Long> lastProposed = new LinkedHashMap<>();
 
     /** A leader proposes a transaction. Its tree has all transactions of earlier epochs. */
     public void proposed(String leader, LoggedTxn txn, DataTree tree) {

@@ -1,7 +1,7 @@
 package zabra.simulator.check;
 
+import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.TreeMap;
 import zabra.protocol.Zxid;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.protocol.txn.Txn;
@@ -17,10 +17,10 @@ final class OneTransactionPerRequest implements Check {
         int transactions;
     }
 
-    private final Map<Long, Map<Integer, Count>> counts = new TreeMap<>();
+    private final Map<Long, Map<Integer, Count>> counts = new LinkedHashMap<>();
 
     private Count count(long session, int xid) {
-        return counts.computeIfAbsent(session, _ -> new TreeMap<>())
+        return counts.computeIfAbsent(session, _ -> new LinkedHashMap<>())
                 .computeIfAbsent(xid, _ -> new Count());
     }
 

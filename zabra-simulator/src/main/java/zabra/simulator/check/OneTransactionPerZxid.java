@@ -1,13 +1,13 @@
 package zabra.simulator.check;
 
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.TreeMap;
 import zabra.protocol.Zxid;
 
 /** Whatever was ever logged under a zxid, committed or not, is the same everywhere. */
 final class OneTransactionPerZxid implements Check {
-    private final Map<Long, byte[]> proposed = new TreeMap<>();
+    private final Map<Long, byte[]> proposed = new LinkedHashMap<>();
 
     @Override
     public void appending(Ledger ledger, long zxid, byte[] txn) {

@@ -1,7 +1,7 @@
 package zabra.simulator.check;
 
+import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.TreeMap;
 import zabra.protocol.Zxid;
 import zabra.protocol.quorum.QuorumMessage;
 
@@ -15,7 +15,7 @@ final class OrderedCommits implements Check {
         long committed;
     }
 
-    private final Map<String, Progress> connections = new TreeMap<>();
+    private final Map<String, Progress> connections = new LinkedHashMap<>();
 
     @Override
     public boolean outlivesLostDisks() {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import zabra.peer.durable.Repair;
 import zabra.peer.replica.ZabAdapter;
 import zabra.simulator.check.Checks;
@@ -102,6 +103,11 @@ public final class Machine {
 
     void trace(String what) {
         trace.line(life.name(), what);
+    }
+
+    /** For a frequent line that says what the next bytes mean. The hash covers only those. */
+    void traceLazily(Supplier<String> what) {
+        trace.line(life.name(), 0, what);
     }
 
     VirtualTime time() {

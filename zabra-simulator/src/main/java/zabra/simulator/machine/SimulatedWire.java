@@ -63,7 +63,7 @@ final class SimulatedWire implements Wire, Network.Receiver {
 
     private void write(QuorumMessage message, byte[] bytes) {
         machine.checks().sent(machine.name(), socket.remoteHost(), socket.connection(), message);
-        machine.trace(text(message) + " to " + socket.remoteHost());
+        machine.traceLazily(() -> text(message) + " to " + socket.remoteHost());
         socket.send(bytes);
     }
 

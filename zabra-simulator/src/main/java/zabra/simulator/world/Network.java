@@ -1,11 +1,11 @@
 package zabra.simulator.world;
 
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
@@ -50,6 +50,9 @@ public final class Network {
         default void arriving(Socket to, byte[] bytes) {}
     }
 
+    /** One direction between two hosts. */
+    private record Path(String from, String to) {}
+
     private record Listening(Incarnation owner, Listener listener) {}
 
     final VirtualTime time;
@@ -58,8 +61,8 @@ public final class Network {
     private final long leastMicros;
     private final long mostMicros;
     private final Map<String, Listening> listeners = new TreeMap<>();
-    private final Set<String> cut = new TreeSet<>();
-    private final Map<String, Long> mendedMicros = new TreeMap<>();
+    private final Set<Path> cut = new LinkedHashSet<>();
+    private final Map<Path, Long> mendedMicros = new LinkedHashMap<>();
 
     /** Until when the names of hosts lead to addresses that they no longer have. */
     private final Map<String, Long> staleUntilMicros = new TreeMap<>();
@@ -202,14 +205,14 @@ public final class Network {
 
     /** Nothing goes from one host to the other until {@link #mend}. */
     public void cut(String from, String to) {
-        if (cut.add(from + ">" + to)) {
+        if (cut.add(new Path(from, to))) {
             trace.line("network", "cut " + from + ">" + to);
         }
     }
 
     public void mend(String from, String to) {
-        if (cut.remove(from + ">" + to)) {
-            mendedMicros.put(from + ">" + to, time.nowMicros());
+        if (cut.remove(new Path(from, to))) {
+            mendedMicros.put(new Path(from, to), time.nowMicros());
             trace.line("network", "mended " + from + ">" + to);
             pump();
         }
@@ -234,7 +237,7 @@ public final class Network {
     }
 
     public boolean isCut(String from, String to) {
-        return cut.contains(from + ">" + to);
+        return !cut.isEmpty() && cut.contains(new Path(from, to));
     }
 
     /**
@@ -245,7 +248,7 @@ public final class Network {
         if (frozenMicros.getOrDefault(other, Long.MIN_VALUE) > time.nowMicros() - withinMicros) {
             return true;
         }
-        return Stream.of(one + ">" + other, other + ">" + one)
+        return Stream.of(new Path(one, other), new Path(other, one))
                 .anyMatch(path ->
                         cut.contains(path)
                                 || mendedMicros.getOrDefault(path, Long.MIN_VALUE)

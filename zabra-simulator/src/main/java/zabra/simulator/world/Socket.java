@@ -79,14 +79,11 @@ public final class Socket {
         if (!closed && bytes.length > 0) {
             CRC32 crc = new CRC32();
             crc.update(bytes);
+            long sum = crc.getValue();
             network.trace.line(
                     owner.name(),
-                    "sends "
-                            + bytes.length
-                            + " "
-                            + Long.toHexString(crc.getValue())
-                            + " on "
-                            + connection);
+                    sum + connection.hashCode(),
+                    () -> "sends %d %x on %s".formatted(bytes.length, sum, connection));
             other.arrive(bytes);
             if (orphaned) {
                 orphaned = false;

@@ -3,18 +3,26 @@ package zabra.simulator.world;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * What happened, line by line, and a hash of all of it: two runs of one seed have the same. The
- * last lines are kept for whoever must explain a failure.
+ * last lines are kept for whoever must explain a failure. A line is formatted only if it is read.
  */
 public final class Trace {
     private static final int TAIL = 400;
     private static final long PRIME = 0x0000_0100_0000_01b3L;
 
+    private record Line(long micros, String who, Supplier<String> what) {
+        String text() {
+            String digits = Long.toString(1_000_000 + micros % 1_000_000).substring(1);
+            return micros / 1_000_000 + "." + digits + " " + who + " " + what.get();
+        }
+    }
+
     private final VirtualTime time;
     private final Consumer<String> sink;
-    private final ArrayDeque<String> tail = new ArrayDeque<>(TAIL);
+    private final ArrayDeque<Line> tail = new ArrayDeque<>(TAIL);
     private long hash = 0xcbf2_9ce4_8422_2325L;
 
     /**
@@ -26,23 +34,31 @@ public final class Trace {
     }
 
     public void line(String who, String what) {
-        String line = seconds(time.nowMicros()) + " " + who + " " + what;
-        for (int i = 0; i < line.length(); i++) {
-            hash = (hash ^ line.charAt(i)) * PRIME;
-        }
+        line(who, what.hashCode(), () -> what);
+    }
 
+    /**
+     * Adds a line of a frequent kind.
+     *
+     * @param fingerprint stands for the text in the hash
+     * @param what must give the same text later
+     */
+    public void line(String who, long fingerprint, Supplier<String> what) {
+        Line line = new Line(time.nowMicros(), who, what);
+        mix(line.micros);
+        mix(who.hashCode());
+        mix(fingerprint);
         if (tail.size() == TAIL) {
             tail.removeFirst();
         }
         tail.addLast(line);
         if (sink != null) {
-            sink.accept(line);
+            sink.accept(line.text());
         }
     }
 
-    private static String seconds(long micros) {
-        String digits = Long.toString(1_000_000 + micros % 1_000_000).substring(1);
-        return micros / 1_000_000 + "." + digits;
+    private void mix(long value) {
+        hash = Long.rotateLeft((hash ^ value) * PRIME, 23);
     }
 
     public long hash() {
@@ -51,6 +67,6 @@ public final class Trace {
 
     /** The last lines, oldest first. */
     public List<String> tail() {
-        return List.copyOf(tail);
+        return tail.stream().map(Line::text).toList();
     }
 }

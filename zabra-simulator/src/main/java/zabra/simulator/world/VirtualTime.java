@@ -1,6 +1,6 @@
 package zabra.simulator.world;
 
-import java.util.PriorityQueue;
+import java.util.ArrayDeque;
 
 /**
  * The clock and the only loop of a simulation: what is to happen at a moment happens then, and of
@@ -8,18 +8,12 @@ import java.util.PriorityQueue;
  */
 public final class VirtualTime {
 
-    private record Event(long atMicros, long order, Runnable action) implements Comparable<Event> {
-        @Override
-        public int compareTo(Event other) {
-            return atMicros == other.atMicros
-                    ? Long.compare(order, other.order)
-                    : Long.compare(atMicros, other.atMicros);
-        }
-    }
+    private final EventQueue later = new EventQueue();
 
-    private final PriorityQueue<Event> queue = new PriorityQueue<>();
+    /** Events without a delay. They follow those in {@link #later} that are due now. */
+    private final ArrayDeque<Runnable> atOnce = new ArrayDeque<>();
+
     private long nowMicros;
-    private long asked;
     private long steps;
 
     /** Microseconds since the simulation began. */
@@ -41,18 +35,26 @@ public final class VirtualTime {
         if (delayMicros < 0) {
             throw new IllegalArgumentException("a delay of " + delayMicros + " µs");
         }
-        queue.add(new Event(nowMicros + delayMicros, asked++, action));
+        if (delayMicros == 0) {
+            atOnce.add(action);
+        } else {
+            later.add(nowMicros + delayMicros, action);
+        }
     }
 
     /** Lets the next event happen; false where nothing is left to. */
     public boolean step() {
-        Event next = queue.poll();
-        if (next == null) {
+        Runnable next;
+        if (!atOnce.isEmpty() && (later.isEmpty() || later.firstMicros() > nowMicros)) {
+            next = atOnce.remove();
+        } else if (later.isEmpty()) {
             return false;
+        } else {
+            nowMicros = later.firstMicros();
+            next = later.removeFirst();
         }
-        nowMicros = next.atMicros;
         steps++;
-        next.action.run();
+        next.run();
         return true;
     }
 }
