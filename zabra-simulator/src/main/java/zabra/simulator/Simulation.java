@@ -33,9 +33,6 @@ public final class Simulation {
     /** More events than any run has: something turns without end. */
     private static final long STEPS_MAX = 20_000_000;
 
-    private static final int LASTING_WRITES = 6;
-    private static final long LASTING_MICROS = 2_000 * SERVES_WITHIN_MILLIS * LASTING_WRITES;
-
     private static final List<Integer> SIZES = List.of(1, 3, 3, 3, 4, 5, 5, 6);
 
     private final SimulationOptions options;
@@ -182,7 +179,8 @@ public final class Simulation {
         awaitWrites("healed servers serve");
         trace.line("simulation", "serves");
         if (!options.tampering().neverHeals()) {
-            outliveOneDisk(new Dice(options.seed()).named("lasting"));
+            Dice dice = new Dice(options.seed()).named("lasting");
+LastingFault.run(dice, machines, this::awaitWrites);
         }
         clients.forEach(SimulatedClient::walkAway);
 
@@ -201,27 +199,6 @@ public final class Simulation {
                 throw new Violation(rule, "no write for every client: " + clients());
             }
         }
-    }
-
-    /** In some seeds, one disk hangs or is full until every client has written several times. */
-    private void outliveOneDisk(Dice dice) {
-        Machine any = dice.pick(machines);
-        Machine victim = dice.oneIn(3) ? any : Nemesis.leaderOr(any, machines);
-        List<Machine> others = machines.stream().filter(each -> each != victim).toList();
-        boolean spared = Machine.areQuorum(others) && others.stream().allMatch(Machine::isServing);
-        if (!dice.oneIn(3) || !(spared || others.isEmpty())) {
-            return;
-        }
-        switch (others.isEmpty() ? 0 : dice.between(0, 3)) {
-            case 0, 1 -> victim.hangDataDisk(LASTING_MICROS);
-            case 2 -> victim.hangDisk(LASTING_MICROS);
-            default -> victim.fillDataDisk();
-        }
-        for (int i = 0; i < LASTING_WRITES; i++) {
-            awaitWrites("every client writes although one disk has failed");
-        }
-        victim.heal();
-        victim.start();
     }
 
     private boolean haveAllWritten(List<Long> before) {

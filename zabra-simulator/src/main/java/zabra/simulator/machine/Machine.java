@@ -491,6 +491,11 @@ public final class Machine {
         return server.member();
     }
 
+    /** Whether clients may change the members of its ensemble. */
+    public boolean mayChangeMembers() {
+        return place.changes();
+    }
+
     public long sid() {
         return place.sid();
     }
