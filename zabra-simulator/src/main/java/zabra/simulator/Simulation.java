@@ -180,7 +180,7 @@ public final class Simulation {
         trace.line("simulation", "serves");
         if (!options.tampering().neverHeals()) {
             Dice dice = new Dice(options.seed()).named("lasting");
-LastingFault.run(dice, machines, this::awaitWrites);
+            LastingFault.run(dice, machines, this::awaitWrites);
         }
         clients.forEach(SimulatedClient::walkAway);
 

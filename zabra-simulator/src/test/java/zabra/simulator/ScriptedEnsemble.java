@@ -72,7 +72,7 @@ class ScriptedEnsemble extends TamperedLinks {
                         new MachineOptions.Window(2, 0),
                         sessions,
                         EPOCH_LENGTH,
-                        shortOfMemory,
+                        shortOfMemory ? MachineOptions.Memory.SHORT : MachineOptions.Memory.PLENTY,
                         FAILOVER_MILLIS);
         servers = new SmallEnsemble(new Dice(seed), options, this, null);
         machines().forEach(this::start);

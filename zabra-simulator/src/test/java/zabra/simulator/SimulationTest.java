@@ -124,7 +124,7 @@ class SimulationTest {
                     new MachineOptions.Window(2, 0),
                     drawn.clients(),
                     EPOCH_LENGTH,
-                    drawn.isShortOfMemory(),
+                    drawn.memory(),
                     drawn.failoverMillis());
         }
     }

@@ -1,5 +1,6 @@
 package zabra.simulator.client;
 
+import java.util.Arrays;
 import java.util.List;
 import zabra.protocol.JuteWriter;
 import zabra.protocol.OpCode;
@@ -51,6 +52,14 @@ public final class ScriptedClient {
 
     public Operation set(String path) {
         return client.ask(script.setData(path));
+    }
+
+    /** The value is filled up with zeros. */
+    public Operation set(String path, int bytes) {
+        byte[] data = Arrays.copyOf(script.setData(path).data(), bytes);
+        JuteWriter body = new JuteWriter().writeString(path).writeBuffer(data).writeInt(-1);
+        return client.ask(
+                new Script.Request(OpCode.SET_DATA, path, false, data, body.toByteArray()));
     }
 
     public Operation createEphemeral(String path) {

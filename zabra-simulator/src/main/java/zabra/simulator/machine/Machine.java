@@ -326,6 +326,11 @@ public final class Machine {
         }
     }
 
+    /** Whether {@link #flipBit} has ever changed its files. */
+    public boolean hasDecayed() {
+        return decayed;
+    }
+
     private MachineFiles.Bit bit(String file, int offset) {
         return new MachineFiles.Bit(files.diskOf(file), file, offset, dice.between(0, 7));
     }

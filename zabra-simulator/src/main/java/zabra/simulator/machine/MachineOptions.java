@@ -29,7 +29,7 @@ import zabra.storage.TxnLogOptions;
  * @param window small, so that logs and snapshots are sent
  * @param clients how members treat clients
  * @param lastCounter of an epoch: small in some, so that leaders change to the next
- * @param isShortOfMemory whether writes often wait at the leader, and replies for their sockets
+ * @param memory of each server
  * @param failoverMillis silence after which a leader is replaced; 0 for syncLimit
  */
 public record MachineOptions(
@@ -41,7 +41,7 @@ public record MachineOptions(
         Window window,
         MemberOptions clients,
         long lastCounter,
-        boolean isShortOfMemory,
+        Memory memory,
         int failoverMillis) {
 
     /** Ticks for discovery and synchronization, each. */
@@ -49,10 +49,19 @@ public record MachineOptions(
 
     private static final int SYNC_LIMIT = 5;
 
-    /** Room for two or three transactions in progress, and for any tree. */
-    private static final MemoryLimits SHORT =
-            new MemoryLimits(
-                    1L << 30, 8 << 10, 64 << 10, MemoryLimits.IDENTITY_BYTES_DEFAULT, 0, 0);
+    /** The data of the znode that nearly fills a {@link Memory#TIGHT} budget. */
+    public static final int LARGE_BYTES = 32 << 10;
+
+    private static final long TIGHT_BUDGET_BYTES = 2 * LARGE_BYTES;
+
+    /** How much memory a server has. */
+    public enum Memory {
+        PLENTY,
+        /** Writes often wait at the leader, and replies for their sockets. Any tree fits. */
+        SHORT,
+        /** The same, but one large znode fits only once: its old version in a snapshot does not. */
+        TIGHT
+    }
 
     /**
      * A server's place in the ensemble.
@@ -129,7 +138,7 @@ public record MachineOptions(
                         dice.between(2, 500), dice.oneIn(2) ? 8L << 20 : dice.between(0L, 10_000L)),
                 new MemberOptions(dice.oneIn(4), !dice.oneIn(4), dice.oneIn(2)),
                 dice.oneIn(5) ? dice.between(20L, 2_000L) : ZabOptions.COUNTER_MAX,
-                dice.named("memory").oneIn(3),
+                dice.named("memory").oneIn(3) ? Memory.SHORT : Memory.PLENTY,
                 dice.named("failover").pick(List.of(0, 300, 500, 500, 1000)));
     }
 
@@ -155,7 +164,7 @@ public record MachineOptions(
                 window,
                 sessions,
                 lastCounter,
-                isShortOfMemory,
+                memory,
                 failover);
     }
 
@@ -173,6 +182,12 @@ public record MachineOptions(
         return Math.max(1, realBytesMax / log.writer.queuedBytesMax);
     }
 
+    /** With room for two or three transactions in progress. */
+    private static MemoryLimits little(long budgetBytes) {
+        return new MemoryLimits(
+                budgetBytes, 8 << 10, 64 << 10, MemoryLimits.IDENTITY_BYTES_DEFAULT, 0, 0);
+    }
+
     /** What the servers' peers are told. */
     PeerOptions peer() {
         PeerOptions defaults = PeerOptions.defaults(tickMillis);
@@ -181,7 +196,11 @@ public record MachineOptions(
                 defaults.requests(),
                 defaults.admission(),
                 defaults.throttle(),
-                isShortOfMemory ? SHORT : defaults.memory(),
+                switch (memory) {
+                    case PLENTY -> defaults.memory();
+                    case SHORT -> little(1L << 30);
+                    case TIGHT -> little(TIGHT_BUDGET_BYTES);
+                },
                 new Extensions.Options(true, List.of(ReadsAreLinearizable.SUBTREE)));
     }
 }

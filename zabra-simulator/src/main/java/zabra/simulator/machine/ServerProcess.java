@@ -251,7 +251,7 @@ final class ServerProcess {
 
     private SimulatedTransport accept(Socket socket) {
         SimulatedLane lane = lanes.get(clients.size() % lanes.size());
-        boolean congested = machine.options().isShortOfMemory();
+        boolean congested = machine.options().memory() == MachineOptions.Memory.SHORT;
         SimulatedTransport client = new SimulatedTransport(socket, lane, dice, congested);
         processor.thread(ServerThread.ACCEPT).run(() -> client.open(tampering));
         clients.add(client);

@@ -37,15 +37,27 @@ public final class WritesGoOn implements Check {
     }
 
     /** Checks the rule from now on. The list of machines may still grow. */
-    public static void watch(World world, Checks checks, List<Machine> machines) {
+    public static WritesGoOn watch(World world, Checks checks, List<Machine> machines) {
         WritesGoOn rule = new WritesGoOn(world, machines);
         checks.add(rule);
         world.time().after(LOOK_MICROS, rule::look);
+        return rule;
     }
 
-    /** The longest wait that the rule allows. */
-    public static long boundMillis(int tickMillis) {
-        return BASE_MILLIS + (long) TICKS * tickMillis;
+    private long boundMillis() {
+        return BASE_MILLIS + (long) TICKS * machines.getFirst().options().tickMillis();
+    }
+
+    /** After so long without another fault, a write that still waits has broken the rule. */
+    public long verdictMillis() {
+        return boundMillis() + 3 * LOOK_MICROS / 1000;
+    }
+
+    public boolean isAnyWaiting() {
+        while (!waiting.isEmpty() && !waiting.element().write.isOpen()) {
+            waiting.remove();
+        }
+        return !waiting.isEmpty();
     }
 
     @Override
@@ -58,16 +70,13 @@ public final class WritesGoOn implements Check {
     private void look() {
         world.time().after(LOOK_MICROS, this::look);
         long now = world.time().nowMillis();
-        while (!waiting.isEmpty() && !waiting.element().write.isOpen()) {
-            waiting.remove();
-        }
-        if (waiting.isEmpty() || !staysCalm()) {
+        if (!isAnyWaiting() || !staysCalm()) {
             calmSinceMillis = now;
             return;
         }
         Waiting oldest = waiting.element();
         long millis = now - Math.max(oldest.sinceMillis, calmSinceMillis);
-        if (millis > boundMillis(healthy.getFirst().options().tickMillis())) {
+        if (millis > boundMillis()) {
             throw new Violation(
                     "writes go on while a quorum is healthy",
                     "%s has waited for %d ms, and %s are healthy"

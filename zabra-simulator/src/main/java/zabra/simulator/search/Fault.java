@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import zabra.simulator.machine.Machine;
+import zabra.simulator.machine.ServerThread;
 import zabra.simulator.world.Network;
 import zabra.simulator.world.Socket;
 
@@ -24,6 +25,21 @@ public enum Fault {
     /** No sync of the log ends for {@link #LASTS_MILLIS}. */
     HANG_DISK(Scope.SERVER, Needs.SYNC, at -> hang(List.of(at.server()))),
     HANG_ALL_DISKS(Scope.ENSEMBLE, Needs.SYNC, at -> hang(at.all())),
+    /** No snapshot or epoch is written, for as long as a write waits. The log still works. */
+    HANG_DATA_DISK(
+            Scope.SERVER,
+            Needs.SYNC,
+            at -> server(at, each -> each.hangDataDisk(Fault.UNTIL_HEALED))),
+    FILL_DATA_DISK(Scope.SERVER, Needs.SYNC, at -> server(at, Machine::fillDataDisk)),
+    /** One thread does nothing until the healing, but the others run. */
+    STALL_REPLICA(
+            Scope.SERVER,
+            Needs.OUTPUT,
+            at -> server(at, each -> each.occupyReplica(Fault.UNTIL_HEALED))),
+    STALL_LANE(Scope.SERVER, Needs.OUTPUT, at -> stall(at, ServerThread.LANE)),
+    STALL_QUORUM_LOOP(Scope.SERVER, Needs.OUTPUT, at -> stall(at, ServerThread.QUORUM)),
+    /** As {@link #RESET}, and a bit flips near the end of the log. Only on one machine. */
+    FLIP_BIT(Scope.SERVER, Needs.OUTPUT, Fault::flipBit),
     /** This packet and all behind it arrive at the healing, even if their sender has closed. */
     HOLD(Scope.CONNECTION, Needs.NOTHING, at -> delay(at.socket(), Fault.UNTIL_HEALED)),
     /** This packet and all behind it take 50 ms longer. */
@@ -35,6 +51,9 @@ public enum Fault {
     static final long LASTS_MILLIS = 1_000;
 
     private static final long UNTIL_HEALED = 3_600_000_000L;
+
+    /** In the last record of a log, or in the one before. */
+    private static final int FLIP_BYTES_BACK = 100;
 
     /** What a fault hits. */
     enum Scope {
@@ -91,6 +110,19 @@ public enum Fault {
             at.server().heal();
             at.server().start();
         };
+    }
+
+    private static Runnable stall(Target at, ServerThread thread) {
+        return server(at, each -> each.stall(thread, 0, UNTIL_HEALED));
+    }
+
+    private static Runnable flipBit(Target at) {
+        at.server().crash();
+        if (at.all().stream().noneMatch(each -> each != at.server() && each.hasDecayed())) {
+            at.server().flipBit("log.", 0, FLIP_BYTES_BACK);
+        }
+        at.server().start();
+        return null;
     }
 
     private static Runnable reset(List<Machine> machines) {

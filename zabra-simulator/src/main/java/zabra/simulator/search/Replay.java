@@ -10,6 +10,7 @@ import zabra.peer.ensemble.RareBranch;
 import zabra.simulator.check.Violation;
 import zabra.simulator.machine.Machine;
 import zabra.simulator.machine.Tampering;
+import zabra.simulator.machine.WritesGoOn;
 import zabra.simulator.world.Dice;
 import zabra.simulator.world.Network;
 import zabra.simulator.world.Socket;
@@ -46,12 +47,13 @@ public final class Replay {
     /**
      * @param last whether it is healed after all others
      */
-    private record Lasting(Runnable healing, long untilMillis, boolean last) {}
+    private record Lasting(Fault fault, Runnable healing, long untilMillis, boolean last) {}
 
     private final List<Step> steps;
     private final SmallEnsemble ensemble;
     private final VirtualTime time;
     private final Clients clients;
+    private final WritesGoOn writes;
     private final Positions positions;
     private final List<Lasting> lasting = new ArrayList<>();
     private final List<String> missed = new ArrayList<>();
@@ -76,6 +78,7 @@ public final class Replay {
                         dice, Setting.machines(schedule.settings()), Tampering.NONE, trace);
         time = ensemble.world().time();
         clients = new Clients(ensemble);
+        writes = WritesGoOn.watch(ensemble.world(), ensemble.checks(), ensemble.machines());
         positions = new Positions(ensemble.machines());
     }
 
@@ -167,7 +170,12 @@ public final class Replay {
             boolean fromClient =
                     strike.fault().scope() == Fault.Scope.CONNECTION
                             && strike.before().from().startsWith("c");
-            lasting.add(new Lasting(healing, time.nowMillis() + Fault.LASTS_MILLIS, fromClient));
+            lasting.add(
+                    new Lasting(
+                            strike.fault(),
+                            healing,
+                            time.nowMillis() + Fault.LASTS_MILLIS,
+                            fromClient));
         }
     }
 
@@ -186,6 +194,11 @@ public final class Replay {
                     // Another fault may come meanwhile.
                     ensemble.run(rest);
                 } else {
+                    if (fault.fault == Fault.HANG_DATA_DISK) {
+                        boolean _ =
+                                ensemble.runUntil(
+                                        () -> !writes.isAnyWaiting(), writes.verdictMillis());
+                    }
                     say("heals a fault");
                     lasting.remove(fault);
                     fault.healing.run();

@@ -7,6 +7,7 @@ import zabra.protocol.OpCode;
 import zabra.simulator.check.Operation;
 import zabra.simulator.client.ScriptedClient;
 import zabra.simulator.machine.Ensembles;
+import zabra.simulator.machine.MachineOptions;
 
 /** The requests of scripts. A new one needs one more constant here. */
 enum Request {
@@ -14,6 +15,8 @@ enum Request {
     EPHEMERAL(Request.PATH, ScriptedClient::createEphemeral),
     SEQUENTIAL(Request.PATH, ScriptedClient::createSequential),
     SET(Request.PATH, ScriptedClient::set),
+    /** Sets a large value, which is mostly zeros. */
+    FILL(Request.PATH, (client, path) -> client.set(path, MachineOptions.LARGE_BYTES)),
     DELETE(Request.PATH, ScriptedClient::delete),
     /** Sets the znode, and creates a sequential child of it. */
     MULTI(Request.PATH, ScriptedClient::multi),

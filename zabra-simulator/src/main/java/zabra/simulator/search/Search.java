@@ -99,7 +99,7 @@ public final class Search {
         return switch (faults) {
             case 0 -> List.of(() -> runAll(List.of(root)));
             case 1 ->
-                    children(root, List.of(Fault.values())).stream()
+                    children(root, script.faults()).stream()
                             .<Supplier<Tally>>map(node -> () -> runAll(List.of(node)))
                             .toList();
             case 2 -> {
@@ -131,7 +131,7 @@ public final class Search {
         Dice dice = dice(script, options.seed(), number);
         Node node = new Node(root.schedule.withSeed(dice.between(1, 999_999)), root.from);
         for (int faults = 1; ; faults++) {
-            List<Node> children = children(node, List.of(Fault.values()));
+            List<Node> children = children(node, script.faults());
             if (children.isEmpty()) {
                 return runAll(List.of(node));
             } else if (faults == 3) {

@@ -14,7 +14,9 @@ enum Setting {
     /** Servers take a snapshot every few transactions, and a learner that lags gets one. */
     SNAPSHOTS,
     /** A leader runs out of zxids after a few transactions. */
-    SHORT_EPOCHS;
+    SHORT_EPOCHS,
+    /** One large znode nearly fills the memory of a server, which takes snapshots often. */
+    LITTLE_MEMORY;
 
     /** Sessions may have timeouts from 1 to 10 seconds. */
     static final int TICK_MILLIS = 500;
@@ -26,7 +28,7 @@ enum Setting {
         boolean snapshots = settings.contains(SNAPSHOTS);
         return new MachineOptions(
                 TICK_MILLIS,
-                snapshots ? FEW : 1_000,
+                snapshots ? FEW : settings.contains(LITTLE_MEMORY) ? 2 * FEW : 1_000,
                 new MachineOptions.Log(
                         new TxnLogOptions(0, 0, true), MachineOptions.WriterLimits.REAL),
                 Snapshots.Compression.NONE,
@@ -35,7 +37,9 @@ enum Setting {
                 new MemberOptions(
                         settings.contains(LOCAL_SESSIONS), true, settings.contains(READ_ONLY_MODE)),
                 settings.contains(SHORT_EPOCHS) ? FEW : ZabOptions.COUNTER_MAX,
-                false,
+                settings.contains(LITTLE_MEMORY)
+                        ? MachineOptions.Memory.TIGHT
+                        : MachineOptions.Memory.PLENTY,
                 FAILOVER_MILLIS);
     }
 }
