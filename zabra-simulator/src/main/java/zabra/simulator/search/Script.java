@@ -22,18 +22,17 @@ record Script(String name, Schedule schedule, int setup, List<Fault> paired) {
                     Fault.HOLD,
                     Fault.BREAK);
 
+    /** For a script with an election, which has many more packets. */
+    private static final List<Fault> FEW = List.of(Fault.KILL, Fault.HANG_DISK, Fault.HOLD);
+
     /** A new script needs one more entry here. */
     static final List<Script> ALL =
             List.of(
-                    of("write", "c1 connect s1; c2 connect s3", "c1 create /a; c2 get /a"),
+                    of("session", "", "c1 connect s1; c1 ephemeral /e &; c1 close"),
                     of(
                             "move",
-                            "c1 connect s1; c1 create /a",
+                            "c1 connect s1; c1 xids restarting; c2 connect s3; c2 create /a",
                             "c1 set /a; c1 connect s2; c1 set /a"),
-                    of(
-                            "xids",
-                            "c1 connect s1; c1 xids restarting; c2 connect s2",
-                            "c1 create /a &; wait 5; c1 connect s2; c2 sync /a &; c1 create /a"),
                     of(
                             "timeout",
                             "c1 connect s1 1000; c1 ephemeral /e",
@@ -42,7 +41,6 @@ record Script(String name, Schedule schedule, int setup, List<Fault> paired) {
                             "expiry",
                             "c1 connect s1 1000; c1 ephemeral /e; c2 connect s2; c2 watch /e",
                             "c1 leave; wait 1500; c1 connect s3 1000"),
-                    of("session", "", "c1 connect s1; c1 ephemeral /e &; c1 close"),
                     of(
                             "watch",
                             "c1 connect s1; c2 connect s3; c2 create /a; c1 watch /a",
@@ -59,21 +57,32 @@ record Script(String name, Schedule schedule, int setup, List<Fault> paired) {
                             "local",
                             "with local-sessions; c1 connect s1",
                             "c1 ephemeral /e; c1 connect s2; c1 close"),
-                    of("members", "c1 connect s1", "c1 members s1,s2 &; c1 create /a"),
                     of(
                             "snapshot",
                             "with snapshots; c1 connect s2; kill s1; c1 create /a; c1 set /a;"
                                     + " c1 set /a; c1 set /a; wait 1500",
                             "c1 set /a &"),
+                    of("members", "c1 connect s1", "c1 members s1,s2 &; c1 create /a").pairing(FEW),
                     of(
-                            "large",
-                            "with little-memory; c1 connect s3; c2 connect s1; c1 create /a; c1"
-                                    + " fill /a",
-                            "c1 fill /a; c2 fill /a; c1 fill /a; c2 fill /a; c1 fill /a"),
+"large", "with little-memory; c1 connect s3; c2 connect s1; c1 create /a; c1 fill /a",
+ "c1 fill /a; c2 fill /a; c1 fill /a; c2 fill /a; c1 fill /a").pairing(List.of(Fault.KILL, Fault.HANG_DATA_DISK)),
+ of(
+                                    "epoch",
+                                    "with short-epochs; c1 connect s1; c1 create /a; c1 set /a",
+                                    "c1 set /a &; c1 set /a")
+                            .pairing(FEW),
                     of(
-                            "epoch",
-                            "with short-epochs; c1 connect s1; c1 create /a; c1 set /a",
-                            "c1 set /a &; c1 set /a"));
+                                    "crowd",
+                                    "c1 connect s1; c1 xids restarting; c2 connect s2;"
+                                            + " c3 connect s3; c4 connect s2; c3 create /tree",
+                                    "c1 set /tree &; c1 connect s2; c2 set /tree &;"
+                                            + " c2 sync /tree &; c1 set /tree &; c3 set /tree;"
+                                            + " c4 get /tree")
+                            .pairing(List.of(Fault.HOLD, Fault.SLOW, Fault.BREAK)));
+
+    private Script pairing(List<Fault> faults) {
+        return new Script(name, schedule, setup, faults);
+    }
 
     /** Without flipped bits if the members change: two voters cannot repair one of them. */
     List<Fault> faults() {

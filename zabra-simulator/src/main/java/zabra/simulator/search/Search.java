@@ -126,7 +126,7 @@ public final class Search {
                         .toList());
     }
 
-    /** The delays are drawn, too. A schedule that breaks a rule gets no further fault. */
+    /** The delays are drawn, too. */
     private Tally sample(Script script, Node root, int number) {
         Dice dice = dice(script, options.seed(), number);
         Node node = new Node(root.schedule.withSeed(dice.between(1, 999_999)), root.from);
@@ -147,12 +147,10 @@ public final class Search {
         return new Dice(seed).named(script.name() + " " + number);
     }
 
-    /** The schedules with one more of these faults; none if this one breaks a rule. */
+    /** The schedules with one more of these faults. */
     private static List<Node> children(Node node, List<Fault> faults) {
         Replay replay = new Replay(node.schedule, node.from, null);
-        if (replay.run().violation() != null) {
-            return List.of();
-        }
+        Replay.Result _ = replay.run();
         return replay.placements().stream()
                 .filter(placement -> faults.contains(placement.strike().fault()))
                 .map(node::with)

@@ -1,0 +1,114 @@
+package zabra.simulator.search;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import zabra.simulator.ChangedSource;
+
+/** Brings back defects that a release had and that 20,000 seeds missed. The search finds each. */
+@Tag("soak")
+final class TakenBackFixesTest {
+    private static final Path PEER = Path.of("../zabra-peer/src/main/java/zabra/peer");
+    private static final Path APPLIER = PEER.resolve("replica/Applier.java");
+
+    @TempDir Path directory;
+
+    @Test
+    void anOldWriteOverwritesANewerOne() throws Exception {
+        find(
+                new ChangedSource(APPLIER).replace("connection.setReplaced();", ""),
+                "nothing of an old connection follows a newer one");
+    }
+
+    @Test
+    void theNextLeaderUsesTheFirstTimeoutOfASession() throws Exception {
+        find(
+                new ChangedSource(Path.of("../zabra-tree/src/main/java/zabra/tree/DataTree.java"))
+                        .replace("-> sessions.put(", "-> sessions.putIfAbsent("),
+                "session");
+    }
+
+    /** The script "crowd" needs no fault for it, so it is left out. */
+    @Test
+    void aWriteGetsTheResultOfAnother() throws Exception {
+        List<String> scripts = new ArrayList<>(SearchOptions.allScripts());
+        scripts.remove("crowd");
+        find(matchingOnlyByXid(), "an acknowledged write is history|reply", scripts);
+    }
+
+    /** No sync is dropped unless a transaction is taken for another write, so both fixes go. */
+    @Test
+    void aDroppedSyncLeavesItsAnswerToTheNextOne() throws Exception {
+        find(
+                matchingOnlyByXid()
+                        .in(APPLIER)
+                        .replace(
+                                "abort(head);",
+                                """
+                                while (!pending.peekFirst().became(txn)) {
+                                    ClientRequest lost = pending.pollFirst();
+                                    lost.reach(0);
+                                    lost.connection().abort();
+                                    responder.abort(lost);
+                                }
+                                """)
+                        .in(PEER.resolve("replica/LeaderLink.java"))
+                        .replace(
+                                "syncs.add(request::reach);",
+                                """
+                                syncs.add(zxid -> {
+                                    if (request.isReached()) {
+                                        synced(zxid);
+                                    } else {
+                                        request.reach(zxid);
+                                    }
+                                });
+                                """),
+                "linearizable");
+    }
+
+    private static ChangedSource matchingOnlyByXid() throws IOException {
+        return new ChangedSource(PEER.resolve("exchange/ClientRequest.java"))
+                .replace("&& txn.zxid() > connection.ownerSince()", "")
+                .replace("&& canBecome(txn)", "");
+    }
+
+    private void find(ChangedSource defect, String rule) throws Exception {
+        find(defect, rule, SearchOptions.allScripts());
+    }
+
+    private void find(ChangedSource defect, String rule, List<String> scripts) throws Exception {
+        Instant start = Instant.now();
+        String report = defect.run(FirstFinding.class, directory, rule, scripts);
+        System.out.println(Duration.between(start, Instant.now()).toSeconds() + " s, " + report);
+        assertThat(report).contains("BROKEN");
+    }
+
+    /** Searches until a rule breaks whose name has this pattern in it. */
+    public record FirstFinding(String rule, List<String> scripts) implements Supplier<String> {
+        @Override
+        public String get() {
+            int threads = Runtime.getRuntime().availableProcessors();
+            List<String> reports = new ArrayList<>();
+            Tally all =
+                    Search.run(
+                            new SearchOptions(scripts, 2, 1, 0, 1, threads),
+                            (script, finding) -> {
+                                if (finding.violation().rule().matches(".*(" + rule + ").*")) {
+                                    reports.add(script + ": " + finding.report());
+                                }
+                                return reports.isEmpty();
+                            });
+            return all.schedules() + " schedules, " + String.join("", reports);
+        }
+    }
+}
