@@ -51,7 +51,9 @@ final class SearchCommand extends Subcommand {
             description = "Try every placement of so many faults, 0 to 2 (${DEFAULT-VALUE}).")
     private int faults = 2;
 
-    @Option(names = "--slice", description = "Try only one in so many pairs (${DEFAULT-VALUE}).")
+    @Option(
+            names = "--slice",
+            description = "Try only one in so many placements of each fault (${DEFAULT-VALUE}).")
     private int slice = 1;
 
     @Option(

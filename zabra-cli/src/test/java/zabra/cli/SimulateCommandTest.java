@@ -42,8 +42,37 @@ class SimulateCommandTest {
     }
 
     @Test
+    void theSearchCountsItsSchedules() {
+        Run run = Run.of("simulate search --script move --faults 0 --sample 2 --json".split(" "));
+        assertThat(run.code()).isZero();
+        assertThat(run.out().lines().toList().getLast())
+                .startsWith("{\"schedules\":3,\"broken\":0");
+    }
+
+    @Test
+    void aScheduleIsReplayed() {
+        Run run =
+                Run.of(
+                        "simulate",
+                        "replay",
+                        "c1 create /a; kill s3 before ACK from s1 to s3",
+                        "--trace");
+        assertThat(run.code()).isZero();
+        assertThat(run.out()).contains("s3#1 is killed").endsWith("good\n");
+    }
+
+    @Test
+    void aFaultThatDidNotHappenIsNoSuccess() {
+        Run run = Run.of("simulate", "replay", "c1 get /a; kill s3 before TRUNC from s1 to s3");
+        assertThat(run.code()).isEqualTo(ExitCode.FAILED);
+        assertThat(run.out()).contains("no packet came for: kill s3 before TRUNC");
+    }
+
+    @Test
     void whatMakesNoSenseIsRefused() {
         assertThat(Run.of("simulate", "--servers", "10").code()).isEqualTo(ExitCode.INVALID);
         assertThat(Run.of("simulate", "--threads", "0").code()).isEqualTo(ExitCode.INVALID);
+        assertThat(Run.of("simulate", "search", "--script", "x").err()).contains("move, timeout");
+        assertThat(Run.of("simulate", "replay", "kill").err()).contains("name a server");
     }
 }

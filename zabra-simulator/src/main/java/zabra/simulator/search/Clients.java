@@ -40,9 +40,13 @@ final class Clients {
     }
 
     /** A client whose schedule does not say where it connects begins at the first server. */
+    static Step.Connect byDefault(String name) {
+        return new Step.Connect(name, "s1", Step.SESSION_MILLIS);
+    }
+
     ScriptedClient get(String name) {
         if (!clients.containsKey(name)) {
-            connect(new Step.Connect(name, "s1", Step.SESSION_MILLIS));
+            connect(byDefault(name));
         }
         return clients.get(name);
     }

@@ -42,7 +42,11 @@ public final class Replay {
      * @param violation null if all rules held
      * @param missed the faults whose packets did not come
      */
-    public record Result(Violation violation, List<String> missed, Set<RareBranch> branches) {}
+    public record Result(Violation violation, List<String> missed, Set<RareBranch> branches) {
+        boolean breaks(String rule) {
+            return violation != null && violation.rule().equals(rule);
+        }
+    }
 
     /**
      * @param last whether it is healed after all others

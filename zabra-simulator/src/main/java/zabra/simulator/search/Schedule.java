@@ -2,6 +2,7 @@ package zabra.simulator.search;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The steps and faults of one run. Its text has one step in each line, or steps with semicolons
@@ -59,6 +60,18 @@ public final class Schedule {
 
     List<Step> steps() {
         return steps;
+    }
+
+    /** Without flipped bits if the members change: two voters cannot repair one of them. */
+    List<Fault> possibleFaults() {
+        boolean changesMembers =
+                steps.stream()
+                        .anyMatch(step ->
+                                step instanceof Step.Send send
+                                        && send.request() == Request.MEMBERS);
+        return Stream.of(Fault.values())
+                .filter(fault -> fault != Fault.FLIP_BIT || !changesMembers)
+                .toList();
     }
 
     Schedule withSeed(long other) {

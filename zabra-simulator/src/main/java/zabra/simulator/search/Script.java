@@ -1,7 +1,6 @@
 package zabra.simulator.search;
 
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * Steps among which the search places faults. In a new ensemble, s3 leads.
@@ -64,9 +63,12 @@ record Script(String name, Schedule schedule, int setup, List<Fault> paired) {
                             "c1 set /a &"),
                     of("members", "c1 connect s1", "c1 members s1,s2 &; c1 create /a").pairing(FEW),
                     of(
-"large", "with little-memory; c1 connect s3; c2 connect s1; c1 create /a; c1 fill /a",
- "c1 fill /a; c2 fill /a; c1 fill /a; c2 fill /a; c1 fill /a").pairing(List.of(Fault.KILL, Fault.HANG_DATA_DISK)),
- of(
+                                    "large",
+                                    "with little-memory; c1 connect s3; c2 connect s1; c1 create"
+                                            + " /a; c1 fill /a",
+                                    "c1 fill /a; c2 fill /a; c1 fill /a; c2 fill /a; c1 fill /a")
+                            .pairing(List.of(Fault.KILL, Fault.HANG_DATA_DISK)),
+                    of(
                                     "epoch",
                                     "with short-epochs; c1 connect s1; c1 create /a; c1 set /a",
                                     "c1 set /a &; c1 set /a")
@@ -82,18 +84,6 @@ record Script(String name, Schedule schedule, int setup, List<Fault> paired) {
 
     private Script pairing(List<Fault> faults) {
         return new Script(name, schedule, setup, faults);
-    }
-
-    /** Without flipped bits if the members change: two voters cannot repair one of them. */
-    List<Fault> faults() {
-        boolean changesMembers =
-                schedule.steps().stream()
-                        .anyMatch(step ->
-                                step instanceof Step.Send send
-                                        && send.request() == Request.MEMBERS);
-        return Stream.of(Fault.values())
-                .filter(fault -> fault != Fault.FLIP_BIT || !changesMembers)
-                .toList();
     }
 
     private static Script of(String name, String setup, String steps) {

@@ -4,8 +4,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import zabra.simulator.check.Violation;
 import zabra.simulator.world.Dice;
 
@@ -86,7 +88,9 @@ public final class Search {
     private void report(Script script, Tally part) {
         for (Map.Entry<String, Schedule> broken : part.firstBroken().entrySet()) {
             if (!ended && reported.add(script.name() + " " + broken.getKey())) {
-                Schedule shrunk = Shrinker.shrink(broken.getValue(), broken.getKey());
+                Schedule shrunk =
+                        Shrinker.shrink(
+                                broken.getValue(), result -> result.breaks(broken.getKey()));
                 Violation violation = Replay.run(shrunk, null).violation();
                 ended = !listener.found(script.name(), new Finding(shrunk, violation));
             }
@@ -97,54 +101,40 @@ public final class Search {
     private List<Supplier<Tally>> parts(Script script, int faults) {
         Node root = new Node(script.schedule(), script.setup());
         return switch (faults) {
-            case 0 -> List.of(() -> runAll(List.of(root)));
-            case 1 ->
-                    children(root, script.faults()).stream()
-                            .<Supplier<Tally>>map(node -> () -> runAll(List.of(node)))
-                            .toList();
-            case 2 -> {
-                List<Node> firsts = children(root, script.paired());
-                yield IntStream.range(0, firsts.size())
-                        .<Supplier<Tally>>mapToObj(i -> () -> pairs(script, firsts.get(i), i))
-                        .toList();
-            }
+            case 0 -> parts(List.of(root), List::of);
+            case 1 -> parts(slice(root, root.schedule.possibleFaults()), List::of);
+            case 2 -> parts(slice(root, script.paired()), first -> slice(first, script.paired()));
             default ->
-                    IntStream.range(0, Math.ceilDiv(options.sample(), THIRDS))
-                            .<Supplier<Tally>>mapToObj(i -> () -> sample(script, root, i))
-                            .toList();
+                    parts(
+                            IntStream.range(0, Math.ceilDiv(options.sample(), THIRDS))
+                                    .boxed()
+                                    .toList(),
+                            number -> sample(script, number));
         };
     }
 
-    private Tally pairs(Script script, Node first, int number) {
-        List<Node> seconds = children(first, script.paired());
-        // The slices of as many seeds in a row are all pairs.
-        long offset = dice(script, 0, number).nextInt(options.slice()) + options.seed();
-        return runAll(
-                IntStream.range(0, seconds.size())
-                        .filter(i -> Math.floorMod(offset + i, options.slice()) == 0)
-                        .mapToObj(seconds::get)
-                        .toList());
+    private static <T> List<Supplier<Tally>> parts(List<T> keys, Function<T, List<Node>> nodes) {
+        return keys.stream().<Supplier<Tally>>map(key -> () -> runAll(nodes.apply(key))).toList();
     }
 
-    /** The delays are drawn, too. */
-    private Tally sample(Script script, Node root, int number) {
-        Dice dice = dice(script, options.seed(), number);
-        Node node = new Node(root.schedule.withSeed(dice.between(1, 999_999)), root.from);
-        for (int faults = 1; ; faults++) {
-            List<Node> children = children(node, script.faults());
-            if (children.isEmpty()) {
-                return runAll(List.of(node));
-            } else if (faults == 3) {
-                int count = Math.min(THIRDS, options.sample() - number * THIRDS);
-                return runAll(
-                        IntStream.range(0, count).mapToObj(_ -> dice.pick(children)).toList());
-            }
-            node = dice.pick(children);
+    private List<Node> slice(Node node, List<Fault> faults) {
+        Dice dice = new Dice(options.seed()).named(node.schedule.toString());
+        return children(node, faults).stream().filter(_ -> dice.oneIn(options.slice())).toList();
+    }
+
+    private List<Node> sample(Script script, int number) {
+        Dice dice = new Dice(options.seed()).named(script.name() + " " + number);
+        Schedule varied = Variation.of(script, dice);
+        List<Node> nodes = List.of(new Node(varied, script.setup()));
+        for (int faults = 1; faults <= 3; faults++) {
+            List<Node> more = children(dice.pick(nodes), varied.possibleFaults());
+            // A run can break a rule before its first position.
+            nodes = more.isEmpty() ? nodes : more;
         }
-    }
-
-    private static Dice dice(Script script, long seed, int number) {
-        return new Dice(seed).named(script.name() + " " + number);
+        List<Node> all = nodes;
+        return Stream.generate(() -> dice.pick(all))
+                .limit(Math.min(THIRDS, options.sample() - number * THIRDS))
+                .toList();
     }
 
     /** The schedules with one more of these faults. */

@@ -7,7 +7,7 @@ import java.util.List;
  *
  * @param scripts names from {@link #allScripts}
  * @param faults every placement of up to so many is tried: 0, 1 or 2
- * @param slice of the pairs, only one in so many is tried
+ * @param slice only one in so many placements of each fault is tried
  * @param sample the number of schedules with three faults, for each script
  * @param seed chooses the slice and the sample
  * @param threads the results do not depend on them

@@ -16,7 +16,11 @@ enum Setting {
     /** A leader runs out of zxids after a few transactions. */
     SHORT_EPOCHS,
     /** One large znode nearly fills the memory of a server, which takes snapshots often. */
-    LITTLE_MEMORY;
+    LITTLE_MEMORY,
+    /** A leader has room for two or three transactions in progress. */
+    SHORT_OF_MEMORY,
+    /** Only syncLimit replaces a silent leader, as in ZooKeeper. */
+    SLOW_FAILOVER;
 
     /** Sessions may have timeouts from 1 to 10 seconds. */
     static final int TICK_MILLIS = 500;
@@ -37,9 +41,16 @@ enum Setting {
                 new MemberOptions(
                         settings.contains(LOCAL_SESSIONS), true, settings.contains(READ_ONLY_MODE)),
                 settings.contains(SHORT_EPOCHS) ? FEW : ZabOptions.COUNTER_MAX,
-                settings.contains(LITTLE_MEMORY)
-                        ? MachineOptions.Memory.TIGHT
-                        : MachineOptions.Memory.PLENTY,
-                FAILOVER_MILLIS);
+                memory(settings),
+                settings.contains(SLOW_FAILOVER) ? 0 : FAILOVER_MILLIS);
+    }
+
+    private static MachineOptions.Memory memory(List<Setting> settings) {
+        if (settings.contains(LITTLE_MEMORY)) {
+            return MachineOptions.Memory.TIGHT;
+        }
+        return settings.contains(SHORT_OF_MEMORY)
+                ? MachineOptions.Memory.SHORT
+                : MachineOptions.Memory.PLENTY;
     }
 }

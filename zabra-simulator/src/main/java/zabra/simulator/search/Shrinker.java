@@ -3,27 +3,31 @@ package zabra.simulator.search;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Makes a schedule smaller and simpler, as long as it breaks the same rule. */
+/** Makes a schedule smaller and simpler, as long as it shows the same. */
 final class Shrinker {
-    private final String rule;
+    private final Predicate<Replay.Result> shows;
 
-    private Shrinker(String rule) {
-        this.rule = rule;
+    private Shrinker(Predicate<Replay.Result> shows) {
+        this.shows = shows;
     }
 
     /** No single step can be left out of the result, even if one fault goes to another place. */
-    static Schedule shrink(Schedule broken, String rule) {
-        Shrinker shrinker = new Shrinker(rule);
+    static Schedule shrink(Schedule broken, Predicate<Replay.Result> shows) {
+        Shrinker shrinker = new Shrinker(shows);
         Schedule best = broken;
         for (Optional<Schedule> better = shrinker.improve(best);
                 better.isPresent();
                 better = shrinker.improve(best)) {
             best = better.get();
         }
-        return best;
+        Schedule explicit = withFirstConnects(best);
+        return shrinker.breaks(explicit) ? explicit : best;
     }
 
     private Optional<Schedule> improve(Schedule schedule) {
@@ -39,8 +43,21 @@ final class Shrinker {
     }
 
     private boolean breaks(Schedule schedule) {
-        Replay.Result result = Replay.run(schedule, null);
-        return result.violation() != null && result.violation().rule().equals(rule);
+        return shows.test(Replay.run(schedule, null));
+    }
+
+    /** A reader should see where each client begins. */
+    private static Schedule withFirstConnects(Schedule schedule) {
+        Set<String> known = new TreeSet<>();
+        Schedule explicit = schedule;
+        for (int i = 0; i < explicit.steps().size(); i++) {
+            if (explicit.steps().get(i) instanceof Step.OfClient step
+                    && known.add(step.client())
+                    && !(step instanceof Step.Connect)) {
+                explicit = explicit.with(i, Clients.byDefault(step.client()));
+            }
+        }
+        return explicit;
     }
 
     private static List<Schedule> smaller(Schedule schedule) {

@@ -8,8 +8,13 @@ import zabra.simulator.client.SimulatedClient.Xids;
 sealed interface Step {
     int SESSION_MILLIS = 20 * Setting.TICK_MILLIS;
 
+    /** A step that a client takes. */
+    sealed interface OfClient extends Step {
+        String client();
+    }
+
     /** {@code c1 connect s2 4000}. A client that has a session takes it along. */
-    record Connect(String client, String server, int sessionMillis) implements Step {
+    record Connect(String client, String server, int sessionMillis) implements OfClient {
         @Override
         public String toString() {
             return client
@@ -20,7 +25,7 @@ sealed interface Step {
     }
 
     /** {@code c1 leave}: the client closes its connection, but not its session. */
-    record Leave(String client) implements Step {
+    record Leave(String client) implements OfClient {
         @Override
         public String toString() {
             return client + " leave";
@@ -28,7 +33,7 @@ sealed interface Step {
     }
 
     /** {@code c1 xids restarting} */
-    record Numbering(String client, Xids xids) implements Step {
+    record Numbering(String client, Xids xids) implements OfClient {
         @Override
         public String toString() {
             return client + " xids " + Words.of(xids);
@@ -36,7 +41,8 @@ sealed interface Step {
     }
 
     /** {@code c1 set /a}. With {@code &} behind it, the next step does not wait for the reply. */
-    record Send(String client, Request request, String argument, boolean waits) implements Step {
+    record Send(String client, Request request, String argument, boolean waits)
+            implements OfClient {
         @Override
         public String toString() {
             return (client + " " + Words.of(request) + " " + argument).strip()

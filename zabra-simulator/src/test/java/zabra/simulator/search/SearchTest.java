@@ -19,6 +19,21 @@ final class SearchTest {
         return all;
     }
 
+    @Tag("slow")
+    @Test
+    void aSliceHolds() {
+        Tally all = hold(new SearchOptions(SearchOptions.allScripts(), 2, 50, 5, 1, THREADS));
+        assertThat(all.schedules()).isGreaterThan(200);
+    }
+
+    @Test
+    void theResultDoesNotDependOnTheThreads() {
+        Tally one = hold(new SearchOptions(List.of("snapshot"), 2, 70, 0, 1, 1));
+        Tally three = hold(new SearchOptions(List.of("snapshot"), 2, 70, 0, 1, 3));
+        assertThat(three.schedules()).isEqualTo(one.schedules());
+        assertThat(three.branches()).isEqualTo(one.branches()).isNotEmpty();
+    }
+
     @Tag("soak")
     @Test
     void allSchedulesHold() {
