@@ -31,6 +31,11 @@ public final class DiskLag {
     private int slowSamples;
     private long slowSince;
 
+    /** A transaction that a follower has logged, committed or not. */
+    private long followerSample;
+
+    private long followerSampledAt;
+
     /**
      * @param runningMillis a clock that stands still while this process does not run
      * @param timeoutMillis the failover timeout; 0 for none
@@ -66,6 +71,21 @@ public final class DiskLag {
     /** For how long a committed transaction has been waiting for this disk. */
     long lagMillis() {
         return sample == 0 ? 0 : runningMillis.getAsLong() - sampledAt;
+    }
+
+    /**
+     * For how long this disk has lacked a transaction that a follower has on its own. Call it
+     * regularly.
+     *
+     * @param acked the last transaction that any follower has logged
+     */
+    long behindFollowerMillis(long acked) {
+        long now = runningMillis.getAsLong();
+        if (history.durable() >= followerSample) {
+            followerSample = acked;
+            followerSampledAt = now;
+        }
+        return now - followerSampledAt;
     }
 
     /** Whether the disk hangs or stays slow. Never without a failover timeout. */

@@ -92,6 +92,8 @@ public final class StepDown {
         }
         long limit = leader.syncMillis();
         diskGivenUp = disk.lagMillis() > limit;
+        Learner best = voters.best(Learner::isServing);
+        long behindMillis = disk.behindFollowerMillis(best == null ? 0 : best.acked());
         if (disk.isTooSlow()
                 && (diskGivenUp || disk.catchUpMillis(limit) <= leader.clientsCanWaitMillis())
                 && voters.areQuorumWithoutLeader(Learner::supportsHandover)
@@ -100,7 +102,22 @@ public final class StepDown {
         } else if (diskGivenUp && voters.areQuorumWithoutLeader(Learner::isServing)) {
             diskProblem = disk.describe();
             giveUpRole();
+        } else if (behindMillis > limit && keepsQuorumWaiting()) {
+            diskProblem =
+                    "the disk of this server is "
+                            + behindMillis
+                            + " ms behind that of a follower, and another voter waits to join";
+            giveUpRole();
         }
+    }
+
+    /**
+     * Whether the others would be a quorum with the voters that have not joined yet. Those may wait
+     * for history on this disk, or for a commit that needs it.
+     */
+    private boolean keepsQuorumWaiting() {
+        return !voters.areQuorumWithoutLeader(Learner::isServing)
+                && voters.areQuorumWithoutLeader(Learner::isIntroduced);
     }
 
     private boolean isUnderWay() {
