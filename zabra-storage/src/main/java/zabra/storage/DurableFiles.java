@@ -89,6 +89,24 @@ public final class DurableFiles {
     }
 
     /**
+     * Makes the names in a directory durable, and the names that lead to it on its device. Another
+     * process may have created or renamed one of them without a sync. It leaves out directories
+     * that this user may not read.
+     */
+    public static void syncWithParents(Path directory) throws IOException {
+        Path real = directory.toRealPath();
+        for (Path each = real;
+                each != null && FileAccess.isSameDevice(real, each);
+                each = each.getParent()) {
+            try {
+                sync(each);
+            } catch (AccessDeniedException e) {
+                // This user may only pass through it.
+            }
+        }
+    }
+
+    /**
      * @param model whose owner and mode the file gets; null for none
      * @param secret whether other users must not be able to open the temporary file
      */

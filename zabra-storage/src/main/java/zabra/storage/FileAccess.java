@@ -11,6 +11,7 @@ public final class FileAccess {
     private static final String OWNER = "unix:uid";
     private static final String GROUP = "unix:gid";
     private static final String MODE = "unix:mode";
+    private static final String DEVICE = "unix:dev";
 
     private static final int ALL_BITS = 07777;
 
@@ -68,6 +69,11 @@ public final class FileAccess {
         if (mode != ((int) Files.getAttribute(file, MODE) & ALL_BITS)) {
             Files.setAttribute(file, MODE, mode, LinkOption.NOFOLLOW_LINKS);
         }
+    }
+
+    static boolean isSameDevice(Path one, Path other) throws IOException {
+        return !hasModes(one)
+                || Files.getAttribute(one, DEVICE).equals(Files.getAttribute(other, DEVICE));
     }
 
     static boolean hasModes(Path file) {

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import zabra.server.config.DataDirs;
 import zabra.storage.DirectoryLock;
+import zabra.storage.DurableFiles;
 import zabra.storage.FileSystemDisk;
 import zabra.storage.StorageException;
 
@@ -45,6 +46,8 @@ public final class DirectoryLocks implements Closeable {
                 taken.locks.add(
                         DirectoryLock.take(
                                 new FileSystemDisk(directory, dirs.autocreate()).directory()));
+                // A synced log is lost if a power cut takes the name of its directory.
+                DurableFiles.syncWithParents(directory);
             }
             taken.locks.getFirst().noteLogs(dirs.logFiles());
             done = true;
