@@ -135,6 +135,14 @@ final class KilledRestoreTest {
     }
 
     @Test
+    void theArchiveThatAKilledRestoreHasUnpackedIsDeleted() throws IOException {
+        Files.createFile(
+                Files.createDirectory(data.resolve("zabra-unpacked42")).resolve("snapshot.1"));
+
+        assertFinished(restore());
+    }
+
+    @Test
     void aSavedDirectoryWithoutALogIsComplete() {
         assertThat(restore().code()).isZero();
         assertThat(restoreFrom("saved-1", "3000").code()).isZero();

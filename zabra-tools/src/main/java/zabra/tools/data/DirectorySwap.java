@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -98,6 +97,8 @@ public final class DirectorySwap {
         for (Path version : versions) {
             delete(incoming(version));
             delete(old(version));
+            // Old files that came back would look like those of an interrupted attempt.
+            DurableFiles.sync(version.toAbsolutePath().getParent());
         }
     }
 
@@ -143,9 +144,7 @@ public final class DirectorySwap {
         for (Path version : versions.reversed()) {
             DurableFiles.rename(incoming(version), version);
         }
-        for (Path version : versions) {
-            delete(old(version));
-        }
+        removeLeftovers();
     }
 
     /** New files get the group and mode of the newest snapshot or log, and the server's user. */
@@ -173,11 +172,19 @@ public final class DirectorySwap {
     }
 
     private static Optional<Path> newestFile(Path version) throws IOException {
-        return list(version).stream()
-                .filter(file ->
-                        Files.isRegularFile(file)
-                                && file.getFileName().toString().matches("(snapshot|log)\\..*"))
-                .max(Comparator.comparingLong(file -> file.toFile().lastModified()));
+        Path newest = null;
+        for (Path file : list(version)) {
+            if (Files.isRegularFile(file)
+                    && file.getFileName().toString().matches("(snapshot|log)\\..*")
+                    && (newest == null || modified(file) > modified(newest))) {
+                newest = file;
+            }
+        }
+        return Optional.ofNullable(newest);
+    }
+
+    private static long modified(Path file) throws IOException {
+        return Files.getLastModifiedTime(file).toMillis();
     }
 
     private static List<Path> list(Path directory) throws IOException {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.PushbackInputStream;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import zabra.server.data.OwnerProcess;
 import zabra.storage.Backup;
 import zabra.storage.DirectoryLock;
 import zabra.storage.Disk;
+import zabra.storage.DurableFiles;
 import zabra.storage.FileAccess;
 import zabra.storage.FileSystemDisk;
 import zabra.storage.LastWrite;
@@ -25,6 +27,9 @@ import zabra.storage.LastWrite;
  * @param create whether missing directories are created
  */
 public record RestoreTool(DataLocation location, boolean replace, boolean create) {
+    /** Begins the name of a temporary directory with the files of an archive. */
+    public static final String UNPACKED = "zabra-unpacked";
+
     /** Writes a new state into empty directories, durably. */
     public interface Content<T> {
         T write(Disk snapshots, Disk logs) throws IOException;
@@ -52,7 +57,7 @@ public record RestoreTool(DataLocation location, boolean replace, boolean create
 
     /** Unpacks a backup into a temporary directory in {@code scratch}, and deletes that again. */
     public static Archive inspect(InputStream in, Path scratch) throws IOException {
-        Path temporary = Files.createTempDirectory(scratch, "zabra-check");
+        Path temporary = Files.createTempDirectory(scratch, UNPACKED);
         try {
             Disk disk = new FileSystemDisk(temporary, false);
             return receive(in, disk, disk);
@@ -153,17 +158,32 @@ public record RestoreTool(DataLocation location, boolean replace, boolean create
             for (Path version : versions) {
                 checkCreatable(version.getParent());
                 Files.createDirectories(version.getParent());
+                // The last rename of a killed attempt must be durable before its old files go.
+                DurableFiles.syncWithParents(version.getParent());
                 if (Files.isDirectory(version)) {
                     locks.add(DirectoryLock.take(version));
                     leaveLockToServer(version);
                 }
             }
 
+            removeUnpacked(dirs.data());
             swap.removeLeftovers();
             return work.run(swap);
         } finally {
             for (DirectoryLock lock : locks) {
                 lock.close();
+            }
+        }
+    }
+
+    /** A killed restore leaves the archive that it has unpacked in the dataDir. */
+    private static void removeUnpacked(Path data) throws IOException {
+        try (DirectoryStream<Path> left = Files.newDirectoryStream(data, UNPACKED + "[0-9]*")) {
+            for (Path directory : left) {
+                // That of another user stays.
+                if (Files.isDirectory(directory) && Files.isWritable(directory)) {
+                    DirectorySwap.delete(directory);
+                }
             }
         }
     }

@@ -27,6 +27,7 @@ import zabra.tools.backup.ObjectStore;
 import zabra.tools.backup.Series;
 import zabra.tools.data.DataLocation;
 import zabra.tools.data.DirectorySwap;
+import zabra.tools.data.RestoreTool;
 import zabra.tree.DataTree;
 
 /**
@@ -161,7 +162,7 @@ public final class Source implements Closeable {
         in.mark(FileKind.HEAD_LENGTH);
         byte[] head = in.readNBytes(FileKind.HEAD_LENGTH);
         in.reset();
-        unpacked = Files.createTempDirectory(scratch, "zabra-unpacked");
+        unpacked = Files.createTempDirectory(scratch, RestoreTool.UNPACKED);
         if (FileKind.of(head) == FileKind.SNAPSHOT) {
             Path file = unpacked.resolve("snapshot");
             Files.copy(in, file);
