@@ -121,6 +121,14 @@ record DirectoryStore(Path root, int pageNames) implements ObjectStore {
     }
 
     @Override
+    public void sync(String series) throws IOException {
+        if (Files.isDirectory(root.resolve(series))) {
+            DurableFiles.sync(root.resolve(series));
+        }
+        DurableFiles.sync(root);
+    }
+
+    @Override
     public String describe(String key) {
         return root.resolve(key).toString();
     }

@@ -49,7 +49,11 @@ public interface ObjectStore {
 
     byte[] get(String key) throws IOException;
 
+    /** A power cut may bring the object back until {@link #sync}. */
     void delete(String key) throws IOException;
+
+    /** Makes all that a listing of the series shows durable, even if a killed process did it. */
+    default void sync(String series) throws IOException {}
 
     /** The full name of an object, for messages. */
     String describe(String key);

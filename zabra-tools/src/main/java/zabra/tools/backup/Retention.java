@@ -207,6 +207,7 @@ final class Retention {
                                 count.incrementAndGet();
                             }
                         });
+                store.sync(series.name());
             }
         } finally {
             if (count.get() > 0) {

@@ -33,6 +33,7 @@ final class SeriesWriter {
         if (!series.isWhole()) {
             return Optional.empty();
         }
+        store.sync(series.name());
         SeriesWriter writer = new SeriesWriter(files, store, series.snapshots().getLast());
         if (series.lastLog().isPresent()) {
             StoredHistory end = series.history(store, List.of(series.lastLog().get()));
