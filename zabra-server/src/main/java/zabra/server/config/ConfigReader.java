@@ -151,7 +151,12 @@ public final class ConfigReader {
     }
 
     private static boolean isEmpty(Path file) {
-        return file != null && Files.isRegularFile(file) && file.toFile().length() == 0;
+        try {
+            return file != null && Files.isRegularFile(file) && Files.size(file) == 0;
+        } catch (IOException e) {
+            // The file has just been read, and is gone now.
+            return true;
+        }
     }
 
     /** Server lines from other sources would contradict an updated file. */

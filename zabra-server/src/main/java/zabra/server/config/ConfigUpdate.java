@@ -82,7 +82,9 @@ public final class ConfigUpdate {
             Files.deleteIfExists(Path.of(file.toAbsolutePath() + NEXT));
         }
         if (Files.exists(members) && edit(before, members, Set.of()).equals(before)) {
-            // The server started with these files, or has written them already.
+            // The server started with these files, or has written them already. It may have been
+            // killed before the last sync.
+            DurableFiles.sync(place.getParent());
             return false;
         }
         String after = edit(before, members, advertised ? Set.of() : replacedKeys(self));
