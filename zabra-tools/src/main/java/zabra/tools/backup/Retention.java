@@ -193,10 +193,25 @@ final class Retention {
         }
     }
 
+    /**
+     * A killed upload to a directory leaves {@code .KEY.DIGITS.tmp}. It expires like the object.
+     */
+    private void deleteKilledUploads(Series series, long before) throws IOException {
+        store.scan(
+                series.name() + "/.v1_",
+                key -> {
+                    String object = key.replaceFirst("/\\.(.+)\\.\\d+\\.tmp$", "/$1");
+                    if (Piece.parse(object).filter(piece -> piece.zxid() < before).isPresent()) {
+                        store.delete(key);
+                    }
+                });
+    }
+
     /** Snapshots go before the logs that they need, so an interrupted deletion leaves no gap. */
     private void delete(Series series, long before, String why) throws IOException {
         AtomicLong count = new AtomicLong();
         try {
+            deleteKilledUploads(series, before);
             for (String kind : List.of(Piece.SNAPSHOT, Piece.LOG, Piece.ORIGIN)) {
                 series.scan(
                         store,

@@ -31,11 +31,15 @@ public final class PurgeTool {
             DataLocation location, int keep, Consumer<Removed> out, Consumer<String> warnings)
             throws IOException {
         DataDirs dirs = location.dirs();
+        Disk snapshots = new FileSystemDisk(dirs.snapshotFiles(), false);
+        Disk logs = new FileSystemDisk(dirs.logFiles(), false);
         new Snapshots(
-                        new ReportingDisk(new FileSystemDisk(dirs.snapshotFiles(), false), out),
-                        new ReportingDisk(new FileSystemDisk(dirs.logFiles(), false), out),
+                        new ReportingDisk(snapshots, out),
+                        new ReportingDisk(logs, out),
                         Snapshots.Compression.NONE)
                 .purge(keep, warnings);
+        // A killed purge may have deleted the logs without a sync.
+        logs.syncDirectory();
     }
 
     /** Reports each deleted file. */

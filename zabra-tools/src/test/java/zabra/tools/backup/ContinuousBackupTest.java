@@ -202,17 +202,35 @@ final class ContinuousBackupTest implements BackupLoop.Server {
         assertThat(treeAt(place, "end").verified()).isTrue();
     }
 
-    @Test
-    void retentionKeepsEveryMomentOfItsPeriod() throws IOException {
-        for (long zxid = 4; zxid <= 12; zxid++) {
+    private void copyEveryTenHoursUpTo(long last) throws IOException {
+        for (long zxid = 4; zxid <= last; zxid++) {
             now = now.plus(Duration.ofHours(10));
             server.commit(zxid, zxid);
             server.snapshot();
             copy(zxid);
         }
+    }
+
+    @Test
+    void retentionKeepsEveryMomentOfItsPeriod() throws IOException {
+        copyEveryTenHoursUpTo(12);
         assertGoodUpTo(12, 1);
         assertThat(logged()).containsExactly("/8", "/9", "/a", "/b", "/c");
         assertThat(treeAt(place, "0x8").verified()).isTrue();
+    }
+
+    @Test
+    void theFileOfAKilledUploadExpiresWithItsObject() throws IOException {
+        Path log = place.resolve(series().getFirst().lastLog().orElseThrow().key());
+        Path expired = Files.copy(log, log.resolveSibling("." + log.getFileName() + ".7.tmp"));
+        Path next =
+                place.resolve(new Piece(series().getFirst().name(), Piece.LOG, 12, 13, 0, 0).key());
+        Path running = Files.createFile(next.resolveSibling("." + next.getFileName() + ".8.tmp"));
+
+        copyEveryTenHoursUpTo(12);
+
+        assertThat(expired).doesNotExist();
+        assertThat(running).exists();
     }
 
     @Test
