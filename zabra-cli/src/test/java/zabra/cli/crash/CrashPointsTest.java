@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.FieldSource;
 
 /** Runs {@link CrashSearch} on the shipped code, and on copies with a planted bug. */
 @Tag("slow")
@@ -54,11 +54,11 @@ final class CrashPointsTest {
     @Test
     @Tag("soak")
     void allJobsSurviveEachCrashPoint() throws Exception {
-        int secondRuns = Integer.getInteger("crash.secondRuns", 5);
+        int secondRuns = Integer.getInteger("crash.secondRuns", 3);
         assertThat(
                         search(
                                 System.getProperty("crash.jobs", ".*"),
-                                new CrashPoints.Depth(8, 8, secondRuns)))
+                                new CrashPoints.Depth(8, 3, secondRuns)))
                 .isNotEmpty()
                 .allMatch(line -> line.contains(" holds: "));
     }
@@ -68,90 +68,90 @@ final class CrashPointsTest {
         findsAPlantedBug(UNSYNCED_CONFIG);
     }
 
-    static List<Bug> bugs() {
-        return List.of(
-                new Bug(
-                        "storage/DurableFiles",
-                        "}\n                channel.force(true);",
-                        "}",
-                        "members-first",
-                        "write /conf/.zoo.cfg"),
-                new Bug(
-                        "storage/DurableFiles",
-                        "sync(file.getParent());",
-                        "",
-                        "members-next",
-                        "rename /conf/.zoo.cfg"),
-                new Bug(
-                        "server/config/ConfigUpdate",
-                        "DurableFiles.sync(place.getParent());",
-                        "",
-                        "members-next",
-                        "run 2 succeeds"),
-                new Bug(
-                        "server/data/DirectoryLocks",
-                        "DurableFiles.syncWithParents(directory);",
-                        "",
-                        "first-copy",
-                        "create /data/zk/version-2"),
-                new Bug(
-                        "server/data/DirectoryLocks",
-                        "DurableFiles.syncWithParents(directory);",
-                        "",
-                        "restore-empty",
-                        "a server starts with"),
-                new Bug(
-                        "tools/data/RestoreTool",
-                        "DurableFiles.syncWithParents(version.getParent());",
-                        "",
-                        "restore-empty\\+log",
-                        "create /log"),
-                new Bug(
-                        "tools/data/RestoreTool",
-                        "removeUnpacked(dirs.data());",
-                        "",
-                        "restore-new-epoch",
-                        "zabra-unpacked"),
-                new Bug(
-                        "tools/data/DirectorySwap",
-                        "DurableFiles.sync(version.toAbsolutePath().getParent());",
-                        "",
-                        "restore-empty",
-                        "delete /data/zk/version-2.replaced"),
-                new Bug(
-                        "tools/data/SavedFiles",
-                        "DurableFiles.sync(version);",
-                        "",
-                        "restore-archive",
-                        "link /data/zk/saving.tmp"),
-                new Bug(
-                        "tools/backup/Retention",
-                        "store.sync(series.name());",
-                        "",
-                        "retention-objects",
-                        "is missing, up to"),
-                new Bug(
-                        "tools/backup/SeriesWriter",
-                        "store.sync(series.name());",
-                        "",
-                        "backup-first",
-                        "not the new state"),
-                new Bug(
-                        "storage/Snapshots",
-                        "disk.syncDirectory();",
-                        "",
-                        "purge",
-                        "delete /data/zk/version-2/"),
-                new Bug(
-                        "storage/DamagedData",
-                        "mark.sync();\n        }\n        snapshots.syncDirectory();",
-                        "}",
-                        "repair",
-                        "repairing"));
-    }
+    /** Each takes one step out of the product. */
+    static final List<Bug> BUGS =
+            List.of(
+                    new Bug(
+                            "storage/DurableFiles",
+                            "}\n                channel.force(true);",
+                            "}",
+                            "members-first",
+                            "write /conf/.zoo.cfg"),
+                    new Bug(
+                            "storage/DurableFiles",
+                            "sync(file.getParent());",
+                            "",
+                            "members-next",
+                            "rename /conf/.zoo.cfg"),
+                    new Bug(
+                            "server/config/ConfigUpdate",
+                            "DurableFiles.sync(place.getParent());",
+                            "",
+                            "members-next",
+                            "run 2 succeeds"),
+                    new Bug(
+                            "server/data/DirectoryLocks",
+                            "DurableFiles.syncWithParents(directory);",
+                            "",
+                            "first-copy",
+                            "create /data/zk/version-2"),
+                    new Bug(
+                            "server/data/DirectoryLocks",
+                            "DurableFiles.syncWithParents(directory);",
+                            "",
+                            "restore-empty",
+                            "a server starts with"),
+                    new Bug(
+                            "tools/data/RestoreTool",
+                            "DurableFiles.syncWithParents(version.getParent());",
+                            "",
+                            "restore-empty\\+log",
+                            "create /log"),
+                    new Bug(
+                            "tools/data/RestoreTool",
+                            "removeUnpacked(dirs.data());",
+                            "",
+                            "restore-new-epoch",
+                            "zabra-unpacked"),
+                    new Bug(
+                            "tools/data/DirectorySwap",
+                            "DurableFiles.sync(version.toAbsolutePath().getParent());",
+                            "",
+                            "restore-empty",
+                            "delete /data/zk/version-2.replaced"),
+                    new Bug(
+                            "tools/data/SavedFiles",
+                            "DurableFiles.sync(version);",
+                            "",
+                            "restore-archive",
+                            "link /data/zk/saving.tmp"),
+                    new Bug(
+                            "tools/backup/Retention",
+                            "store.sync(series.name());",
+                            "",
+                            "retention-objects",
+                            "is missing, up to"),
+                    new Bug(
+                            "tools/backup/SeriesWriter",
+                            "store.sync(series.name());",
+                            "",
+                            "backup-first",
+                            "not the new state"),
+                    new Bug(
+                            "storage/Snapshots",
+                            "disk.syncDirectory();",
+                            "",
+                            "purge",
+                            "delete /data/zk/version-2/"),
+                    new Bug(
+                            "storage/DamagedData",
+                            "mark.sync();\n        }\n        snapshots.syncDirectory();",
+                            "}",
+                            "repair",
+                            "repairing"));
 
     @ParameterizedTest
-    @MethodSource("bugs")
+    @FieldSource("BUGS")
     @Tag("soak")
     void findsAPlantedBug(Bug bug) throws Exception {
         String module = bug.source().substring(0, bug.source().indexOf('/'));

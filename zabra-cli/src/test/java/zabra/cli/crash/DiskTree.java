@@ -262,7 +262,7 @@ final class DiskTree {
 
         @Override
         public long nextLong() {
-            throw new UnsupportedOperationException();
+            throw new UnsupportedOperationException("the disk has asked a new question");
         }
     }
 

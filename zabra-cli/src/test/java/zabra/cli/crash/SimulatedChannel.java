@@ -99,32 +99,32 @@ final class SimulatedChannel extends FileChannel {
 
     @Override
     public FileLock lock(long at, long size, boolean shared) {
-        throw new UnsupportedOperationException();
+        throw new UnsupportedOperationException("this call is not simulated");
     }
 
     @Override
     public long read(ByteBuffer[] targets, int offset, int length) {
-        throw new UnsupportedOperationException();
+        throw new UnsupportedOperationException("this call is not simulated");
     }
 
     @Override
     public long write(ByteBuffer[] sources, int offset, int length) {
-        throw new UnsupportedOperationException();
+        throw new UnsupportedOperationException("this call is not simulated");
     }
 
     @Override
     public long transferTo(long at, long count, WritableByteChannel target) {
-        throw new UnsupportedOperationException();
+        throw new UnsupportedOperationException("this call is not simulated");
     }
 
     @Override
     public long transferFrom(ReadableByteChannel source, long at, long count) {
-        throw new UnsupportedOperationException();
+        throw new UnsupportedOperationException("this call is not simulated");
     }
 
     @Override
     public MappedByteBuffer map(MapMode mode, long at, long size) {
-        throw new UnsupportedOperationException();
+        throw new UnsupportedOperationException("this call is not simulated");
     }
 
     @Override

@@ -245,27 +245,27 @@ public final class SimulatedFiles extends FileSystemProvider {
 
     @Override
     public FileSystem newFileSystem(URI uri, Map<String, ?> environment) {
-        throw new UnsupportedOperationException();
+        throw new UnsupportedOperationException("this call is not simulated");
     }
 
     @Override
     public boolean isHidden(Path path) {
-        throw new UnsupportedOperationException();
+        throw new UnsupportedOperationException("this call is not simulated");
     }
 
     @Override
     public FileStore getFileStore(Path path) {
-        throw new UnsupportedOperationException();
+        throw new UnsupportedOperationException("this call is not simulated");
     }
 
     @Override
     public Map<String, Object> readAttributes(Path path, String names, LinkOption... options) {
-        throw new UnsupportedOperationException();
+        throw new UnsupportedOperationException("this call is not simulated");
     }
 
     @Override
     public void setAttribute(Path path, String name, Object value, LinkOption... options) {
-        throw new UnsupportedOperationException();
+        throw new UnsupportedOperationException("this call is not simulated");
     }
 
     private record Attributes(boolean isDirectory, long size, Object fileKey)

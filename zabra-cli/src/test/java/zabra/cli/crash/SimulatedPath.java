@@ -117,12 +117,12 @@ record SimulatedPath(FileSystem system, Path syntax) implements Path {
 
     @Override
     public URI toUri() {
-        throw new UnsupportedOperationException();
+        throw new UnsupportedOperationException("this call is not simulated");
     }
 
     @Override
     public WatchKey register(
             WatchService service, WatchEvent.Kind<?>[] events, WatchEvent.Modifier... how) {
-        throw new UnsupportedOperationException();
+        throw new UnsupportedOperationException("this call is not simulated");
     }
 }
