@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import zabra.peer.PeerHarness.Client;
 import zabra.peer.connection.WaitReason;
@@ -69,6 +70,15 @@ final class LinearizableReadsTest {
         assertThat(ofLeader.xids()).hasSize(499).isSorted();
         assertThat(ofLeader.transport.reading).isTrue();
         assertThat(ofLeader.connection.waitReasons()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({",1", "' ',1", "/,1", "/a,1", "/a/,1", "/a/lock-,1", "/ab,0", "/b,0"})
+    void getEphemeralsWaitsIfItsPrefixCanMatchALinearizablePath(String prefix, int expected) {
+        reader.request(1, OpCode.GET_EPHEMERALS, out -> out.writeString(prefix));
+        members.settle();
+        assertThat(reader.errors()).containsExactly(ErrorCode.OK);
+        assertThat(rounds()).isEqualTo(expected);
     }
 
     @Test

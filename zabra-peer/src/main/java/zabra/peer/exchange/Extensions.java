@@ -52,7 +52,7 @@ public final class Extensions {
 
     public boolean isLinearizable(RequestClass read) {
         for (byte[] subtree : linearizable) {
-            if (read.partsIn(subtree) > 0) {
+            if (read.partsIn(subtree) > 0 || read.listsEphemeralsIn(subtree)) {
                 return true;
             }
         }

@@ -198,6 +198,27 @@ public final class RequestClass {
         return count;
     }
 
+    /** Whether it is a getEphemerals whose prefix can match a path in a subtree. */
+    public boolean listsEphemeralsIn(byte[] subtree) {
+        if (op != OpCode.GET_EPHEMERALS) {
+            return false;
+        }
+        String prefix;
+        try {
+            prefix =
+                    new JuteReader()
+                            .wrap(frame.array(), frame.position(), frame.remaining())
+                            .readString();
+        } catch (MarshallingException e) {
+            return false;
+        }
+        String top = new String(subtree, StandardCharsets.UTF_8);
+        return prefix == null
+                || prefix.isBlank()
+                || top.startsWith(prefix)
+                || prefix.startsWith(top + "/");
+    }
+
     /** Its length without the parts outside a subtree. */
     public int bytesIn(byte[] subtree) {
         int inside = bytes;
