@@ -35,6 +35,9 @@ public final class Simulation {
 
     private static final List<Integer> SIZES = List.of(1, 3, 3, 3, 4, 5, 5, 6);
 
+    private static final List<List<String>> LINEARIZABLE =
+            List.of(List.of(), List.of("/tree"), List.of("/tree/a", "/members"), List.of("/"));
+
     private final SimulationOptions options;
     private final VirtualTime time = new VirtualTime();
     private final Trace trace;
@@ -43,6 +46,9 @@ public final class Simulation {
     private final List<SimulatedClient> clients = new ArrayList<>();
     private final Nemesis nemesis;
     private final DiskLoss diskLoss;
+
+    /** Null unless these are the only faults of the seed. */
+    private final Pauses pauses;
 
     /** Null unless the options ask for recipes. */
     private final Applications applications;
@@ -77,7 +83,7 @@ public final class Simulation {
         // In some seeds, this server behaves like an older release.
         int older = dice.named("older").between(1, 8 * servers);
         boolean fast = servers > 1 && machineOptions.failoverMillis() > 0 && older > names.size();
-        checks = new Checks(membership, names, fast);
+        checks = new Checks(membership, names, fast, dice.named("reads").pick(LINEARIZABLE));
         for (int sid = 1; sid <= servers + spare; sid++) {
             Membership known =
                     sid <= servers
@@ -87,16 +93,20 @@ public final class Simulation {
             MachineOptions own = sid == older ? machineOptions.withoutFailover() : machineOptions;
             machines.add(new Machine(place, world, own, checks, options.tampering()));
         }
+        pauses =
+                Pauses.areChosen(options, machineOptions) && !changes
+                        ? new Pauses(world, checks, machines, machineOptions.tickMillis())
+                        : null;
         int count = options.runsRecipes() ? 1 : shape.between(1, 6);
         for (int i = 1; i <= count; i++) {
+            int ticks = shape.oneIn(3) ? (pauses == null ? 2 : 20) : shape.between(2, 20);
             clients.add(
                     new SimulatedClient(
                             "c" + i,
                             world,
                             checks,
                             addresses,
-                            (shape.oneIn(3) ? 2 : shape.between(2, 20))
-                                    * machineOptions.tickMillis(),
+                            ticks * machineOptions.tickMillis(),
                             options.runsRecipes() ? 400_000L : shape.between(2_000L, 400_000L),
                             shape.oneIn(2),
                             candidates));
@@ -155,7 +165,11 @@ public final class Simulation {
     private void live() {
         machines.forEach(Machine::start);
         clients.forEach(SimulatedClient::start);
-        nemesis.start();
+        if (pauses == null) {
+            nemesis.start();
+        } else {
+            pauses.run(options.faultyMillis(), this::runFor);
+        }
         if (applications != null) {
             applications.start();
         }
@@ -178,7 +192,7 @@ public final class Simulation {
 
         awaitWrites("healed servers serve");
         trace.line("simulation", "serves");
-        if (!options.tampering().neverHeals()) {
+        if (!options.tampering().neverHeals() && pauses == null) {
             Dice dice = new Dice(options.seed()).named("lasting");
             LastingFault.run(dice, machines, this::awaitWrites);
         }

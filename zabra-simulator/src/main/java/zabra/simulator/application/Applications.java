@@ -11,8 +11,8 @@ import java.util.function.Predicate;
 import zabra.client.ClientBuilder;
 import zabra.client.ZabraClient;
 import zabra.simulator.check.History;
-import zabra.simulator.check.Model;
 import zabra.simulator.check.Violation;
+import zabra.simulator.check.Znode;
 import zabra.simulator.world.Dice;
 import zabra.simulator.world.World;
 
@@ -176,9 +176,9 @@ public final class Applications {
     private Map<String, Long> storedZxids() {
         Map<String, Long> zxids = new TreeMap<>();
         for (String path : Application.DATA) {
-            Model.Znode znode = history.model().at(path, history.last());
+            Znode znode = history.model().at(path, history.last());
             if (znode.exists()) {
-                zxids.put(path, znode.mzxid());
+                zxids.put(path, znode.stat().mzxid());
             }
         }
         return zxids;

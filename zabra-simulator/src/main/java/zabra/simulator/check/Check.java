@@ -52,23 +52,38 @@ public interface Check {
     /** A digest in a transaction is not that of the tree after it. */
     default void digestDiffers(String server, long zxid, long expected, long actual) {}
 
+    /** A server process has read its disk. */
+    default void started(String server) {}
+
+    /** Nothing has failed since that time; the largest value if something may fail now. */
+    default void undisturbed(long sinceMicros) {}
+
+    /** A client sends a ConnectRequest. */
+    default void connecting(Connection connection) {}
+
+    /** The server has accepted it. */
+    default void connected(Connection connection) {}
+
+    /** The server has answered it, and does not know the session. */
+    default void refused(Connection connection) {}
+
+    /** A client has lost a connection that it wanted to keep. */
+    default void disconnected(Connection connection, String why) {}
+
     /** A client sends a request. */
     default void invoked(Operation operation) {}
 
     /** A client got a reply, to whatever: the server that sent it had applied {@code zxid}. */
-    default void heard(Session session, long zxid) {}
+    default void heard(Connection connection, long zxid) {}
 
     /** A client got the answer to a request; {@link #heard} came before. */
     default void completed(Operation operation) {}
 
-    /**
-     * A client that came back has set its watches anew, on the state of {@code zxid}; what it
-     * missed it was told before.
-     */
-    default void rearmed(Session session, long zxid) {}
+    /** A request or a ping that was sent at that time got its answer. */
+    default void answered(Connection connection, long sentMicros) {}
 
     /** A client got a watch event. */
-    default void event(Session session, String path, int type, long zxid) {}
+    default void event(Connection connection, String path, int type, long zxid) {}
 
     /** All is at rest: no fault is left, clients are silent, all servers have caught up. */
     default void settled(String server, DataTree tree) {}

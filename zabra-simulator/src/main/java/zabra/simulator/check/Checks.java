@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.TreeMap;
 import zabra.consensus.quorum.Membership;
 import zabra.peer.ensemble.RareBranch;
-import zabra.protocol.OpCode;
 import zabra.protocol.Zxid;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.txn.LoggedTxn;
@@ -29,7 +28,9 @@ public final class Checks {
     private final Map<Long, Logged> logged = new LinkedHashMap<>();
 
     private final Map<RareBranch, Long> branches = new EnumMap<>(RareBranch.class);
+    private final List<String> linearizable;
     private boolean oneHistory = true;
+    private long operations;
 
     /**
      * @param previous the transaction before it; 0 for none. It is the same in every log, because
@@ -37,26 +38,36 @@ public final class Checks {
      */
     private record Logged(long previous, byte[] txn) {}
 
+    /** For servers whose reads are linearizable in {@link ReadsAreLinearizable#SUBTREE}. */
+    public Checks(Membership membership, Collection<String> servers, boolean leases) {
+        this(membership, servers, leases, List.of(ReadsAreLinearizable.SUBTREE));
+    }
+
     /**
      * @param membership the first of the ensemble; null for a server alone
      * @param servers all servers, also those that may only join later
      * @param leases whether the servers use the fast failover. ZooKeeper's timing does not tell
      *     clients in time
+     * @param linearizable the servers' {@code read.linearizable}
      */
-    public Checks(Membership membership, Collection<String> servers, boolean leases) {
+    public Checks(
+            Membership membership,
+            Collection<String> servers,
+            boolean leases,
+            List<String> linearizable) {
+        this.linearizable = linearizable;
         ensemble = membership != null;
         history = new History(all);
         all.add(history.model());
         all.add(new OneTransactionPerRequest());
-        all.add(new OldConnectionsEnd());
-        all.add(new WritesAreHistory(history));
+        all.add(new OldConnectionsEnd(history.model()));
+        all.add(new RepliesMatchRequests(history, linearizable));
         all.add(new RealTimeOrder());
-        all.add(new ReadsShowHistory(history));
         all.add(new SyncIsFresh());
-        all.add(new ReadsAreLinearizable(history));
-        all.add(new KeeperRequestsMatchModel(history.model()));
+        all.add(new ReadsAreLinearizable(history, linearizable));
+        all.add(new OnlyUnusedZnodesAreReaped(history.model()));
         all.add(new TimeNeverRunsBack());
-        all.add(new WatchesFireFirst(history.model()));
+        all.add(new WatchesFireFirst(history));
         all.add(new EphemeralsEnd());
         all.add(new SequencesAreNew());
         all.add(new DigestsAgree());
@@ -76,11 +87,17 @@ public final class Checks {
         if (ensemble && leases) {
             all.add(new DisconnectedBeforeExpiry());
         }
+        all.add(new SessionsLiveAsTold(history.model(), ensemble, leases));
     }
 
     /** Adds a rule that needs to know more than this package does. */
     public void add(Check check) {
         all.add(check);
+    }
+
+    /** The subtrees in which the servers must make reads linearizable. */
+    public List<String> linearizablePaths() {
+        return linearizable;
     }
 
     public History history() {
@@ -165,6 +182,7 @@ public final class Checks {
      */
     public void recovered(
             String server, long base, NavigableMap<Long, byte[]> log, long accepted, long current) {
+        all.forEach(check -> check.started(server));
         Ledger ledger = ledger(server);
         long last = log.isEmpty() ? base : log.lastKey();
         for (long zxid : ledger.log.headMap(ledger.durable, true).keySet()) {
@@ -202,6 +220,7 @@ public final class Checks {
 
     /** A server has started without its damaged data. It must still know its epochs. */
     public void damaged(String server, long accepted, long current) {
+        all.forEach(check -> check.started(server));
         Ledger ledger = ledger(server);
         ledger.damaged = true;
         ledger.log.clear();
@@ -302,30 +321,47 @@ public final class Checks {
         all.forEach(check -> check.settled(server, tree));
     }
 
+    /** See {@link Check#undisturbed}. */
+    public void undisturbed(long sinceMicros) {
+        all.forEach(check -> check.undisturbed(sinceMicros));
+    }
+
     // ---- clients
 
+    public void connecting(Connection connection) {
+        all.forEach(check -> check.connecting(connection));
+    }
+
+    public void connected(Connection connection) {
+        all.forEach(check -> check.connected(connection));
+    }
+
+    public void refused(Connection connection) {
+        all.forEach(check -> check.refused(connection));
+    }
+
+    public void disconnected(Connection connection, String why) {
+        all.forEach(check -> check.disconnected(connection, why));
+    }
+
     public void invoked(Operation operation) {
+        operation.setNumber(++operations);
         all.forEach(check -> check.invoked(operation));
     }
 
-    public void heard(Session session, long zxid) {
-        all.forEach(check -> check.heard(session, zxid));
-    }
-
-    public void rearmed(Session session, long zxid) {
-        all.forEach(check -> check.rearmed(session, zxid));
+    public void heard(Connection connection, long zxid) {
+        all.forEach(check -> check.heard(connection, zxid));
     }
 
     public void completed(Operation operation) {
-        if (operation.op() == OpCode.CLOSE_SESSION
-                && !history.model().hadSession(operation.session().id())) {
-            // The end of a session that only one server knew makes no history.
-            return;
-        }
         all.forEach(check -> check.completed(operation));
     }
 
-    public void event(Session session, String path, int type, long zxid) {
-        all.forEach(check -> check.event(session, path, type, zxid));
+    public void answered(Connection connection, long sentMicros) {
+        all.forEach(check -> check.answered(connection, sentMicros));
+    }
+
+    public void event(Connection connection, String path, int type, long zxid) {
+        all.forEach(check -> check.event(connection, path, type, zxid));
     }
 }

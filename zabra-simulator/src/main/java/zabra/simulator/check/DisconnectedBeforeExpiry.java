@@ -24,8 +24,8 @@ final class DisconnectedBeforeExpiry implements Check {
     }
 
     @Override
-    public void heard(Session session, long zxid) {
-        sessions.put(session.id(), session);
+    public void heard(Connection connection, long zxid) {
+        sessions.put(connection.session().id(), connection.session());
     }
 
     @Override

@@ -1,113 +1,123 @@
 package zabra.simulator.check;
 
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
+import zabra.protocol.Acl;
 import zabra.protocol.Paths;
 import zabra.protocol.Slice;
+import zabra.protocol.Stat;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.protocol.txn.Txn;
 
 /**
- * A second, simple idea of what transactions do, which remembers every znode at every moment of
- * history: what a client reads is held against it.
+ * A second, simple implementation of transactions. It remembers every znode at every zxid of the
+ * history, so that the checks can compare replies with it. It does not know the stat of {@code
+ * /zookeeper/config}.
  */
 public final class Model implements Check {
-    /**
-     * A znode from one moment on.
-     *
-     * @param exists false from its delete on; the rest then means nothing
-     * @param owner the session of an ephemeral, 0 for others
-     */
-    public record Znode(
-            boolean exists, Slice data, long czxid, long mzxid, int version, long owner) {
-        private static final Znode ABSENT = new Znode(false, null, 0, 0, 0, 0);
+    private final Map<String, NavigableMap<Long, Znode>> znodes = new LinkedHashMap<>();
+    private final Map<String, NameHistory> children = new LinkedHashMap<>();
+    private final Map<Long, NameHistory> ephemerals = new LinkedHashMap<>();
+    private final Map<Long, Effect> effects = new LinkedHashMap<>();
+    private final List<Effect.Event> events = new ArrayList<>();
+
+    /** The zxid that created each global session. */
+    private final Map<Long, Long> sessions = new LinkedHashMap<>();
+
+    /** A set of names at each zxid. It is fastest for recent ones. */
+    private static final class NameHistory {
+        private record Change(long zxid, String name) {}
+
+        private final NavigableSet<String> latest = new TreeSet<>();
+        private final List<Change> changes = new ArrayList<>();
+
+        /** Adds the name, or removes it if it is there. */
+        void toggle(String name, long zxid) {
+            toggle(latest, name);
+            changes.add(new Change(zxid, name));
+        }
+
+        private static void toggle(NavigableSet<String> names, String name) {
+            if (!names.remove(name)) {
+                names.add(name);
+            }
+        }
+
+        List<String> at(long zxid) {
+            NavigableSet<String> names = latest;
+            for (int i = changes.size() - 1; i >= 0 && changes.get(i).zxid > zxid; i--) {
+                names = i == changes.size() - 1 ? new TreeSet<>(latest) : names;
+                toggle(names, changes.get(i).name);
+            }
+            return List.copyOf(names);
+        }
     }
 
-    private final NavigableMap<String, NavigableMap<Long, Znode>> znodes = new TreeMap<>();
-    private final Map<String, NavigableSet<Long>> childChanges = new TreeMap<>();
-    private final Map<Long, NavigableSet<String>> ephemerals = new TreeMap<>();
-    private final Set<Long> sessions = new TreeSet<>();
+    Model() {
+        addFixed(Paths.ROOT, 1);
+        addFixed("/zookeeper", 2);
+        addFixed("/zookeeper/quota", 0);
+        addFixed("/zookeeper/config", 0);
+    }
+
+    private void addFixed(String path, int childCount) {
+        Stat stat = new Stat(0, 0, 0, 0, 0, -childCount, 0, 0, 0, childCount, 0);
+        put(path, 0, new Znode(Slice.of(new byte[0]), Acl.OPEN, stat, 0));
+    }
 
     @Override
     public void delivered(long zxid, LoggedTxn txn) {
-        apply(zxid, txn.sessionId(), txn.txn());
+        Effect effect = new Effect(this, zxid, txn.timeMillis());
+        if (!txn.txn().isFailed()) {
+            apply(effect, txn, txn.txn());
+        }
+        effect.changed.forEach((path, znode) -> put(path, zxid, znode));
+        effects.put(zxid, effect);
+        events.addAll(effect.events);
     }
 
-    private void apply(long zxid, long session, Txn txn) {
+    private void apply(Effect effect, LoggedTxn logged, Txn txn) {
+        long session = logged.sessionId();
         switch (txn) {
-            case Txn.Create create -> {
-                long owner = create.ephemeral() ? session : 0;
-                put(create.path(), zxid, new Znode(true, create.data(), zxid, zxid, 0, owner));
-                if (owner != 0) {
-                    ephemerals.computeIfAbsent(owner, _ -> new TreeSet<>()).add(create.path());
-                }
-            }
-            case Txn.CreateContainer create ->
-                    put(create.path(), zxid, new Znode(true, create.data(), zxid, zxid, 0, 0));
-            case Txn.CreateTtl create ->
-                    put(create.path(), zxid, new Znode(true, create.data(), zxid, zxid, 0, 0));
-            case Txn.Delete delete -> delete(delete.path(), zxid);
-            case Txn.SetData set -> {
-                Znode old = last(set.path());
-                put(
-                        set.path(),
-                        zxid,
-                        new Znode(true, set.data(), old.czxid(), zxid, set.version(), old.owner()));
-            }
-            case Txn.CloseSession _ -> {
-                NavigableSet<String> owned = ephemerals.remove(session);
-                if (owned != null) {
-                    owned.forEach(path -> delete(path, zxid));
-                }
-            }
-            case Txn.Multi multi -> {
-                if (!multi.isFailed()) {
-                    multi.parts().forEach(part -> apply(zxid, session, part));
-                }
-            }
-            case Txn.CreateSession _ -> sessions.add(session);
-            case Txn.SetAcl _, Txn.Check _, Txn.Failed _ -> {}
+            case Txn.Create it ->
+                    effect.create(it.path(), it.data(), it.acl(), it.ephemeral() ? session : 0, 0);
+            case Txn.CreateContainer it ->
+                    effect.create(it.path(), it.data(), it.acl(), 0, Znode.CONTAINER);
+            case Txn.CreateTtl it ->
+                    effect.create(it.path(), it.data(), it.acl(), 0, it.ttlMillis());
+            case Txn.Delete it -> effect.delete(it.path());
+            case Txn.SetData it -> effect.setData(it.path(), it.data());
+            case Txn.SetAcl it -> effect.setAcl(it.path(), it.acl());
+            case Txn.CloseSession _ -> ephemerals(session, logged.zxid()).forEach(effect::delete);
+            case Txn.Multi multi -> multi.parts().forEach(part -> apply(effect, logged, part));
+            case Txn.CreateSession _ -> sessions.putIfAbsent(session, logged.zxid());
+            case Txn.Check _, Txn.Failed _ -> {}
         }
     }
 
     private void put(String path, long zxid, Znode znode) {
-        boolean appears = !last(path).exists();
+        Znode old = at(path, zxid);
         znodes.computeIfAbsent(path, _ -> new TreeMap<>()).put(zxid, znode);
-        if (appears) {
-            childChanged(path, zxid);
+        if (old.exists() != znode.exists() && !path.equals(Paths.ROOT)) {
+            children.computeIfAbsent(Paths.parent(path), _ -> new NameHistory())
+                    .toggle(Paths.name(path), zxid);
+        }
+        if (old.owner() != znode.owner()) {
+            toggleEphemeral(old.owner(), path, zxid);
+            toggleEphemeral(znode.owner(), path, zxid);
         }
     }
 
-    private void delete(String path, long zxid) {
-        Znode old = last(path);
-        if (!old.exists()) {
-            return;
+    private void toggleEphemeral(long owner, String path, long zxid) {
+        if (owner != 0) {
+            ephemerals.computeIfAbsent(owner, _ -> new NameHistory()).toggle(path, zxid);
         }
-        if (old.owner() != 0 && ephemerals.containsKey(old.owner())) {
-            ephemerals.get(old.owner()).remove(path);
-        }
-        znodes.get(path).put(zxid, Znode.ABSENT);
-        childChanged(path, zxid);
-    }
-
-    private void childChanged(String path, long zxid) {
-        childChanges.computeIfAbsent(parent(path), _ -> new TreeSet<>()).add(zxid);
-    }
-
-    private static String parent(String path) {
-        int slash = path.lastIndexOf('/');
-        return slash <= 0 ? "/" : path.substring(0, slash);
-    }
-
-    private Znode last(String path) {
-        NavigableMap<Long, Znode> versions = znodes.get(path);
-        return versions == null ? Znode.ABSENT : versions.lastEntry().getValue();
     }
 
     /** The znode in the state of {@code zxid}. */
@@ -117,63 +127,42 @@ public final class Model implements Check {
         return entry == null ? Znode.ABSENT : entry.getValue();
     }
 
-    /**
-     * The znodes at and below a path in the state of {@code zxid}, also those whose parent is
-     * missing.
-     */
-    long subtreeSize(String path, long zxid) {
-        return startingWith(path)
-                .filter(each -> Paths.isIn(each, path) && at(each, zxid).exists())
-                .count();
-    }
-
-    private Stream<String> startingWith(String prefix) {
-        return znodes.subMap(prefix, prefix + Character.MAX_VALUE).keySet().stream();
-    }
-
-    /** Whether the ensemble, and not only one server, ever knew this session. */
-    boolean hadSession(long session) {
-        return sessions.contains(session);
-    }
-
     /** The names of the znode's children in the state of {@code zxid}, sorted. */
     public List<String> children(String path, long zxid) {
-        String prefix = path.equals("/") ? "/" : path + "/";
-        return startingWith(prefix)
-                .filter(each -> each.length() > prefix.length())
-                .filter(each -> each.indexOf('/', prefix.length()) < 0)
-                .filter(each -> at(each, zxid).exists())
-                .map(each -> each.substring(prefix.length()))
-                .toList();
+        NameHistory names = children.get(path);
+        return names == null ? List.of() : names.at(zxid);
     }
 
-    /**
-     * The first transaction after {@code zxid} for which such a watch fires.
-     *
-     * @return {@link Long#MAX_VALUE} where there is none yet
-     */
-    public long firstChange(Session.Watch watch, long zxid) {
-        NavigableMap<Long, Znode> versions = znodes.get(watch.path());
-        long change = Long.MAX_VALUE;
-        switch (watch.kind()) {
-            case DATA, CREATE -> {
-                Long own = versions == null ? null : versions.higherKey(zxid);
-                change = own == null ? change : own;
-            }
-            case CHILDREN -> {
-                NavigableSet<Long> below = childChanges.get(watch.path());
-                Long child = below == null ? null : below.higher(zxid);
-                change = child == null ? change : child;
-                if (versions != null) {
-                    for (Map.Entry<Long, Znode> each : versions.tailMap(zxid, false).entrySet()) {
-                        if (!each.getValue().exists()) {
-                            change = Math.min(change, each.getKey());
-                            break;
-                        }
-                    }
-                }
-            }
+    /** The paths of all znodes below this one in the state of {@code zxid}. */
+    List<String> descendants(String path, long zxid) {
+        List<String> found = new ArrayList<>();
+        for (String name : children(path, zxid)) {
+            String child = Paths.child(path, name);
+            found.add(child);
+            found.addAll(descendants(child, zxid));
         }
-        return change;
+        return found;
+    }
+
+    /** The paths of the session's ephemerals in the state of {@code zxid}, sorted. */
+    List<String> ephemerals(long session, long zxid) {
+        NameHistory paths = ephemerals.get(session);
+        return paths == null ? List.of() : paths.at(zxid);
+    }
+
+    /** What that transaction of the history has changed. */
+    Effect effect(long zxid) {
+        return effects.get(zxid);
+    }
+
+    /** All events of the history, in order. */
+    List<Effect.Event> events() {
+        return events;
+    }
+
+    /** Whether a transaction up to {@code zxid} has made the session a global one. */
+    boolean isGlobal(long session, long zxid) {
+        Long created = sessions.get(session);
+        return created != null && created <= zxid;
     }
 }

@@ -1,10 +1,13 @@
 package zabra.simulator.check;
 
 import java.util.List;
+import zabra.protocol.Id;
+import zabra.protocol.JuteReader;
 import zabra.protocol.OpCode;
+import zabra.protocol.Slice;
 import zabra.protocol.Stat;
 
-/** One request of a client, and what became of it. */
+/** One request of a client, and what became of it. Pings and logins are no operations. */
 public final class Operation {
     /** What the client knows. */
     private enum Outcome {
@@ -18,35 +21,60 @@ public final class Operation {
         UNKNOWN
     }
 
-    private final Session session;
+    private final Connection connection;
+    private final List<Id> identities;
     private final int xid;
-    private final OpCode op;
     private final String path;
-    private final byte[] data;
+    private final RequestBody request;
 
     private Outcome outcome = Outcome.OPEN;
 
+    /** Its place among all operations of the simulation. */
+    private long number;
+
     private long zxid;
     private int error;
-    private String resultPath;
-    private byte[] resultData;
-    private Stat stat;
-    private List<String> children;
+    private Slice reply;
 
     /**
-     * @param path as asked, without a sequence number
-     * @param data to be written; null for what writes none
+     * @param path for messages: the first one of the request
+     * @param body the record of the request
      */
-    public Operation(Session session, int xid, OpCode op, String path, byte[] data) {
-        this.session = session;
+    public Operation(Connection connection, int xid, OpCode op, String path, byte[] body) {
+        this.connection = connection;
+        this.identities = connection.identities();
         this.xid = xid;
-        this.op = op;
         this.path = path;
-        this.data = data;
+        this.request = new RequestBody(op, new JuteReader(body));
+        if (op == OpCode.CLOSE_SESSION) {
+            connection.setAsksToClose();
+        }
     }
 
+    /** Null for a read behind the ConnectRequest of a new session, until that is answered. */
     public Session session() {
-        return session;
+        return connection.session();
+    }
+
+    Connection connection() {
+        return connection;
+    }
+
+    /** Those of the connection when it was sent. */
+    List<Id> identities() {
+        return identities;
+    }
+
+    RequestBody request() {
+        return request;
+    }
+
+    long number() {
+        return number;
+    }
+
+    void setNumber(long place) {
+        number = place;
     }
 
     public int xid() {
@@ -54,15 +82,11 @@ public final class Operation {
     }
 
     public OpCode op() {
-        return op;
+        return request.op;
     }
 
     public String path() {
         return path;
-    }
-
-    public byte[] data() {
-        return data;
     }
 
     /** Of the reply's header. */
@@ -74,24 +98,21 @@ public final class Operation {
         return error;
     }
 
-    /** Of a create: the path with its sequence number. */
-    public String resultPath() {
-        return resultPath;
+    /** What follows the reply's header. */
+    JuteReader reply() {
+        return new JuteReader(reply);
     }
 
-    /** Of a getData. */
+    /** Of a getData or a reconfig. */
     public byte[] resultData() {
-        return resultData;
+        return reply().readBuffer();
     }
 
-    /** Where the reply has one. */
+    /** Of a reply that ends with one. */
     public Stat stat() {
-        return stat;
-    }
-
-    /** Of a getChildren. */
-    public List<String> children() {
-        return children;
+        JuteReader in = reply();
+        in.skip(in.remaining() - Stat.LENGTH);
+        return Stat.read(in);
     }
 
     /** Whether its client still waits for the reply. */
@@ -105,9 +126,9 @@ public final class Operation {
 
     /** Whether it asks for a change of the state. */
     public boolean isWrite() {
-        return switch (op) {
-            case CREATE2, DELETE, SET_DATA, MULTI, RECONFIG, CLOSE_SESSION -> true;
-            case CHECK_NOT_EXISTS, CREATE_IF_NOT_EXISTS, REMOVE_RECURSIVE -> true;
+        return switch (op().base()) {
+            case CREATE, CREATE2, CREATE_CONTAINER, CREATE_TTL, DELETE, SET_DATA, SET_ACL -> true;
+            case CHECK, MULTI, RECONFIG, CLOSE_SESSION -> true;
             default -> false;
         };
     }
@@ -116,27 +137,26 @@ public final class Operation {
         outcome = Outcome.UNKNOWN;
     }
 
-    public void answered(long replyZxid, int replyError) {
-
+    /**
+     * @param rest stands behind the reply's header
+     */
+    public void answered(long replyZxid, int replyError, JuteReader rest) {
         zxid = replyZxid;
         error = replyError;
+        reply = new Slice(rest.array(), rest.position(), rest.remaining());
         outcome = replyError == 0 ? Outcome.OK : Outcome.REFUSED;
-    }
-
-    public void result(String path, byte[] data, Stat stat, List<String> children) {
-        this.resultPath = path;
-        this.resultData = data;
-        this.stat = stat;
-        this.children = children;
+        if (request.watches == null) {
+            connection.setHadReply();
+        }
     }
 
     @Override
     public String toString() {
-        return session
+        return session()
                 + " xid "
                 + xid
                 + " "
-                + op
+                + op()
                 + " "
                 + path
                 + " -> "

@@ -2,6 +2,7 @@ package zabra.simulator.check;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
+import zabra.protocol.OpCode;
 import zabra.protocol.Zxid;
 
 /**
@@ -13,19 +14,17 @@ final class RealTimeOrder implements Check {
 
     @Override
     public void invoked(Operation operation) {
-        if (operation.isWrite()) {
+        // The end of a local session is no transaction.
+        if (operation.isWrite() && operation.op() != OpCode.CLOSE_SESSION) {
             newestWhenInvoked.put(operation, newest);
         }
     }
 
     @Override
     public void completed(Operation operation) {
-        if (!operation.isWrite()) {
-            return;
-        }
         Long before = newestWhenInvoked.remove(operation);
-        if (operation.isOk()) {
-            if (before != null && operation.zxid() <= before) {
+        if (before != null && operation.isOk()) {
+            if (operation.zxid() <= before) {
                 throw new Violation(
                         "writes are linearizable",
                         operation

@@ -1,41 +1,37 @@
 package zabra.simulator.check;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import zabra.protocol.OpCode;
 
 /** A session as its client sees it. */
 public final class Session {
-    /** Which changes a watch waits for. */
-    public enum WatchKind {
-        /** Data and delete of the path itself, which exists. */
-        DATA,
-        /** Create of the path, which does not exist. */
-        CREATE,
-        /** Create and delete of its children, and its own delete. */
-        CHILDREN
-    }
-
-    /** A watch that has not fired. */
-    public record Watch(WatchKind kind, String path) {}
-
     private final String client;
     private final long id;
+    private final LongSupplier clock;
     private final Predicate<Session> seemsConnected;
     private boolean readOnly;
-    private final Map<Watch, Long> watches = new LinkedHashMap<>();
+    private final Set<Watch> watches = new LinkedHashSet<>();
 
     /**
+     * @param clock of the client, in microseconds
      * @param seemsConnected see {@link #seemsConnected}
      */
-    public Session(String client, long id, Predicate<Session> seemsConnected) {
-        this.seemsConnected = seemsConnected;
+    public Session(String client, long id, LongSupplier clock, Predicate<Session> seemsConnected) {
         this.client = client;
         this.id = id;
+        this.clock = clock;
+        this.seemsConnected = seemsConnected;
     }
 
     public String client() {
         return client;
+    }
+
+    long nowMicros() {
+        return clock.getAsLong();
     }
 
     /** Whether its client believes that it is connected, over a network that has not delayed it. */
@@ -57,22 +53,24 @@ public final class Session {
         readOnly = true;
     }
 
-    /** Watches that have not fired, with the zxid of the state that they were set on. */
-    public Map<Watch, Long> watches() {
+    /** The watches that the client sets again on its next connection. */
+    public Set<Watch> watches() {
         return watches;
     }
 
-    /** An event came: what it stands for watches no more. */
+    /** Adds or removes watches, as this answered request did. */
+    public void updateWatches(Operation operation) {
+        Watch set = Watch.setBy(operation);
+        if (set != null) {
+            watches.add(set);
+        } else if (operation.op() == OpCode.REMOVE_WATCHES && operation.isOk()) {
+            Watch.namedBy(operation.request()).forEach(watches::remove);
+        }
+    }
+
+    /** An event has come, and ends the standard watches that it belongs to. */
     public void fired(String path, int type) {
-        boolean deleted = type == 2;
-        boolean ofChildren = type == 4;
-        if (!ofChildren) {
-            watches.remove(new Watch(WatchKind.DATA, path));
-            watches.remove(new Watch(WatchKind.CREATE, path));
-        }
-        if (ofChildren || deleted) {
-            watches.remove(new Watch(WatchKind.CHILDREN, path));
-        }
+        Watch.endedBy(type, path).forEach(watches::remove);
     }
 
     @Override

@@ -22,7 +22,7 @@ final class SyncIsFresh implements Check {
 
     @Override
     public void completed(Operation operation) {
-        if (operation.isWrite() && operation.isOk()) {
+        if (operation.isWrite() && operation.isOk() && !operation.session().isReadOnly()) {
             newest = Math.max(newest, operation.zxid());
         }
         Long before = asked.remove(operation);

@@ -9,7 +9,13 @@ final class TimeNeverRunsBack implements Check {
     private final Map<Long, Long> seen = new TreeMap<>();
 
     @Override
-    public void heard(Session session, long zxid) {
+    public void connected(Connection connection) {
+        seen.merge(connection.session().id(), connection.lastZxidSeen(), Math::max);
+    }
+
+    @Override
+    public void heard(Connection connection, long zxid) {
+        Session session = connection.session();
         Long before = seen.put(session.id(), zxid);
         if (before != null && zxid < before) {
             throw new Violation(

@@ -1,55 +1,284 @@
 package zabra.simulator.check;
 
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import zabra.protocol.Acl;
+import zabra.protocol.ErrorCode;
+import zabra.protocol.Id;
+import zabra.protocol.Paths;
+import zabra.protocol.SetWatches;
 import zabra.protocol.Zxid;
+import zabra.protocol.txn.Txn;
 
 /**
- * A client hears of a change that it watches before it gets any reply from a state that holds the
- * change.
+ * A connection gets exactly the events of its watches, in order, and each one before any reply that
+ * shows the change. The check keeps the watches that the server must have.
  */
 final class WatchesFireFirst implements Check {
-    private final Model model;
+    private static final String FIRST = "a watch fires before the new state is seen";
+    private static final String MISSED = "a watch set anew tells what was missed";
 
-    WatchesFireFirst(Model model) {
-        this.model = model;
-    }
+    /** The zxid of the events that setWatches causes. */
+    private static final long REPLAYED = -1;
+
+    private final History history;
+    private final Model model;
+    private final Map<Connection, Watcher> watchers = new LinkedHashMap<>();
+
+    private record Event(long zxid, int type, String path) {}
 
     /**
-     * Of a znode that was absent the server is not told since when: one that came and went
-     * meanwhile may be missed, one that is there may not.
+     * @param optional whether it needs a login that the server may not have read yet
      */
+    private record Due(Event event, boolean optional) {}
+
+    WatchesFireFirst(History history) {
+        this.history = history;
+        this.model = history.model();
+    }
+
+    /** A read-only server may show what the history does not have. */
+    private Watcher watcher(Connection connection) {
+        return connection.session() != null && connection.session().isReadOnly()
+                ? null
+                : watchers.computeIfAbsent(connection, Watcher::new);
+    }
+
     @Override
-    public void rearmed(Session session, long zxid) {
-        for (Map.Entry<Session.Watch, Long> watch : session.watches().entrySet()) {
-            if (watch.getKey().kind() == Session.WatchKind.CREATE) {
-                if (model.at(watch.getKey().path(), zxid).exists()) {
-                    throw new Violation(
-                            "a watch set anew tells what was missed",
-                            session + " " + watch.getKey() + " at " + Zxid.toString(zxid));
-                }
-                watch.setValue(zxid);
-            }
+    public void invoked(Operation operation) {
+        Watcher watcher = watcher(operation.connection());
+        if (watcher != null && operation.request().watches != null) {
+            watcher.restoring = operation;
         }
     }
 
     @Override
-    public void heard(Session session, long zxid) {
-        if (session.isReadOnly()) {
-            return;
+    public void heard(Connection connection, long zxid) {
+        Watcher watcher = watcher(connection);
+        if (watcher != null) {
+            watcher.heard(zxid);
         }
-        for (Map.Entry<Session.Watch, Long> watch : session.watches().entrySet()) {
-            long change = model.firstChange(watch.getKey(), watch.getValue());
-            if (change <= zxid) {
-                throw new Violation(
-                        "a watch fires before the new state is seen",
-                        "%s has %s since %s, was not told of %s, and got a reply of %s"
-                                .formatted(
-                                        session,
-                                        watch.getKey(),
-                                        Zxid.toString(watch.getValue()),
-                                        Zxid.toString(change),
-                                        Zxid.toString(zxid)));
+    }
+
+    @Override
+    public void completed(Operation operation) {
+        Watcher watcher = watcher(operation.connection());
+        if (watcher != null) {
+            watcher.completed(operation);
+        }
+    }
+
+    @Override
+    public void event(Connection connection, String path, int type, long zxid) {
+        Watcher watcher = watcher(connection);
+        if (watcher != null) {
+            watcher.received(new Event(zxid, type, path));
+        }
+    }
+
+    /** One connection at its server. */
+    private final class Watcher {
+        private final Connection connection;
+        private final Set<Watch> watches = new LinkedHashSet<>();
+        private final List<Due> due = new ArrayList<>();
+        private final List<Event> replayed = new ArrayList<>();
+
+        /** The identities that the server is known to have. */
+        private List<Id> identities = List.of();
+
+        /** A setWatches without a reply; null for none. */
+        private Operation restoring;
+
+        /** The first of the model's events that was not looked at. */
+        private int next = -1;
+
+        private long lastEventZxid;
+
+        Watcher(Connection connection) {
+            this.connection = connection;
+        }
+
+        private void advanceTo(long zxid) {
+            List<Effect.Event> events = model.events();
+            if (next < 0) {
+                next = events.size();
+                while (next > 0 && events.get(next - 1).zxid() > zxid) {
+                    next--;
+                }
             }
+            for (; next < events.size() && events.get(next).zxid() <= zxid; next++) {
+                Effect.Event event = events.get(next);
+                if (!watches.isEmpty()
+                        && fire(event)
+                        && Permissions.allow(event.acl(), Acl.READ, connection.identities())) {
+                    due.add(
+                            new Due(
+                                    new Event(event.zxid(), event.type(), event.path()),
+                                    !Permissions.allow(event.acl(), Acl.READ, identities)));
+                }
+            }
+        }
+
+        private boolean fire(Effect.Event event) {
+            boolean fires = watches.contains(new Watch(Watch.Kind.PERSISTENT, event.path()));
+            for (Watch standard : Watch.endedBy(event.type(), event.path())) {
+                fires |= watches.remove(standard);
+            }
+            return fires || (event.type() != Effect.CHILDREN_CHANGED && isCovered(event.path()));
+        }
+
+        private boolean isCovered(String path) {
+            return watches.contains(new Watch(Watch.Kind.RECURSIVE, path))
+                    || (!path.equals(Paths.ROOT) && isCovered(Paths.parent(path)));
+        }
+
+        void received(Event event) {
+            if (event.zxid == REPLAYED && restoring != null) {
+                replayed.add(event);
+                return;
+            }
+            advanceTo(event.zxid);
+            lastEventZxid = event.zxid;
+            Due skipped = null;
+            for (int i = 0; i < due.size(); i++) {
+                Due each = due.get(i);
+                if (each.event.equals(event)) {
+                    if (skipped != null) {
+                        throw missing(skipped, event.zxid);
+                    }
+                    due.remove(i);
+                    return;
+                }
+                if (!each.optional && !mayOvertake(event, each.event)) {
+                    skipped = each;
+                }
+            }
+            throw new Violation(
+                    "an event has a watch and a change", connection + " got " + text(event));
+        }
+
+        /** The ephemerals of a session are deleted in any order. */
+        private boolean mayOvertake(Event event, Event other) {
+            return event.zxid == other.zxid
+                    && history.txn(event.zxid).txn() instanceof Txn.CloseSession;
+        }
+
+        void heard(long zxid) {
+            advanceTo(zxid);
+            for (Due each : due) {
+                if (!each.optional) {
+                    throw missing(each, zxid);
+                }
+            }
+            due.clear();
+            if (zxid < lastEventZxid) {
+                throw new Violation(
+                        "an event follows the replies from before its change",
+                        "%s got a reply of %s after an event of %s"
+                                .formatted(
+                                        connection,
+                                        Zxid.toString(zxid),
+                                        Zxid.toString(lastEventZxid)));
+            }
+            // If the connection breaks now, the client restores its watches from this zxid.
+            if (restoring != null) {
+                List<Event> expected = replay(zxid, new LinkedHashSet<>());
+                if (!expected.equals(replayed)) {
+                    throw new Violation(
+                            MISSED,
+                            "%s got %s and then a reply of %s, but it had missed %s"
+                                    .formatted(
+                                            connection, replayed, Zxid.toString(zxid), expected));
+                }
+            }
+        }
+
+        private Violation missing(Due missed, long zxid) {
+            return new Violation(
+                    FIRST,
+                    "%s did not get %s, and has seen %s"
+                            .formatted(connection, text(missed.event), Zxid.toString(zxid)));
+        }
+
+        private static String text(Event event) {
+            return "event " + event.type + " of " + event.path + " at " + Zxid.toString(event.zxid);
+        }
+
+        void completed(Operation operation) {
+            identities = operation.identities();
+            Watch set = Watch.setBy(operation);
+            if (set != null) {
+                watches.add(set);
+            }
+            switch (operation.op()) {
+                case SET_WATCHES, SET_WATCHES2 -> {
+                    replay(operation.zxid(), watches);
+                    restoring = null;
+                    replayed.clear();
+                }
+                case CHECK_WATCHES -> match(operation, false);
+                case REMOVE_WATCHES -> match(operation, true);
+                default -> {}
+            }
+        }
+
+        private void match(Operation operation, boolean removes) {
+            if (operation.isOk() || operation.error() == ErrorCode.NOWATCHER.code()) {
+                boolean found = false;
+                for (Watch named : Watch.namedBy(operation.request())) {
+                    found |= removes ? watches.remove(named) : watches.contains(named);
+                }
+                Answer.of(found ? ErrorCode.OK : ErrorCode.NOWATCHER)
+                        .check(RepliesMatchRequests.RULE, operation);
+            }
+        }
+
+        /** The events of setWatches in that state. Adds the watches that it sets. */
+        private List<Event> replay(long zxid, Set<Watch> set) {
+            SetWatches asked = restoring.request().watches;
+            List<Event> events = new ArrayList<>();
+            for (String path : asked.data()) {
+                replay(new Watch(Watch.Kind.DATA, path), zxid, events, set);
+            }
+            for (String path : asked.exist()) {
+                replay(new Watch(Watch.Kind.CREATE, path), zxid, events, set);
+            }
+            for (String path : asked.child()) {
+                replay(new Watch(Watch.Kind.CHILDREN, path), zxid, events, set);
+            }
+            asked.persistent().forEach(path -> set.add(new Watch(Watch.Kind.PERSISTENT, path)));
+            asked.persistentRecursive()
+                    .forEach(path -> set.add(new Watch(Watch.Kind.RECURSIVE, path)));
+            return events;
+        }
+
+        private void replay(Watch watch, long zxid, List<Event> events, Set<Watch> set) {
+            Znode znode = model.at(watch.path(), zxid);
+            int type = missed(watch.kind(), znode, restoring.request().watches.relativeZxid());
+            if (type == 0) {
+                set.add(watch);
+            } else if (type == Effect.DELETED
+                    || Permissions.allow(znode.acl(), Acl.READ, restoring.identities())) {
+                events.add(new Event(REPLAYED, type, watch.path()));
+            }
+        }
+
+        /** The type of the event; 0 for none. */
+        private static int missed(Watch.Kind kind, Znode znode, long seenZxid) {
+            if (kind == Watch.Kind.CREATE) {
+                return znode.exists() ? Effect.CREATED : 0;
+            }
+            if (!znode.exists()) {
+                return Effect.DELETED;
+            }
+            if (kind == Watch.Kind.DATA) {
+                return znode.stat().mzxid() > seenZxid ? Effect.DATA_CHANGED : 0;
+            }
+            return znode.stat().pzxid() > seenZxid ? Effect.CHILDREN_CHANGED : 0;
         }
     }
 }

@@ -2,7 +2,6 @@ package zabra.simulator.client;
 
 import java.util.Arrays;
 import java.util.List;
-import zabra.protocol.JuteWriter;
 import zabra.protocol.OpCode;
 import zabra.simulator.check.Checks;
 import zabra.simulator.check.Operation;
@@ -20,7 +19,7 @@ public final class ScriptedClient {
         client =
                 new SimulatedClient(
                         name, world, checks, servers, timeoutMillis, 0, true, List.of());
-        script = new Script(name, world.dice().named(name), List.of());
+        script = new Script(name, world.dice().named(name));
         client.dial();
     }
 
@@ -56,10 +55,8 @@ public final class ScriptedClient {
 
     /** The value is filled up with zeros. */
     public Operation set(String path, int bytes) {
-        byte[] data = Arrays.copyOf(script.setData(path).data(), bytes);
-        JuteWriter body = new JuteWriter().writeString(path).writeBuffer(data).writeInt(-1);
-        return client.ask(
-                new Script.Request(OpCode.SET_DATA, path, false, data, body.toByteArray()));
+        byte[] data = Arrays.copyOf(script.value(), bytes);
+        return client.ask(Requests.setData(path, data, Requests.ANY_VERSION));
     }
 
     public Operation createEphemeral(String path) {
@@ -93,19 +90,14 @@ public final class ScriptedClient {
 
     /** For the reads whose record is a path and a watch. */
     public Operation read(OpCode op, String path, boolean watch) {
-        JuteWriter body = new JuteWriter().writeString(path).writeBoolean(watch);
-        return client.ask(new Script.Request(op, path, watch, null, body.toByteArray()));
+        return client.ask(Requests.read(op, path, watch));
+    }
+
+    public Operation getEphemerals(String prefix) {
+        return client.ask(Requests.ofPath(OpCode.GET_EPHEMERALS, prefix));
     }
 
     public Operation reconfigure(String members) {
-        JuteWriter body =
-                new JuteWriter()
-                        .writeString(null)
-                        .writeString(null)
-                        .writeString(members)
-                        .writeLong(-1);
-        return client.ask(
-                new Script.Request(
-                        OpCode.RECONFIG, "/zookeeper/config", false, null, body.toByteArray()));
+        return client.askAsSuperUser(Requests.reconfig(null, null, members));
     }
 }

@@ -18,7 +18,6 @@ import zabra.storage.SimulatedDisk;
 import zabra.storage.StorageException;
 import zabra.storage.TrialDisk;
 import zabra.tree.DataTree;
-import zabra.tree.TreeOptions;
 
 /**
  * The files of a machine, as the simulation sees them. Reading changes nothing.
@@ -110,7 +109,7 @@ record MachineFiles(String server, SimulatedDisk data, SimulatedDisk log) {
     }
 
     private long digest(Disk snapshots, Disk logs) throws IOException {
-        DataTree tree = new DataTree(TreeOptions.DEFAULT);
+        DataTree tree = new DataTree(MachineOptions.TREE);
         new RecoveredTree(server, tree)
                 .from(new Recovery(snapshots, logs, RecoveryOptions.DEFAULT));
         return tree.digest();

@@ -12,10 +12,10 @@ import zabra.peer.limits.MemoryBudget;
 import zabra.peer.limits.MemoryKind;
 import zabra.peer.limits.MemoryLimits;
 import zabra.peer.replica.ReplicaOptions;
-import zabra.simulator.check.ReadsAreLinearizable;
 import zabra.simulator.world.Dice;
 import zabra.storage.Snapshots;
 import zabra.storage.TxnLogOptions;
+import zabra.tree.TreeOptions;
 
 /**
  * How the machines of one simulation are set up.
@@ -43,6 +43,9 @@ public record MachineOptions(
         long lastCounter,
         Memory memory,
         int failoverMillis) {
+
+    /** With TTL znodes. */
+    static final TreeOptions TREE = new TreeOptions(true, false, true);
 
     /** Ticks for discovery and synchronization, each. */
     private static final int INIT_LIMIT = 10;
@@ -178,7 +181,7 @@ public record MachineOptions(
      * from its memory budget, and a budget for so small a queue would have no room for the tree.
      */
     long queueWeight() {
-        long realBytesMax = new MemoryBudget(peer().memory()).of(MemoryKind.LOG).max();
+        long realBytesMax = new MemoryBudget(peer(List.of()).memory()).of(MemoryKind.LOG).max();
         return Math.max(1, realBytesMax / log.writer.queuedBytesMax);
     }
 
@@ -188,11 +191,12 @@ public record MachineOptions(
                 budgetBytes, 8 << 10, 64 << 10, MemoryLimits.IDENTITY_BYTES_DEFAULT, 0, 0);
     }
 
-    /** What the servers' peers are told. */
-    PeerOptions peer() {
+    /** What the servers' peers are told. They look for unused containers often. */
+    PeerOptions peer(List<String> linearizablePaths) {
+        var containers = new ReplicaOptions.Containers(5L * tickMillis, 10_000, 0);
         PeerOptions defaults = PeerOptions.defaults(tickMillis);
         return new PeerOptions(
-                ReplicaOptions.of(tickMillis, snapCount),
+                new ReplicaOptions(tickMillis, 0, snapCount, 4L << 30, containers),
                 defaults.requests(),
                 defaults.admission(),
                 defaults.throttle(),
@@ -201,6 +205,6 @@ public record MachineOptions(
                     case SHORT -> little(1L << 30);
                     case TIGHT -> little(TIGHT_BUDGET_BYTES);
                 },
-                new Extensions.Options(true, List.of(ReadsAreLinearizable.SUBTREE)));
+                new Extensions.Options(true, linearizablePaths));
     }
 }

@@ -27,6 +27,7 @@ import zabra.peer.replica.ReplicaHost;
 import zabra.peer.replica.ZabAdapter;
 import zabra.protocol.quorum.QuorumMessage.Proposal;
 import zabra.simulator.check.Checks;
+import zabra.simulator.check.Permissions;
 import zabra.simulator.check.Violation;
 import zabra.simulator.world.Dice;
 import zabra.simulator.world.Incarnation;
@@ -45,7 +46,6 @@ import zabra.storage.TxnLog;
 import zabra.storage.UnfinishedCopy;
 import zabra.tree.ChunkLayout;
 import zabra.tree.DataTree;
-import zabra.tree.TreeOptions;
 import zabra.tree.acl.Acls;
 import zabra.tree.acl.DigestAuthProvider;
 import zabra.tree.acl.IpAuthProvider;
@@ -58,10 +58,6 @@ import zabra.tree.prepare.PrepareOptions;
 final class ServerProcess {
     /** So small that the few znodes of a simulation move from chunk to chunk. */
     private static final ChunkLayout CHUNKS = new ChunkLayout(1 << 10, 8);
-
-    private static final PrepareOptions CHANGING =
-            new PrepareOptions(
-                    false, false, true, true, true, PrepareOptions.TXN_BYTES_MAX_DEFAULT);
 
     private static final int ZNODE_BYTES_MAX = 4 << 20;
 
@@ -236,14 +232,15 @@ final class ServerProcess {
     }
 
     private Peer peer(Ensemble ensemble, Journal journal, SimulatedSnapshots saving) {
-        // Changing the membership needs a right that the clients here do not have.
-        boolean mayChange = machine.place().changes();
+        var digests = new DigestAuthProvider("SHA1", Permissions.SUPER_DIGEST);
+        boolean reconfig = machine.place().changes();
         return new Peer(
                 tree,
                 new TreeLock(),
-                new Acls(List.of(new IpAuthProvider(), new DigestAuthProvider()), mayChange),
-                machine.options().peer(),
-                mayChange ? CHANGING : PrepareOptions.DEFAULT,
+                new Acls(List.of(new IpAuthProvider(), digests), false),
+                machine.options().peer(checks.linearizablePaths()),
+                new PrepareOptions(
+                        true, false, true, true, reconfig, PrepareOptions.TXN_BYTES_MAX_DEFAULT),
                 (int) machine.place().sid(),
                 ensemble,
                 new PeerPorts(processor, journal, saving, dice, events()));
@@ -267,7 +264,7 @@ final class ServerProcess {
 
     /** All trees of one incarnation hash alike: one may become another. */
     private DataTree newTree() {
-        return new DataTree(TreeOptions.DEFAULT, CHUNKS, treeSeed);
+        return new DataTree(MachineOptions.TREE, CHUNKS, treeSeed);
     }
 
     DataTree tree() {

@@ -1,0 +1,35 @@
+package zabra.simulator.check;
+
+/**
+ * While the only faults are pauses that ZooKeeper sits out, no server closes a connection, and no
+ * client gives one up.
+ *
+ * <p>A client pings after a third of its timeout and gives up after two thirds, so ZooKeeper keeps
+ * the clients for which a pause is shorter than a third. A connection is safe from its first reply
+ * on: before that, the next leader may not know of it.
+ */
+public final class PausesDisconnectNobody implements Check {
+    /** For the packets and the work around a pause. */
+    private static final long MARGIN_MILLIS = 200;
+
+    private final long pauseMillisMax;
+
+    public PausesDisconnectNobody(long pauseMillisMax) {
+        this.pauseMillisMax = pauseMillisMax;
+    }
+
+    @Override
+    public void disconnected(Connection connection, String why) {
+        if (connection.hadReply()
+                && connection.timeoutMillis() / 3 > pauseMillisMax + MARGIN_MILLIS
+                && !connection.isSlow()
+                && !connection.asksToClose()
+                && !connection.session().isReadOnly()) {
+            throw new Violation(
+                    "a pause that ZooKeeper sits out disconnects nobody",
+                    "%s %s, with a timeout of %d ms and pauses of up to %d ms"
+                            .formatted(
+                                    connection, why, connection.timeoutMillis(), pauseMillisMax));
+        }
+    }
+}
