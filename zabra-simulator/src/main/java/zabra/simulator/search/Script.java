@@ -21,13 +21,13 @@ record Script(String name, Schedule schedule, int setup, List<Fault> paired) {
                     Fault.HOLD,
                     Fault.BREAK);
 
-    /** For a script with an election, which has many more packets. */
-    private static final List<Fault> FEW = List.of(Fault.KILL, Fault.HANG_DISK, Fault.HOLD);
+    /** The number of pairs grows with the square, so some scripts have fewer faults in them. */
+    private static final List<Fault> FEW =
+            List.of(Fault.KILL, Fault.RESET, Fault.HANG_DISK, Fault.HOLD);
 
     /** A new script needs one more entry here. */
     static final List<Script> ALL =
             List.of(
-                    of("session", "", "c1 connect s1; c1 ephemeral /e &; c1 close"),
                     of(
                             "move",
                             "c1 connect s1; c1 xids restarting; c2 connect s3; c2 create /a",
@@ -57,10 +57,12 @@ record Script(String name, Schedule schedule, int setup, List<Fault> paired) {
                             "with local-sessions; c1 connect s1",
                             "c1 ephemeral /e; c1 connect s2; c1 close"),
                     of(
-                            "snapshot",
-                            "with snapshots; c1 connect s2; kill s1; c1 create /a; c1 set /a;"
-                                    + " c1 set /a; c1 set /a; wait 1500",
-                            "c1 set /a &"),
+                                    "snapshot",
+                                    "with snapshots; c1 connect s2; kill s1; c1 create /a; c1 set"
+                                            + " /a; c1 set /a; c1 set /a; wait 1500",
+                                    "c1 set /a &")
+                            .pairing(FEW),
+                    of("session", "", "c1 connect s1; c1 ephemeral /e &; c1 close").pairing(FEW),
                     of("members", "c1 connect s1", "c1 members s1,s2 &; c1 create /a").pairing(FEW),
                     of(
                                     "large",

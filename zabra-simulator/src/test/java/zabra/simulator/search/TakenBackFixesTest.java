@@ -45,7 +45,10 @@ final class TakenBackFixesTest {
         find(matchingOnlyByXid(), "an acknowledged write is history|reply", scripts);
     }
 
-    /** No sync is dropped unless a transaction is taken for another write, so both fixes go. */
+    /**
+     * No sync is dropped unless a transaction is taken for another write, so both fixes go. Only
+     * one script has enough clients for it.
+     */
     @Test
     void aDroppedSyncLeavesItsAnswerToTheNextOne() throws Exception {
         find(
@@ -73,7 +76,8 @@ final class TakenBackFixesTest {
                                     }
                                 });
                                 """),
-                "linearizable");
+                "linearizable",
+                List.of("crowd"));
     }
 
     private static ChangedSource matchingOnlyByXid() throws IOException {
