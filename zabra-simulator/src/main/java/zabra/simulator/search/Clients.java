@@ -11,9 +11,6 @@ import zabra.simulator.client.ScriptedClient;
  * a while, and a client without a connection tries the next server.
  */
 final class Clients {
-    /** How long a step waits for its reply. That is time for a failover. */
-    private static final long PATIENCE_MILLIS = 900;
-
     /** As in a simulation. */
     private static final long SERVED_WITHIN_MILLIS = 60_000;
 
@@ -23,8 +20,11 @@ final class Clients {
     /** Where each client went last. */
     private final Map<String, Step.Connect> places = new TreeMap<>();
 
-    Clients(SmallEnsemble ensemble) {
+    private long patienceMillis;
+
+    Clients(SmallEnsemble ensemble, Pace pace) {
         this.ensemble = ensemble;
+        this.patienceMillis = pace.patienceMillis();
     }
 
     void connect(Step.Connect step) {
@@ -36,7 +36,7 @@ final class Clients {
         } else {
             client.moveTo(step.server(), step.sessionMillis());
         }
-        boolean _ = ensemble.runUntil(client::isConnected, PATIENCE_MILLIS);
+        boolean _ = ensemble.runUntil(client::isConnected, patienceMillis);
     }
 
     /** A client whose schedule does not say where it connects begins at the first server. */
@@ -56,7 +56,8 @@ final class Clients {
         ScriptedClient client = get(step.client());
         if (!client.isConnected()) {
             Step.Connect last = places.get(step.client());
-            int next = Integer.parseInt(last.server().substring(1)) % SmallEnsemble.SERVERS + 1;
+            int next =
+                    Integer.parseInt(last.server().substring(1)) % ensemble.machines().size() + 1;
             connect(new Step.Connect(step.client(), "s" + next, last.sessionMillis()));
         }
         if (!client.isConnected()) {
@@ -64,13 +65,14 @@ final class Clients {
         }
         Operation operation = step.request().send(client, step.argument());
         if (step.waits()) {
-            boolean _ = ensemble.runUntil(() -> !operation.isOpen(), PATIENCE_MILLIS);
+            boolean _ = ensemble.runUntil(() -> !operation.isOpen(), patienceMillis);
         }
         return operation;
     }
 
     /** Each client must be able to write. */
     void checkServed() {
+        patienceMillis = Pace.USUAL.patienceMillis();
         long deadline = ensemble.world().time().nowMillis() + SERVED_WITHIN_MILLIS;
         for (String name : clients.keySet()) {
             Step.Send write = new Step.Send(name, Request.SEQUENTIAL, "/healed-", true);

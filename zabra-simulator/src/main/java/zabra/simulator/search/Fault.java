@@ -22,9 +22,9 @@ public enum Fault {
     CUT_OFF(Scope.SERVER, Needs.NOTHING, at -> cut(at, true)),
     /** It hears the other servers, but they do not hear it. */
     MUTE(Scope.SERVER, Needs.NOTHING, at -> cut(at, false)),
-    /** No sync of the log ends for {@link #LASTS_MILLIS}. */
-    HANG_DISK(Scope.SERVER, Needs.SYNC, at -> hang(List.of(at.server()))),
-    HANG_ALL_DISKS(Scope.ENSEMBLE, Needs.SYNC, at -> hang(at.all())),
+    /** No sync of the log ends for {@link Pace#faultMillis}. */
+    HANG_DISK(Scope.SERVER, Needs.SYNC, at -> hang(at, List.of(at.server()))),
+    HANG_ALL_DISKS(Scope.ENSEMBLE, Needs.SYNC, at -> hang(at, at.all())),
     /** No snapshot or epoch is written, for as long as a write waits. The log still works. */
     HANG_DATA_DISK(
             Scope.SERVER,
@@ -46,9 +46,6 @@ public enum Fault {
     SLOW(Scope.CONNECTION, Needs.NOTHING, at -> delay(at.socket(), 50_000)),
     /** The packet is lost with its connection, and both sides are told. */
     BREAK(Scope.CONNECTION, Needs.NOTHING, at -> breakOff(at.socket()));
-
-    /** A fault that must be healed lasts at least so long. That is time for a failover. */
-    static final long LASTS_MILLIS = 1_000;
 
     private static final long UNTIL_HEALED = 3_600_000_000L;
 
@@ -77,7 +74,7 @@ public enum Fault {
      * @param server null unless the scope is one server
      * @param socket where the packet arrives; null between two steps
      */
-    record Target(List<Machine> all, Network network, Machine server, Socket socket) {}
+    record Target(List<Machine> all, Network network, Machine server, Socket socket, Pace pace) {}
 
     private final Scope scope;
     private final Needs needs;
@@ -150,8 +147,8 @@ public enum Fault {
         };
     }
 
-    private static Runnable hang(List<Machine> machines) {
-        machines.forEach(each -> each.hangDisk(LASTS_MILLIS * 1_000));
+    private static Runnable hang(Target at, List<Machine> machines) {
+        machines.forEach(each -> each.hangDisk(at.pace().faultMillis() * 1_000));
         return () -> {};
     }
 

@@ -24,9 +24,6 @@ public final class Replay {
     /** As in a simulation. */
     private static final long AGREE_WITHIN_MILLIS = 60_000;
 
-    /** Between two healings, a server can start and join. */
-    private static final long HEALING_GAP_MILLIS = 400;
-
     /** The packets that are on their way, and the answers to them, arrive within this time. */
     private static final long QUIET_MILLIS = 10;
 
@@ -54,6 +51,7 @@ public final class Replay {
     private record Lasting(Fault fault, Runnable healing, long untilMillis, boolean last) {}
 
     private final List<Step> steps;
+    private final Pace pace;
     private final SmallEnsemble ensemble;
     private final VirtualTime time;
     private final Clients clients;
@@ -81,7 +79,11 @@ public final class Replay {
                 new SmallEnsemble(
                         dice, Setting.machines(schedule.settings()), Tampering.NONE, trace);
         time = ensemble.world().time();
-        clients = new Clients(ensemble);
+        if (schedule.namesFourthServer()) {
+            Machine _ = ensemble.addLearner();
+        }
+        pace = Pace.of(schedule.settings());
+        clients = new Clients(ensemble, pace);
         writes = WritesGoOn.watch(ensemble.world(), ensemble.checks(), ensemble.machines());
         positions = new Positions(ensemble.machines());
     }
@@ -169,7 +171,9 @@ public final class Replay {
                         .orElse(null);
         Runnable healing =
                 strike.fault()
-                        .cause(new Fault.Target(all, ensemble.world().network(), server, socket));
+                        .cause(
+                                new Fault.Target(
+                                        all, ensemble.world().network(), server, socket, pace));
         if (healing != null) {
             boolean fromClient =
                     strike.fault().scope() == Fault.Scope.CONNECTION
@@ -178,7 +182,7 @@ public final class Replay {
                     new Lasting(
                             strike.fault(),
                             healing,
-                            time.nowMillis() + Fault.LASTS_MILLIS,
+                            time.nowMillis() + pace.faultMillis(),
                             fromClient));
         }
     }
@@ -206,7 +210,7 @@ public final class Replay {
                     say("heals a fault");
                     lasting.remove(fault);
                     fault.healing.run();
-                    earliest = time.nowMillis() + HEALING_GAP_MILLIS;
+                    earliest = time.nowMillis() + pace.gapMillis();
                 }
             }
             ensemble.run(QUIET_MILLIS);

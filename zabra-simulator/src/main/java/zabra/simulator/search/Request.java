@@ -26,7 +26,7 @@ enum Request {
     WATCH_CHILDREN(Request.PATH, (client, path) -> client.read(OpCode.GET_CHILDREN2, path, true)),
     SYNC(Request.PATH, ScriptedClient::sync),
     /** Makes these servers the voters: {@code s1,s2}. */
-    MEMBERS("s[1-3](,s[1-3])*", (client, names) -> client.reconfigure(members(names))),
+    MEMBERS("s[1-4](,s[1-4])*", (client, names) -> client.reconfigure(members(names))),
     /** Closes the session. The client soon opens another. */
     CLOSE("", (client, _) -> client.closeSession());
 

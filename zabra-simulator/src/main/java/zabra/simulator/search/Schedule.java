@@ -13,6 +13,8 @@ import java.util.stream.Stream;
  * </pre>
  */
 public final class Schedule {
+    private static final String FOURTH = "s4";
+
     private final List<Setting> settings;
     private final long seed;
     private final List<Step> steps;
@@ -72,6 +74,20 @@ public final class Schedule {
         return Stream.of(Fault.values())
                 .filter(fault -> fault != Fault.FLIP_BIT || !changesMembers)
                 .toList();
+    }
+
+    /** The server s4 runs only if a step names it. It has no vote until a client adds it. */
+    boolean namesFourthServer() {
+        return steps.stream()
+                .anyMatch(step ->
+                        switch (step) {
+                            case Step.Connect connect -> connect.server().equals(FOURTH);
+                            case Step.Strike strike -> FOURTH.equals(strike.server());
+                            case Step.Send send ->
+                                    send.request() == Request.MEMBERS
+                                            && send.argument().contains(FOURTH);
+                            default -> false;
+                        });
     }
 
     Schedule withSeed(long other) {

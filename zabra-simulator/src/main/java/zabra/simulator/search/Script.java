@@ -89,10 +89,12 @@ record Script(String name, Schedule schedule, int setup, List<Fault> paired) {
     }
 
     private static Script of(String name, String setup, String steps) {
+        // The last packets of the setup arrive during this wait.
+        String before = setup + "; wait 5;";
         return new Script(
                 name,
-                Schedule.parse(setup + ";" + steps + "; heal"),
-                Schedule.parse(setup).steps().size(),
+                Schedule.parse(before + steps + "; heal"),
+                Schedule.parse(before).steps().size(),
                 COMMON);
     }
 }

@@ -7,7 +7,7 @@ import zabra.simulator.machine.MachineOptions;
 import zabra.storage.Snapshots;
 import zabra.storage.TxnLogOptions;
 
-/** How the servers of a schedule differ from the usual ones. */
+/** How a schedule differs from the usual ones. */
 enum Setting {
     LOCAL_SESSIONS,
     READ_ONLY_MODE,
@@ -17,16 +17,22 @@ enum Setting {
     SHORT_EPOCHS,
     /** One large znode nearly fills the memory of a server, which takes snapshots often. */
     LITTLE_MEMORY,
-    /** A leader has room for two or three transactions in progress. */
+    /** A leader has room for two or three transactions in progress, and so has a log. */
     SHORT_OF_MEMORY,
     /** Only syncLimit replaces a silent leader, as in ZooKeeper. */
-    SLOW_FAILOVER;
+    SLOW_FAILOVER,
+    /** Clients go on, and faults end, before a server has noticed a silence. */
+    HASTE,
+    /** Faults last longer than syncLimit and initLimit. */
+    LONG_FAULTS;
 
     /** Sessions may have timeouts from 1 to 10 seconds. */
     static final int TICK_MILLIS = 500;
 
     private static final int FAILOVER_MILLIS = 500;
     private static final int FEW = 4;
+    private static final MachineOptions.WriterLimits SMALL_QUEUE =
+            new MachineOptions.WriterLimits(200, 500);
 
     static MachineOptions machines(List<Setting> settings) {
         boolean snapshots = settings.contains(SNAPSHOTS);
@@ -34,7 +40,10 @@ enum Setting {
                 TICK_MILLIS,
                 snapshots ? FEW : settings.contains(LITTLE_MEMORY) ? 2 * FEW : 1_000,
                 new MachineOptions.Log(
-                        new TxnLogOptions(0, 0, true), MachineOptions.WriterLimits.REAL),
+                        new TxnLogOptions(0, 0, true),
+                        settings.contains(SHORT_OF_MEMORY)
+                                ? SMALL_QUEUE
+                                : MachineOptions.WriterLimits.REAL),
                 Snapshots.Compression.NONE,
                 2_000,
                 new MachineOptions.Window(snapshots ? 2 : 500, 0),

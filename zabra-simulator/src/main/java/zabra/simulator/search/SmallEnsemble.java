@@ -21,8 +21,7 @@ import zabra.simulator.world.World;
 
 /** Three simulated voters under all rules of the simulator. The caller causes the faults. */
 public final class SmallEnsemble {
-    /** The number of voters at the start. */
-    public static final int SERVERS = 3;
+    private static final int SERVERS = 3;
 
     /** More events than any wait has: something turns without end. */
     private static final long STEPS_MAX = 5_000_000;

@@ -99,7 +99,7 @@ sealed interface Step {
      */
     static Step parse(String line) {
         Matcher m;
-        if ((m = match("(c[1-9]) connect (s[1-3])(?: ([1-9]\\d{0,5}))?", line)) != null) {
+        if ((m = match("(c[1-9]) connect (s[1-4])(?: ([1-9]\\d{0,5}))?", line)) != null) {
             return new Connect(m.group(1), m.group(2), number(m.group(3), SESSION_MILLIS));
         } else if ((m = match("(c[1-9]) leave", line)) != null) {
             return new Leave(m.group(1));
@@ -120,7 +120,7 @@ sealed interface Step {
     private static Strike strike(String line) {
         Matcher m =
                 match(
-                        "([a-z-]+)(?: (s[1-3]))?(?: before ([A-Z_\\d]+)(?: ([1-9]\\d{0,5}))?"
+                        "([a-z-]+)(?: (s[1-4]))?(?: before ([A-Z_\\d]+)(?: ([1-9]\\d{0,5}))?"
                                 + " from ([cs]\\d) to ([cs]\\d))?",
                         line);
         if (m == null) {
@@ -131,7 +131,7 @@ sealed interface Step {
         Packet before = m.group(3) == null ? null : new Packet(m.group(3), m.group(5), m.group(6));
         if ((fault.scope() == Fault.Scope.SERVER) == (m.group(2) == null)) {
             throw new IllegalArgumentException(
-                    m.group(2) == null ? "name a server, s1 to s3" : "this fault takes no server");
+                    m.group(2) == null ? "name a server, s1 to s4" : "this fault takes no server");
         } else if (fault.scope() == Fault.Scope.CONNECTION && before == null) {
             throw new IllegalArgumentException("name a packet, as in: before ACK from s1 to s3");
         }

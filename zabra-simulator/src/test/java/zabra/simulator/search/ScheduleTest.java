@@ -32,7 +32,7 @@ final class ScheduleTest {
     @CsvSource({
         "c1 set, the argument is missing",
         "c1 sit /a, sit is none of [create",
-        "c1 connect s4, connect is none of",
+        "c1 connect s5, connect is none of",
         "kill, name a server",
         "reset-all s1, takes no server",
         "hold, name a packet",
