@@ -76,8 +76,8 @@ final class SimulateCommand extends Subcommand {
     @Option(
             names = "--damage-files",
             description =
-                    "Flip bits in logs and snapshots, so that servers must copy the leader's"
-                            + " state.")
+                    "Flip bits in logs and snapshots, and replace disks. No acknowledged write may"
+                            + " be lost.")
     private boolean damageFiles;
 
     @Option(

@@ -10,7 +10,8 @@ import zabra.simulator.machine.Tampering;
  * @param servers how many; 0: as the seed says
  * @param faultyMillis how long faults happen, in virtual time; then all is healed
  * @param losesDisks whether some servers of an ensemble lose their disks during that time
- * @param damagesFiles whether their files are damaged instead; the members then never change
+ * @param damagesFiles whether files are damaged instead, also those of a single server; the members
+ *     then never change
  * @param runsRecipes whether applications run the client library and its recipes
  * @param tampering stands between the servers and their world
  * @param trace gets every line of the trace; null for nobody

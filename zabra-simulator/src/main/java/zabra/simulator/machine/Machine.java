@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -33,6 +34,9 @@ public final class Machine {
     /** The wall clocks of the machines differ by up to twice as much. */
     private static final long WALL_OFFSET_MILLIS_MAX = 60_000;
 
+    /** More than a start needs until it reads the clock. */
+    private static final long START_GAP_MILLIS = 20;
+
     private final World world;
     private final MachineOptions.Place place;
     private final String name;
@@ -47,6 +51,7 @@ public final class Machine {
     private final Drive dataDrive;
     private final int lanes;
     private final boolean oneDirectory;
+    private final NavigableSet<Long> startMillis = new TreeSet<>();
     private MachineFiles files;
     private long wallOriginMillis;
 
@@ -200,7 +205,18 @@ public final class Machine {
         life.after(dice.between(1_000L, 300_000L), this::recover);
     }
 
+    /** As in ZooKeeper, two starts in the same millisecond would give the same session ids. */
+    private void leaveEarlierStarts() {
+        long now = wallOriginMillis + time.nowMillis();
+        while (!startMillis.subSet(now - START_GAP_MILLIS, now + START_GAP_MILLIS).isEmpty()) {
+            now += START_GAP_MILLIS;
+            wallOriginMillis += START_GAP_MILLIS;
+        }
+        startMillis.add(now);
+    }
+
     private void recover() {
+        leaveEarlierStarts();
         try {
             server = new ServerProcess(this, life, fuse, network, tampering);
             flipped = null;

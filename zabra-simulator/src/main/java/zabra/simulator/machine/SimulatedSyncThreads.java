@@ -38,29 +38,35 @@ final class SimulatedSyncThreads implements SyncThreads {
 
     @Override
     public void run(String name, Runnable task) {
-        // To plan a history, it needs the log and the lock of the snapshots.
-        Runnable reads = () -> machine.logDrive().await(thread, task);
-        thread.after(dice.between(100L, 20_000L), () -> machine.dataDrive().await(thread, reads));
+        thread.after(dice.between(100L, 20_000L), () -> onDisks(task));
+    }
+
+    /** To read the log, the thread also needs the lock of the snapshots. */
+    private void onDisks(Runnable task) {
+        machine.dataDrive().await(thread, () -> machine.logDrive().await(thread, task));
     }
 
     @Override
     public void send(Transfer transfer, Wire wire, Progress progress) {
+        Runnable write = () -> write(transfer, (SimulatedWire) wire, progress);
         thread.after(
                 dice.between(100L, 50_000L),
-                () -> {
-                    if (!wire.isOpen()) {
-                        return;
-                    }
-                    try {
-                        Output out = new Output((SimulatedWire) wire);
-                        transfer.writeTo(out, storage);
-                        out.flush();
-                        progress.moved();
-                        loop.after(0, progress::done);
-                    } catch (IOException | StorageException e) {
-                        wire.close();
-                    }
-                });
+                transfer instanceof Transfer.Range ? () -> onDisks(write) : write);
+    }
+
+    private void write(Transfer transfer, SimulatedWire wire, Progress progress) {
+        if (!wire.isOpen()) {
+            return;
+        }
+        try {
+            Output out = new Output(wire);
+            transfer.writeTo(out, storage);
+            out.flush();
+            progress.moved();
+            loop.after(0, progress::done);
+        } catch (IOException | StorageException e) {
+            wire.close();
+        }
     }
 
     /** Messages one by one, and a state in pieces, with breaks anywhere. */

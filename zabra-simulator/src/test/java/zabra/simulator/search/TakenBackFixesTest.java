@@ -80,6 +80,26 @@ final class TakenBackFixesTest {
                 List.of("crowd"));
     }
 
+    @Test
+    void aHangingSnapshotDiskStopsAllWrites() throws Exception {
+        find(
+                new ChangedSource(PEER.resolve("replica/ReplicaMemory.java"))
+                        .replace("ports.snapshots().giveUp(idleMillis)", "false"),
+                "writes go on");
+    }
+
+    @Test
+    void aFlippedBitAmongZerosDropsAnAcknowledgedWrite() throws Exception {
+        find(
+                new ChangedSource(
+                                Path.of(
+                                        "../zabra-storage/src/main/java/zabra/storage/LogTail.java"))
+                        .replace("&& !hasFlippedBit(to)", "")
+                        .in(PEER.resolve("durable/LogWriter.java"))
+                        .replace("log.markSynced();", ""),
+                "what was synced comes back");
+    }
+
     private static ChangedSource matchingOnlyByXid() throws IOException {
         return new ChangedSource(PEER.resolve("exchange/ClientRequest.java"))
                 .replace("&& txn.zxid() > connection.ownerSince()", "")
