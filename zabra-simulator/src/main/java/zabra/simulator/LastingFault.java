@@ -3,6 +3,7 @@ package zabra.simulator;
 import java.util.List;
 import java.util.function.Consumer;
 import zabra.simulator.machine.Machine;
+import zabra.simulator.machine.WritesGoOn;
 import zabra.simulator.world.Dice;
 
 /**
@@ -36,7 +37,7 @@ final class LastingFault {
                 restarted.kill();
                 restarted.start();
             }
-            awaitWrites.accept("every client writes although one disk has failed");
+            awaitWrites.accept(WritesGoOn.RULE);
         }
         victim.heal();
         victim.start();

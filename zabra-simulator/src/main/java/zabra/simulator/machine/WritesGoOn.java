@@ -18,6 +18,9 @@ import zabra.simulator.world.World;
  * slow. A slow server makes progress, so nothing bounds the work that waits for it.
  */
 public final class WritesGoOn implements Check {
+    /** Also for those who let clients try until they have written. */
+    public static final String RULE = "writes go on while a quorum is healthy";
+
     private static final long BASE_MILLIS = 5_000;
     private static final int TICKS = 20;
     private static final long LOOK_MICROS = 500_000;
@@ -37,23 +40,17 @@ public final class WritesGoOn implements Check {
     }
 
     /** Checks the rule from now on. The list of machines may still grow. */
-    public static WritesGoOn watch(World world, Checks checks, List<Machine> machines) {
+    public static void watch(World world, Checks checks, List<Machine> machines) {
         WritesGoOn rule = new WritesGoOn(world, machines);
         checks.add(rule);
         world.time().after(LOOK_MICROS, rule::look);
-        return rule;
     }
 
     private long boundMillis() {
         return BASE_MILLIS + (long) TICKS * machines.getFirst().options().tickMillis();
     }
 
-    /** After so long without another fault, a write that still waits has broken the rule. */
-    public long verdictMillis() {
-        return boundMillis() + 3 * LOOK_MICROS / 1000;
-    }
-
-    public boolean isAnyWaiting() {
+    private boolean isAnyWaiting() {
         while (!waiting.isEmpty() && !waiting.element().write.isOpen()) {
             waiting.remove();
         }
@@ -78,7 +75,7 @@ public final class WritesGoOn implements Check {
         long millis = now - Math.max(oldest.sinceMillis, calmSinceMillis);
         if (millis > boundMillis()) {
             throw new Violation(
-                    "writes go on while a quorum is healthy",
+                    RULE,
                     "%s has waited for %d ms, and %s are healthy"
                             .formatted(
                                     oldest.write,

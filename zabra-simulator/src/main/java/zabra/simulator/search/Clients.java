@@ -2,6 +2,7 @@ package zabra.simulator.search;
 
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import zabra.simulator.check.Operation;
 import zabra.simulator.check.Violation;
 import zabra.simulator.client.ScriptedClient;
@@ -70,15 +71,17 @@ final class Clients {
         return operation;
     }
 
-    /** Each client must be able to write. */
-    void checkServed() {
+    /** Each client must be able to write, unless the rule stops to apply. */
+    void checkServed(String rule, BooleanSupplier applies) {
         patienceMillis = Pace.USUAL.patienceMillis();
         long deadline = ensemble.world().time().nowMillis() + SERVED_WITHIN_MILLIS;
         for (String name : clients.keySet()) {
             Step.Send write = new Step.Send(name, Request.SEQUENTIAL, "/healed-", true);
             for (Operation sent = send(write); sent == null || !sent.isOk(); sent = send(write)) {
-                if (ensemble.world().time().nowMillis() > deadline) {
-                    throw new Violation("healed servers serve", name + " cannot write: " + sent);
+                if (!applies.getAsBoolean()) {
+                    return;
+                } else if (ensemble.world().time().nowMillis() > deadline) {
+                    throw new Violation(rule, name + " cannot write: " + sent);
                 }
             }
         }

@@ -25,7 +25,7 @@ public enum Fault {
     /** No sync of the log ends for {@link Pace#faultMillis}. */
     HANG_DISK(Scope.SERVER, Needs.SYNC, at -> hang(at, List.of(at.server()))),
     HANG_ALL_DISKS(Scope.ENSEMBLE, Needs.SYNC, at -> hang(at, at.all())),
-    /** No snapshot or epoch is written, for as long as a write waits. The log still works. */
+    /** No snapshot or epoch is written, until each client has written. The log still works. */
     HANG_DATA_DISK(
             Scope.SERVER,
             Needs.SYNC,

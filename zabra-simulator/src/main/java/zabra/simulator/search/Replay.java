@@ -55,7 +55,6 @@ public final class Replay {
     private final SmallEnsemble ensemble;
     private final VirtualTime time;
     private final Clients clients;
-    private final WritesGoOn writes;
     private final Positions positions;
     private final List<Lasting> lasting = new ArrayList<>();
     private final List<String> missed = new ArrayList<>();
@@ -84,7 +83,7 @@ public final class Replay {
         }
         pace = Pace.of(schedule.settings());
         clients = new Clients(ensemble, pace);
-        writes = WritesGoOn.watch(ensemble.world(), ensemble.checks(), ensemble.machines());
+        WritesGoOn.watch(ensemble.world(), ensemble.checks(), ensemble.machines());
         positions = new Positions(ensemble.machines());
     }
 
@@ -132,7 +131,7 @@ public final class Replay {
         }
         ensemble.world().network().observe(new Network.Observer() {});
         heal();
-        clients.checkServed();
+        clients.checkServed("healed servers serve", () -> true);
         awaitAgreement();
         ensemble.machines().forEach(each -> ensemble.checks().settled(each.name(), each.tree()));
     }
@@ -202,10 +201,8 @@ public final class Replay {
                     // Another fault may come meanwhile.
                     ensemble.run(rest);
                 } else {
-                    if (fault.fault == Fault.HANG_DATA_DISK) {
-                        boolean _ =
-                                ensemble.runUntil(
-                                        () -> !writes.isAnyWaiting(), writes.verdictMillis());
+                    if (fault.fault == Fault.HANG_DATA_DISK && isOnlyFaultOutsideQuorum()) {
+                        clients.checkServed(WritesGoOn.RULE, this::isOnlyFaultOutsideQuorum);
                     }
                     say("heals a fault");
                     lasting.remove(fault);
@@ -216,6 +213,12 @@ public final class Replay {
             ensemble.run(QUIET_MILLIS);
             awaitAgreement();
         } while (!lasting.isEmpty());
+    }
+
+    private boolean isOnlyFaultOutsideQuorum() {
+        return lasting.size() == 1
+                && Machine.areQuorum(
+                        ensemble.machines().stream().filter(Machine::isHealthy).toList());
     }
 
     /** Also ends when a new fault comes that must be healed. */
