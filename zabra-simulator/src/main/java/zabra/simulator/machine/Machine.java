@@ -69,8 +69,11 @@ public final class Machine {
     /** Whether the files may have a flipped bit that no server has noticed yet. */
     private boolean decayed;
 
-    /** The bit that was flipped since the last complete start; null if there is none. */
-    private MachineFiles.Bit flipped;
+    /** Whether a bit was flipped since the last complete start. */
+    private boolean justFlipped;
+
+    /** Those that the operator has not restored. */
+    private final List<MachineFiles.Flip> flips = new ArrayList<>();
 
     public Machine(
             MachineOptions.Place place,
@@ -219,7 +222,7 @@ public final class Machine {
         leaveEarlierStarts();
         try {
             server = new ServerProcess(this, life, fuse, network, tampering);
-            flipped = null;
+            justFlipped = false;
         } catch (IOException e) {
             diskFailed("start", e);
         }
@@ -324,8 +327,9 @@ public final class Machine {
 
     /**
      * Flips one bit in the files of a machine that is down, whatever comes of it. If the server
-     * then refuses to start, the operator restores the bit, and starts it again. Only one machine
-     * of an ensemble may get such bits, because two damaged servers may wait for each other.
+     * refuses to start, now or later, the operator restores the bits, and starts it again. Only one
+     * machine of an ensemble may get such bits, because two damaged servers may wait for each
+     * other.
      *
      * @param prefix {@code log.} or {@code snapshot.}
      * @param age 0 for the newest such file, 1 for the one before; it wraps around
@@ -333,10 +337,12 @@ public final class Machine {
      */
     public void flipBit(String prefix, int age, int bytesBack) {
         List<String> names = files.named(prefix).reversed();
-        if (!isUp() && flipped == null && !names.isEmpty()) {
+        if (!isUp() && !justFlipped && !names.isEmpty()) {
             String file = names.get(age % names.size());
-            flipped = bit(file, Math.floorMod(-1 - bytesBack, files.usedBytes(file)));
-            flipped.flip();
+            MachineFiles.Bit flipped =
+                    bit(file, Math.floorMod(-1 - bytesBack, files.usedBytes(file)));
+            flips.add(files.new Flip(flipped));
+            justFlipped = true;
             decayed = true;
             trace.line(name, "has a flipped bit: " + flipped);
         }
@@ -557,13 +563,20 @@ public final class Machine {
         network.ended(ended, silently);
     }
 
+    /** Returns false if no file has a flipped bit. */
+    private boolean restoreBits() {
+        boolean any = false;
+        for (MachineFiles.Flip flip : flips.reversed()) {
+            any |= flip.undo();
+        }
+        flips.clear();
+        justFlipped = false;
+        return any;
+    }
+
     /** A server has met a flipped bit, and ends. */
     private void restartAfter(StorageException refusal) {
         trace("ends: " + refusal.problem());
-        if (flipped != null) {
-            flipped.flip();
-            flipped = null;
-        }
         end(false);
         start();
     }
@@ -576,7 +589,7 @@ public final class Machine {
                 crash();
             }
             case Violation violation -> throw violation;
-            case StorageException refused when decayed && (flipped != null || server != null) ->
+            case StorageException refused when decayed && (server != null || restoreBits()) ->
                     restartAfter(refused);
             case StorageException refused ->
                     throw new Violation(

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -35,6 +36,35 @@ record MachineFiles(String server, SimulatedDisk data, SimulatedDisk log) {
         @Override
         public String toString() {
             return file + ":" + offset + "." + index;
+        }
+    }
+
+    /** A bit that was flipped, and the bytes around it after that. */
+    final class Flip {
+        private static final int AROUND_BYTES = 16;
+
+        private final Bit bit;
+        private final byte[] around;
+
+        Flip(Bit bit) {
+            bit.flip();
+            this.bit = bit;
+            this.around = around();
+        }
+
+        /** Returns false if the file was deleted or overwritten meanwhile. */
+        boolean undo() {
+            boolean there = bit.disk.exists(bit.file) && Arrays.equals(around, around());
+            if (there) {
+                bit.flip();
+            }
+            return there;
+        }
+
+        private byte[] around() {
+            byte[] all = bytes(bit.file);
+            int from = Math.clamp(bit.offset - AROUND_BYTES, 0, all.length);
+            return Arrays.copyOfRange(all, from, from + 2 * AROUND_BYTES);
         }
     }
 

@@ -2,6 +2,8 @@ package zabra.simulator.machine;
 
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import zabra.simulator.check.Check;
 import zabra.simulator.check.Checks;
 import zabra.simulator.check.Operation;
@@ -15,7 +17,8 @@ import zabra.simulator.world.World;
  * which a client notices a dead connection.
  *
  * <p>The time only counts while the healthy servers stay the same, no path is cut, and no server is
- * slow. A slow server makes progress, so nothing bounds the work that waits for it.
+ * slow. A slow server makes progress, so nothing bounds the work that waits for it. For the same
+ * reason it begins anew with each reply to an earlier request, which a tenant's limit may delay.
  */
 public final class WritesGoOn implements Check {
     /** Also for those who let clients try until they have written. */
@@ -30,6 +33,10 @@ public final class WritesGoOn implements Check {
     private final World world;
     private final List<Machine> machines;
     private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
+
+    /** The last reply of each session. */
+    private final Map<Long, Long> answeredMillis = new TreeMap<>();
+
     private List<Machine> healthy = List.of();
     private long starts;
     private long calmSinceMillis;
@@ -50,13 +57,6 @@ public final class WritesGoOn implements Check {
         return BASE_MILLIS + (long) TICKS * machines.getFirst().options().tickMillis();
     }
 
-    private boolean isAnyWaiting() {
-        while (!waiting.isEmpty() && !waiting.element().write.isOpen()) {
-            waiting.remove();
-        }
-        return !waiting.isEmpty();
-    }
-
     @Override
     public void invoked(Operation operation) {
         if (operation.isWrite()) {
@@ -64,21 +64,31 @@ public final class WritesGoOn implements Check {
         }
     }
 
+    @Override
+    public void completed(Operation operation) {
+        answeredMillis.put(operation.session().id(), world.time().nowMillis());
+    }
+
     private void look() {
         world.time().after(LOOK_MICROS, this::look);
         long now = world.time().nowMillis();
-        if (!isAnyWaiting() || !staysCalm()) {
+        waiting.removeIf(each -> !each.write.isOpen());
+        if (waiting.isEmpty() || !staysCalm()) {
             calmSinceMillis = now;
-            return;
+        } else {
+            waiting.forEach(each -> check(each, now));
         }
-        Waiting oldest = waiting.element();
-        long millis = now - Math.max(oldest.sinceMillis, calmSinceMillis);
+    }
+
+    private void check(Waiting one, long now) {
+        long answered = answeredMillis.getOrDefault(one.write.session().id(), 0L);
+        long millis = now - Math.max(Math.max(one.sinceMillis, answered), calmSinceMillis);
         if (millis > boundMillis()) {
             throw new Violation(
                     RULE,
                     "%s has waited for %d ms, and %s are healthy"
                             .formatted(
-                                    oldest.write,
+                                    one.write,
                                     millis,
                                     healthy.stream().map(Machine::name).toList()));
         }
