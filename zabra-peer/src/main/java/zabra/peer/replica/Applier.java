@@ -201,7 +201,7 @@ final class Applier {
 
     /** Replaces the tree by another one. The transactions in the log do not continue it. */
     void replace(DataTree other) {
-        treeLock.write(() -> tree.become(other));
+        changeTree(() -> tree.become(other));
         limits.reload(tree, clock.monotonicMillis());
         logged.forEach(memory::remove);
         logged.clear();
@@ -213,14 +213,23 @@ final class Applier {
 
     /** See {@link DataTree#unload}. */
     void unload() {
-        treeLock.write(tree::unload);
+        changeTree(tree::unload);
         limits.reload(tree, clock.monotonicMillis());
     }
 
     /** Puts the membership in force into the tree. */
     void describeEnsemble(Membership membership) {
-        treeLock.write(() ->
+        changeTree(() ->
                 tree.describeEnsemble(membership.text(), membership.version(), clock.wallMillis()));
+    }
+
+    /**
+     * Makes a change that is no transaction. The lanes first learn which clients are disconnected,
+     * so that none of those can read the change.
+     */
+    private void changeTree(Runnable change) {
+        postOutput();
+        treeLock.write(change);
     }
 
     /** See {@link zabra.consensus.zab.EnsembleEffects#comparableAfter}. */

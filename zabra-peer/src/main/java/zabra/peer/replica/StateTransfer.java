@@ -109,8 +109,6 @@ final class StateTransfer {
     /** The disk has this tree now. */
     void replaceTree(DataTree other) {
         serving.on(ServingEvent.REPLACE_TREE);
-        // Clients must be disconnected before their lanes can read the other tree.
-        applier.postOutput();
         applier.replace(other);
         sessions.matchTree();
     }
