@@ -246,8 +246,11 @@ final class LinkConnection implements Receiver, SyncThreads.StateReceiver {
         }
     }
 
+    /** It never begins a pause: the replica may just have processed the rest, and not end it. */
     private void readOn() {
-        waiting = unread.get() > port.options().unreadBytesMax() / 2;
+        if (unread.get() <= port.options().unreadBytesMax() / 2) {
+            waiting = false;
+        }
         readOrNot();
     }
 
