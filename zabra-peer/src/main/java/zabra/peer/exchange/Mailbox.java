@@ -28,7 +28,13 @@ public final class Mailbox {
     private final Queue<OutputBatch> posted = new SpscLinkedQueue<>();
     private final Queue<OutputBatch> spare = new SpscArrayQueue<>(SPARE_MAX);
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
+
+    /**
+     * Whether a wake-up is on its way. Both threads swap it, so a lane that clears it sees all that
+     * was posted before. A failed compare-and-set would not publish the queue's weak writes.
+     */
     private final AtomicBoolean awake = new AtomicBoolean();
+
     private final Runnable wakeUp;
     private final SharedLimit.Part eventsOfLane;
     private final Account events;
@@ -86,7 +92,7 @@ public final class Mailbox {
 
     /** Wakes the lane if its mailbox may have something new. */
     public boolean wake() {
-        if (!posted.isEmpty() && awake.compareAndSet(false, true)) {
+        if (!posted.isEmpty() && !awake.getAndSet(true)) {
             wakeUp.run();
             return true;
         }
@@ -115,7 +121,7 @@ public final class Mailbox {
     /** Delivers the output, and runs the tasks. Lane thread. */
     public void onWakeUp() {
         // Cleared first, so that anything that is posted from now on wakes the lane again.
-        awake.set(false);
+        awake.getAndSet(false);
         drain();
         // A task that these add has to wait for the next wake-up.
         for (int left = tasks.size(); left > 0; left--) {
