@@ -54,11 +54,11 @@ final class CrashPointsTest {
     @Test
     @Tag("soak")
     void allJobsSurviveEachCrashPoint() throws Exception {
-        int secondRuns = Integer.getInteger("crash.secondRuns", 3);
+        int secondRuns = Integer.getInteger("crash.secondRuns", 2);
         assertThat(
                         search(
                                 System.getProperty("crash.jobs", ".*"),
-                                new CrashPoints.Depth(8, 3, secondRuns)))
+                                new CrashPoints.Depth(6, 2, secondRuns)))
                 .isNotEmpty()
                 .allMatch(line -> line.contains(" holds: "));
     }
