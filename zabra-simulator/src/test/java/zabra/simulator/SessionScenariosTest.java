@@ -100,6 +100,20 @@ final class SessionScenariosTest {
         assertThat(ensemble.complete(client.set("/a")).stat().version()).isOne();
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 200, 400, 600, 800, 1_000, 1_200, 1_400, 1_600, 1_800})
+    void theLastRequestOfAClosedConnectionExtendsItsSession(int millisIntoTick) {
+        ensemble.run(millisIntoTick);
+        ScriptedClient client = ensemble.connect(low, 6_000);
+        ensemble.complete(client.createEphemeral("/lock"));
+        ensemble.run(1_900);
+        ensemble.complete(client.get("/a", false));
+        client.leave();
+        ensemble.run(5_990);
+
+        assertThat(leader.tree().ephemeralCount()).isOne();
+    }
+
     @Test
     void aServerThatMissedTheMoveDoesNotSubmitTheOldWriteAgain() {
         ScriptedClient client = ensemble.connect(high);

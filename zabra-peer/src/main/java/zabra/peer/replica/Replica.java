@@ -460,6 +460,9 @@ public final class Replica implements ReplicaInbox {
 
     private void onDisconnected(ClientHandle connection) {
         connection.setGone();
+        if (serving.mode() == ServingMode.LEARNER) {
+            sessions.reports().addLeaving(connection.sessionId());
+        }
         sessions.detach(connection);
         closed.add(connection);
     }

@@ -17,7 +17,7 @@ final class SessionReports {
     private final LongMap<ClientHandle> connections;
     private final Clock clock;
 
-    /** Sessions whose clients have returned, and are logging in. */
+    /** Sessions whose clients have just left, or have returned and are logging in. */
     private final LongMap<SessionTouch> unattached = new LongMap<>();
 
     private boolean reportAll;
@@ -31,9 +31,17 @@ final class SessionReports {
         this.clock = clock;
     }
 
-    /** The next report has this session, although it has no connection here yet. */
+    /** The next report has this session, although it has no connection here. */
     void addUnattached(SessionTracker.Session session) {
         unattached.put(session.id(), new SessionTouch(session.id(), session.timeoutMillis()));
+    }
+
+    /** A connection of this session is closed. The next report has its last requests. */
+    void addLeaving(long sessionId) {
+        SessionTracker.Session session = tracker.get(sessionId);
+        if (session != null && connections.get(sessionId) != null && session.takeTouch()) {
+            addUnattached(session);
+        }
     }
 
     /** The next report has all active sessions, because earlier ones may have been lost. */

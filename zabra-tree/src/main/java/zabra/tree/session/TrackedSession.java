@@ -33,6 +33,9 @@ final class TrackedSession implements SessionTracker.Session {
     /** The server that reported it last; null for none. */
     private SessionReporter reporter;
 
+    /** The one before. The client may be there, if the last report was of an old connection. */
+    private SessionReporter otherReporter;
+
     /** Not derived from {@link #heardMillis}, which may be ahead of the clock after a stall. */
     private volatile boolean touched = true;
 
@@ -89,8 +92,16 @@ final class TrackedSession implements SessionTracker.Session {
 
     @Override
     public void reportedBy(SessionReporter server) {
-        reporter = server;
+        setReporter(server);
         touch(server.reportedMillis());
+    }
+
+    @SuppressWarnings("ReferenceEquality") // A server is itself.
+    private void setReporter(SessionReporter server) {
+        if (reporter != null && reporter != server) {
+            otherReporter = reporter;
+        }
+        reporter = server;
     }
 
     /**
@@ -98,10 +109,19 @@ final class TrackedSession implements SessionTracker.Session {
      * timeout then starts at that report, unless the client had been silent for long.
      */
     void allowForLostReports() {
-        if (reporter != null && isHeardSince(reporter.reportedMillis() - timeoutMillis * 2L / 3)) {
-            touch(reporter.reportedMillis());
+        long lastMillis = Math.max(lostAfter(reporter), lostAfter(otherReporter));
+        if (lastMillis != Long.MIN_VALUE) {
+            touch(lastMillis);
         }
         reporter = null;
+        otherReporter = null;
+    }
+
+    /** The time of that server's last report; the least value if it does not count. */
+    private long lostAfter(SessionReporter server) {
+        return server != null && isHeardSince(server.reportedMillis() - timeoutMillis * 2L / 3)
+                ? server.reportedMillis()
+                : Long.MIN_VALUE;
     }
 
     /** Makes that connection the owner, if none is known. Returns the owner. */
@@ -134,6 +154,6 @@ final class TrackedSession implements SessionTracker.Session {
     void attach(Object connection, int negotiatedMillis) {
         owner = connection;
         timeoutMillis = negotiatedMillis;
-        reporter = connection instanceof SessionReporter server ? server : null;
+        setReporter(connection instanceof SessionReporter server ? server : null);
     }
 }

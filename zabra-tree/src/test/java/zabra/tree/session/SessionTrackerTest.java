@@ -348,4 +348,22 @@ class SessionTrackerTest {
         }
         assertThat(now).isEqualTo(expiry);
     }
+
+    @Test
+    void aLateReportOfAnOldConnectionDoesNotHideTheServerOfTheNewOne() {
+        SessionTracker leader = new SessionTracker(100);
+        SessionReporter old = new SessionReporter();
+        SessionReporter present = new SessionReporter();
+        SessionTracker.Session session = leader.add(1, 1_000, 0);
+        session.reportedBy(present);
+        session.reportedBy(old);
+        long now = 0;
+        while (!session.isClosing()) {
+            now += 100;
+            old.reported(now);
+            present.reported(Math.min(now, 300));
+            leader.expire(now, _ -> {});
+        }
+        assertThat(now).isGreaterThan(300 + 1_000);
+    }
 }
