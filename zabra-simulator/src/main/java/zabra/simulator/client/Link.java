@@ -235,19 +235,24 @@ final class Link implements Network.Receiver {
         switch (header.xid()) {
             case ReplyHeader.NOTIFICATION_XID -> event(header, WatcherEvent.read(in));
             case RequestHeader.PING_XID -> pinged(header, in);
-            case RequestHeader.AUTH_XID -> requireEmpty(header, in);
+            case RequestHeader.AUTH_XID -> requireEmpty(OpCode.AUTH, header, in);
             default -> answer(header, in);
         }
     }
 
-    private void requireEmpty(ReplyHeader header, JuteReader in) {
+    private void requireEmpty(OpCode op, ReplyHeader header, JuteReader in) {
         if (header.error() != 0 || in.remaining() > 0) {
             throw new Violation("a reply belongs to its request", connection + " got " + header);
         }
+        world.trace()
+                .line(
+                        life.name(),
+                        header.zxid(),
+                        () -> connection + " xid " + header.xid() + " " + op + " -> OK");
     }
 
     private void pinged(ReplyHeader header, JuteReader in) {
-        requireEmpty(header, in);
+        requireEmpty(OpCode.PING, header, in);
         heard(header);
         // While a request waits for a limit, the server sends such replies without a ping.
         if (outstanding.isEmpty() && !pings.isEmpty()) {
