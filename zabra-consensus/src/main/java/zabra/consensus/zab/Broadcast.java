@@ -174,16 +174,6 @@ final class Broadcast {
         }
     }
 
-    /**
-     * A learner that acknowledged NEWLEADER has everything that was committed when NEWLEADER was
-     * sent.
-     */
-    void synchronizedLearner(LearnerState learner) {
-        if (learner.isVoter()) {
-            count(learner.sid(), learner.acked());
-        }
-    }
-
     /** More of this server's log is on disk. */
     void durable() {
         count(member.options().sid(), history.durable());

@@ -274,7 +274,6 @@ final class Leading implements Phase, Leader {
     void synchronizedLearner(LearnerState learner) {
         if (stage == LeadingStage.ESTABLISHED) {
             broadcast.serve(learner);
-            broadcast.synchronizedLearner(learner);
             afterCommits();
         } else {
             checkEstablished();
