@@ -5,11 +5,12 @@ import zabra.protocol.quorum.QuorumMessage.Proposal;
 /** A replica without a tree or clients. A test sets what it says about the leader's history. */
 public final class FixedAnswers implements ReplicaQuestions {
     boolean fits = true;
+    boolean unloaded;
     Comparison comparison = Comparison.UNKNOWN;
 
     @Override
     public boolean isUnloaded() {
-        return false;
+        return unloaded;
     }
 
     @Override

@@ -3,16 +3,31 @@ package zabra.consensus.zab;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.LongStream;
+import java.util.zip.CRC32C;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.quorum.Memberships;
+import zabra.protocol.JuteWriter;
+import zabra.protocol.OpCode;
+import zabra.protocol.Slice;
 import zabra.protocol.Zxid;
 import zabra.protocol.quorum.LearnerInfo;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.PeerState;
 import zabra.protocol.quorum.QuorumMessage;
+import zabra.protocol.quorum.QuorumMessage.Ack;
+import zabra.protocol.quorum.QuorumMessage.AckEpoch;
+import zabra.protocol.quorum.QuorumMessage.Checksum;
+import zabra.protocol.quorum.QuorumMessage.Diff;
+import zabra.protocol.quorum.QuorumMessage.LeaderInfo;
+import zabra.protocol.quorum.QuorumMessage.NewLeader;
 import zabra.protocol.quorum.QuorumMessage.Proposal;
+import zabra.protocol.quorum.QuorumMessage.UpToDate;
 import zabra.protocol.quorum.SessionTouch;
+import zabra.protocol.txn.LoggedTxn;
+import zabra.protocol.txn.Txn;
 
 /** One machine, and all that it asks for, in order and in words. Nothing happens by itself. */
 final class Recorder implements EnsembleEffects {
@@ -35,7 +50,17 @@ final class Recorder implements EnsembleEffects {
     /** What operators were told. */
     final List<LostLearner> lost = new ArrayList<>();
 
+    /** When a quorum last confirmed the leader, as the replica was told. */
+    long lease = Long.MIN_VALUE;
+
+    /** The members in the last NEWLEADER. */
+    String newLeaderConfig;
+
+    Notification lastVote;
+
     private List<String> asked = new ArrayList<>();
+    private List<String> told = new ArrayList<>();
+    private List<String> votes = new ArrayList<>();
     private long now = 50_000;
     private int links;
 
@@ -45,6 +70,10 @@ final class Recorder implements EnsembleEffects {
     }
 
     Recorder(long sid, ZabState state, long lastCounter) {
+        this(sid, state, options -> options.withLastCounter(lastCounter));
+    }
+
+    Recorder(long sid, ZabState state, UnaryOperator<ZabOptions> settings) {
         this.sid = sid;
         List<Member> members = new ArrayList<>();
         for (int other = 1; other <= 4; other++) {
@@ -53,8 +82,7 @@ final class Recorder implements EnsembleEffects {
         }
         membership = Membership.majority(0, members);
         ZabOptions options =
-                ZabOptions.of(sid, membership, TICK, INIT_LIMIT, SYNC_LIMIT)
-                        .withLastCounter(lastCounter);
+                settings.apply(ZabOptions.of(sid, membership, TICK, INIT_LIMIT, SYNC_LIMIT));
         zab = new Zab(options, state, this, answers);
         zab.time(now);
     }
@@ -68,11 +96,69 @@ final class Recorder implements EnsembleEffects {
         return new Proposal(zxid, Zxid.toString(zxid).getBytes(StandardCharsets.UTF_8));
     }
 
+    /** A real transaction, for code that looks into it. */
+    static Proposal logged(long zxid, Txn txn) {
+        JuteWriter out = new JuteWriter();
+        new LoggedTxn(1, 1, zxid, 0, txn).write(out);
+        return new Proposal(zxid, out.toByteArray());
+    }
+
+    static Membership voters(long version, long... sids) {
+        return Membership.majority(
+                version,
+                LongStream.of(sids).mapToObj(sid -> Ensemble.member(sid, "participant")).toList());
+    }
+
+    /** The settings of a server that begins with this membership, which may change. */
+    static UnaryOperator<ZabOptions> changing(Membership first) {
+        return options ->
+                ZabOptions.of(options.sid(), first, TICK, INIT_LIMIT, SYNC_LIMIT)
+                        .withReconfiguration();
+    }
+
+    /** The transaction that proposes a membership. */
+    static Proposal reconfig(Membership next) {
+        Slice text = Slice.of(next.text().getBytes(StandardCharsets.UTF_8));
+        return logged(
+                next.version(), new Txn.SetData(OpCode.RECONFIG, "/zookeeper/config", text, -1));
+    }
+
+    static Checksum checksum(Proposal proposal) {
+        CRC32C crc = new CRC32C();
+        crc.update(proposal.txn().toByteArray());
+        return new Checksum(proposal.zxid(), (int) crc.getValue());
+    }
+
     /** What was asked for since the last call; votes are left out. */
     List<String> asked() {
         List<String> taken = asked;
         asked = new ArrayList<>();
         return taken;
+    }
+
+    /** What else the replica was told since the last call. */
+    List<String> told() {
+        List<String> taken = told;
+        told = new ArrayList<>();
+        return taken;
+    }
+
+    /** The votes that were sent since the last call. */
+    List<String> votes() {
+        List<String> taken = votes;
+        votes = new ArrayList<>();
+        return taken;
+    }
+
+    /** Forgets what was asked, told and voted so far. */
+    void forget() {
+        asked();
+        told();
+        votes();
+    }
+
+    long now() {
+        return now;
     }
 
     void pass(long millis) {
@@ -94,10 +180,19 @@ final class Recorder implements EnsembleEffects {
     /** Follows 3, which 2 follows, too; the link is dialed. */
     RecordedLink follow() {
         zab.start();
-        vote(2, PeerState.FOLLOWING, 3, 1);
-        vote(3, PeerState.LEADING, 3, 1);
+        return follow(3, 2);
+    }
+
+    /** While it looks, it hears of that leader and its follower; the link is dialed. */
+    RecordedLink follow(long leader, long follower) {
+        vote(follower, PeerState.FOLLOWING, leader, 1);
+        vote(leader, PeerState.LEADING, leader, 1);
+        return dialed(leader);
+    }
+
+    RecordedLink dialed(long leader) {
         RecordedLink link = new RecordedLink();
-        zab.onDialed(3, link);
+        zab.onDialed(leader, link);
         return link;
     }
 
@@ -125,11 +220,41 @@ final class Recorder implements EnsembleEffects {
         zab.time(now);
     }
 
+    /** Follows 3, and has accepted the epoch that it offers. */
+    RecordedLink promise(LeaderInfo info) {
+        RecordedLink link = follow();
+        link.says(info);
+        zab.onAcceptedEpochStored(info.epoch());
+        forget();
+        return link;
+    }
+
+    static LeaderInfo offer(long epoch) {
+        return new LeaderInfo(epoch, LearnerInfo.PROTOCOL_VERSION, true);
+    }
+
+    /** Serves in epoch 2 under a Zabra leader. Of a machine whose history ends at 1:2. */
+    RecordedLink serve(QuorumMessage... beforeUpToDate) {
+        RecordedLink link = promise(offer(2));
+        link.says(new Diff(z(1, 2)), new NewLeader(2, membership.text()));
+        zab.onCurrentEpochStored(2);
+        link.says(beforeUpToDate);
+        link.says(new UpToDate());
+        forget();
+        return link;
+    }
+
     /** Somebody connects, and says who it is. */
     RecordedLink connect(long other, long acceptedEpoch, boolean ranges) {
+        return connect(
+                other,
+                acceptedEpoch,
+                ranges ? LearnerInfo.withRanges(other, 0) : LearnerInfo.of(other, 0));
+    }
+
+    RecordedLink connect(long other, long acceptedEpoch, LearnerInfo info) {
         RecordedLink link = new RecordedLink();
         zab.onAccepted(link);
-        LearnerInfo info = ranges ? LearnerInfo.withRanges(other, 0) : LearnerInfo.of(other, 0);
         link.says(
                 other == 4
                         ? new QuorumMessage.ObserverInfo(acceptedEpoch, info)
@@ -162,6 +287,14 @@ final class Recorder implements EnsembleEffects {
         return first;
     }
 
+    /** A Zabra server joins that epoch. It has the history up to 1:2. */
+    RecordedLink join(long other) {
+        RecordedLink link = connect(other, 1, true);
+        link.says(new AckEpoch(z(1, 2), 1), new Ack(z(2, 0)));
+        forget();
+        return link;
+    }
+
     final class RecordedLink implements Link {
         private final String name = "link" + ++links;
 
@@ -175,6 +308,9 @@ final class Recorder implements EnsembleEffects {
         @Override
         public void send(QuorumMessage message) {
             asked.add(name + " " + words(message));
+            if (message instanceof NewLeader(_, String config)) {
+                newLeaderConfig = config;
+            }
         }
 
         @Override
@@ -212,10 +348,15 @@ final class Recorder implements EnsembleEffects {
     }
 
     @Override
-    public void vote(long to, Notification notification) {}
+    public void vote(long to, Notification vote) {
+        lastVote = vote;
+        votes.add(vote.query() ? "query " + to : to + " " + vote.state() + " " + vote.leader());
+    }
 
     @Override
-    public void dialVoters() {}
+    public void dialVoters() {
+        told.add("dial voters");
+    }
 
     @Override
     public void dialLeader(long leader) {
@@ -253,6 +394,7 @@ final class Recorder implements EnsembleEffects {
     @Override
     public void truncate(long zxid, boolean savesCopy) {
         asked.add("truncate " + Zxid.toString(zxid));
+        told.add(savesCopy ? "save a copy" : "save no copy");
     }
 
     @Override
@@ -347,5 +489,55 @@ final class Recorder implements EnsembleEffects {
     @Override
     public void leaderRefused(long leader, String why) {
         asked.add("refused " + leader + ": " + why);
+    }
+
+    @Override
+    public void leaseRenewed(long confirmedMillis) {
+        lease = confirmedMillis;
+    }
+
+    @Override
+    public void failoverTimeoutRaised(long millis) {
+        told.add("timeout " + millis);
+    }
+
+    @Override
+    public void leaderSilent() {
+        told.add("leader silent");
+    }
+
+    @Override
+    public void diskTooSlow(String why) {
+        told.add("disk too slow");
+    }
+
+    @Override
+    public void handedOverForDisk(String why) {
+        told.add("handed over for disk");
+    }
+
+    @Override
+    public void applyDelivered() {
+        told.add("apply");
+    }
+
+    @Override
+    public void expectState() {
+        told.add("expect state");
+    }
+
+    @Override
+    public void historySent() {
+        told.add("history sent");
+    }
+
+    @Override
+    public void leaderRecordsMoves(boolean records) {
+        told.add("records moves " + records);
+    }
+
+    @Override
+    public void reload(long lastLogged) {
+        asked.add("reload " + Zxid.toString(lastLogged));
     }
 }

@@ -47,4 +47,13 @@ final class TallyTest {
         assertThat(tally.reach(1, 4)).isTrue();
         assertThat(tally.quorum()).isEqualTo(4);
     }
+
+    @Test
+    void votersThatStayKeepTheirPositions() {
+        Tally tally = new Tally(Recorder.voters(1, 1, 2, 3).quorums(), 0);
+        tally.reach(1, 5);
+        tally.decideBy(Recorder.voters(2, 1, 4, 5).quorums());
+        tally.reach(4, 7);
+        assertThat(tally.quorum()).isEqualTo(5);
+    }
 }

@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import org.junit.jupiter.api.Test;
+import zabra.protocol.ErrorCode;
+import zabra.protocol.OpCode;
 import zabra.protocol.Zxid;
 import zabra.protocol.quorum.QuorumMessage.Proposal;
+import zabra.protocol.txn.Txn;
 
 final class WindowTest {
     private static Proposal txn(long zxid, int length) {
@@ -83,5 +86,46 @@ final class WindowTest {
         }
         window.trim(20);
         assertThat(window.size()).isEqualTo(3);
+    }
+
+    @Test
+    void listsEntriesInOrder() {
+        assertThat(of(5).list(1, 4)).extracting(Proposal::zxid).containsExactly(2L, 3L, 4L);
+    }
+
+    @Test
+    void aTruncationFreesTheMemoryOfWhatItRemoves() {
+        Window window = new Window(0, 3, 100, Long.MAX_VALUE);
+        for (int zxid = 1; zxid <= 3; zxid++) {
+            window.add(txn(zxid, 100 * zxid));
+        }
+        window.truncate(1);
+        assertThat(window.heapBytes()).isEqualTo(txn(1, 100).heapBytes());
+        assertThat(window.last()).isEqualTo(1);
+    }
+
+    @Test
+    void theEndOfThePreviousEpochIsKnownUntilATruncationReachesIt() {
+        Window window = of(2);
+        window.add(txn(Zxid.of(1, 1), 50));
+        window.add(txn(Zxid.of(1, 2), 50));
+        window.truncate(Zxid.of(1, 1));
+        assertThat(window.previousEnd()).isEqualTo(2);
+        window.truncate(2);
+        assertThat(window.previousEnd()).isEqualTo(-1);
+    }
+
+    @Test
+    void theChecksumIsThatOfTheLastChange() {
+        Txn failed = Txn.Failed.of(ErrorCode.NONODE);
+        Proposal change = Recorder.logged(1, new Txn.Delete(OpCode.DELETE, "/a"));
+        Window window = new Window(0, 3, 100, Long.MAX_VALUE);
+        window.add(change);
+        window.add(Recorder.logged(2, failed));
+        assertThat(window.checksum(2)).contains(Recorder.checksum(change));
+
+        window.reset(0);
+        window.add(Recorder.logged(1, failed));
+        assertThat(window.checksum(1)).isEmpty();
     }
 }

@@ -224,6 +224,11 @@ final class FakeServer implements Server, Server.Log, Leader, HandoverEffects {
     }
 
     @Override
+    public void diskTooSlow(String why) {
+        asked.add("disk too slow");
+    }
+
+    @Override
     public void handedOverForDisk(String why) {
         asked.add("handed over for disk");
     }

@@ -159,4 +159,106 @@ final class StepDownTest {
         assertThat(server.asked())
                 .endsWith("name 5", "handed over for disk", "look: " + disk.describe());
     }
+
+    /** This disk lacks a committed transaction since that long ago. */
+    private DiskLag diskBehindBy(long millis) {
+        DiskLag disk = new DiskLag(server, server::now, 500);
+        server.durable = LAST - 1;
+        disk.committed();
+        server.now += millis;
+        return disk;
+    }
+
+    private void onlyZooKeepersFollow() {
+        server.learners().forEach(follower -> follower.zabra = false);
+    }
+
+    @Test
+    void withoutAHandoverADiskIsGivenUpOnlyAfterSyncLimit() {
+        onlyZooKeepersFollow();
+        DiskLag disk = diskBehindBy(FakeServer.SYNC_MILLIS);
+        stepDown.checkDisk(disk);
+        assertThat(stepDown.hasStoppedProposing()).isFalse();
+
+        server.now++;
+        stepDown.checkDisk(disk);
+        waitUntilDue();
+        assertThat(server.asked())
+                .containsExactly(
+                        "disk too slow",
+                        "look: the disk of this server is 10001 ms behind those of the quorum");
+    }
+
+    @Test
+    void clientsDoNotWaitForADiskThatIsGivenUp() {
+        stepDown.checkDisk(diskBehindBy(FakeServer.SYNC_MILLIS + 1));
+        prepared(5, 4, 3, 2);
+        assertThat(server.asked()).containsSequence("name 5", "disk too slow");
+    }
+
+    @Test
+    void aLeaderWithASlowDiskStepsDownAlsoIfItsSuccessorIsLost() {
+        stepDown.checkDisk(diskBehindBy(FakeServer.SYNC_MILLIS));
+        stepDown.lost(server.follower(2));
+        assertThat(stepDown.hasStoppedProposing()).isFalse();
+        stepDown.lost(server.follower(5));
+        assertThat(stepDown.hasStoppedProposing()).isTrue();
+    }
+
+    @Test
+    void aRemovedLeaderWithoutASuccessorLooksForOne() {
+        onlyZooKeepersFollow();
+        stepDown.removed();
+        waitUntilDue();
+        assertThat(server.asked()).containsExactly("look: this server does not vote any more");
+    }
+
+    @Test
+    void aFailedPreparationIsNotTriedAgain() {
+        resign();
+        waitUntilDue();
+        assertThat(stepDown.nextMillis()).isEqualTo(Long.MAX_VALUE);
+        server.asked();
+        stepDown.removed();
+        assertThat(server.asked()).isEmpty();
+        assertThat(stepDown.hasStoppedProposing()).isTrue();
+    }
+
+    @Test
+    void anEpochThatIsAcceptedAlreadyIsNotReservedForASuccessor() {
+        server.acceptedEpoch = NEXT;
+        resign();
+        assertThat(server.asked()).containsExactly("resigned");
+    }
+
+    @Test
+    void aLeaderThatStopsEndsTheEpochRightAfterItsLastMessagesHaveLeft() {
+        server.shutdown().begin();
+        stepDown.leave();
+        assertThat(stepDown.nextMillis()).isEqualTo(server.now + 1);
+    }
+
+    @Test
+    void aLeaderWithoutAnEpochStopsAtOnce() {
+        new StepDown(server, server).leave();
+        assertThat(server.asked()).containsExactly("leave for -1");
+    }
+
+    @Test
+    void theLastEpochCanBeHandedOverToButNotFrom() {
+        stepDown.established(Server.EPOCH_MAX - 1);
+        resign();
+        assertThat(server.asked()).endsWith("store " + Server.EPOCH_MAX);
+        assertThat(
+                        new LeaderChange(server, 2, Server.EPOCH_MAX - 1)
+                                .prepare(new Prepare(3, Server.EPOCH_MAX)))
+                .isTrue();
+
+        StepDown last = new StepDown(server, server);
+        last.established(Server.EPOCH_MAX);
+        server.asked();
+        last.exhausted();
+        last.checkCommits();
+        assertThat(server.asked()).isEmpty();
+    }
 }

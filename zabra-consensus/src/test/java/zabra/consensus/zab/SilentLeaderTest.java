@@ -1,0 +1,352 @@
+package zabra.consensus.zab;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static zabra.consensus.zab.Recorder.txn;
+import static zabra.consensus.zab.Recorder.z;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import zabra.consensus.zab.Recorder.RecordedLink;
+import zabra.protocol.quorum.Notification;
+import zabra.protocol.quorum.PeerState;
+import zabra.protocol.quorum.QuorumMessage.Commit;
+import zabra.protocol.quorum.QuorumMessage.Diff;
+import zabra.protocol.quorum.QuorumMessage.Heartbeats;
+import zabra.protocol.quorum.QuorumMessage.Lease;
+import zabra.protocol.quorum.QuorumMessage.NewLeader;
+import zabra.protocol.quorum.QuorumMessage.Ping;
+import zabra.protocol.quorum.QuorumMessage.UpToDate;
+
+/** The fast failover as a follower, server 1, sees it. Server 3 leads. */
+final class SilentLeaderTest {
+    private static final int TIMEOUT = 1_000;
+    private static final int HEARTBEAT = TIMEOUT / 5;
+    private static final Ping PING = new Ping(z(2, 0));
+
+    private final Recorder follower =
+            new Recorder(
+                    1,
+                    new ZabState(z(1, 2), z(1, 2), 1, 1),
+                    options -> options.withFailover(TIMEOUT));
+    private RecordedLink link = follower.serve(new Heartbeats(HEARTBEAT));
+
+    /** The leader works for this long. */
+    private void healthy(long millis) {
+        for (long passed = 0; passed < millis; passed += HEARTBEAT) {
+            follower.passStepwise(HEARTBEAT);
+            link.says(PING, new Lease(0));
+        }
+        follower.forget();
+    }
+
+    /** That server asks whether the leader is gone. */
+    private void asks(long sid) {
+        follower.zab.onVote(sid, Notification.of(PeerState.FOLLOWING, 3, 0, 1, 2, "").asQuery());
+    }
+
+    /** How long it takes until this server leaves its leader, while server 2 has lost it. */
+    private long millisUntilItLeaves(Runnable eachHeartbeat) {
+        long start = follower.now();
+        while (follower.zab.role() == Role.FOLLOWING && follower.now() - start < 20 * TIMEOUT) {
+            follower.passStepwise(HEARTBEAT / 2);
+            asks(2);
+            if ((follower.now() - start) % HEARTBEAT == 0) {
+                eachHeartbeat.run();
+            }
+        }
+        return follower.now() - start;
+    }
+
+    /** Server 2 is elected, and accepts the connection. */
+    private void connectToNextLeader() {
+        link = follower.follow(2, 3);
+        follower.forget();
+    }
+
+    @Test
+    void aLeaseCountsFromTheOwnReplyAndNeverGoesBack() {
+        long replied = follower.now();
+        link.says(PING);
+        follower.passStepwise(50);
+        link.says(PING, new Lease(30));
+        assertThat(follower.lease).isEqualTo(replied - 30);
+        link.says(new Lease(100));
+        assertThat(follower.lease).isEqualTo(replied - 30);
+    }
+
+    @Test
+    void aLeaseThatAnswersNoReplyEndsTheConnection() {
+        link.says(new Lease(0));
+        assertThat(follower.zab.lookingBecause()).contains("unexpected Lease");
+    }
+
+    @Test
+    void withoutHeartbeatsItNeedsNoLeaseAndWaitsForSyncLimit() {
+        link.says(new Heartbeats(0));
+        assertThat(follower.lease).isEqualTo(EnsembleEffects.NO_LEASE_NEEDED);
+        assertThat(millisUntilItLeaves(() -> {})).isEqualTo(Recorder.SYNC_LIMIT * Recorder.TICK);
+    }
+
+    @Test
+    void aloneItOnlyAsksTheVotersOnceInEachHeartbeat() {
+        follower.passStepwise(TIMEOUT - 1);
+        assertThat(follower.votes()).isEmpty();
+        follower.passStepwise(1);
+        assertThat(follower.votes()).containsExactly("query 2", "query 3");
+        follower.passStepwise(HEARTBEAT - 1);
+        assertThat(follower.votes()).isEmpty();
+        follower.passStepwise(1);
+        assertThat(follower.votes()).containsExactly("query 2", "query 3");
+        assertThat(follower.zab.leader()).isEqualTo(3);
+    }
+
+    @Test
+    void itLeavesAsSoonAsAQuorumAgrees() {
+        healthy(3 * TIMEOUT);
+        follower.passStepwise(TIMEOUT);
+        asks(2);
+        assertThat(follower.zab.lookingBecause())
+                .isEqualTo("leader 3 was silent for 1000 ms, and a quorum agrees that it is gone");
+        assertThat(follower.told()).containsExactly("leader silent");
+    }
+
+    @Test
+    void theNextElectionDoesNotWaitForTheSilentLeader() {
+        millisUntilItLeaves(() -> {});
+        follower.zab.onVote(2, Notification.of(PeerState.LOOKING, 2, z(1, 2), 2, 2, ""));
+        assertThat(follower.zab.leader()).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2, LOOKING,   3, 2, LOOKING",
+        "2, FOLLOWING, 2, 2, LOOKING",
+        "2, FOLLOWING, 3, 3, LOOKING",
+        "2, FOLLOWING, 3, 2, FOLLOWING",
+        "4, LOOKING,   3, 2, FOLLOWING"
+    })
+    void onlyAVoterThatHasLostThisLeaderAgrees(
+            long from, PeerState state, long leader, long epoch, Role then) {
+        follower.passStepwise(TIMEOUT);
+        follower.zab.onVote(from, Notification.of(state, leader, 0, 1, epoch, ""));
+        assertThat(follower.zab.role()).isEqualTo(then);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"600, LOOKING", "601, FOLLOWING"})
+    void whatAnotherVoterSaidCountsForThreeHeartbeats(int ago, Role then) {
+        follower.passStepwise(TIMEOUT - ago);
+        asks(2);
+        follower.passStepwise(ago);
+        assertThat(follower.zab.role()).isEqualTo(then);
+    }
+
+    @Test
+    void anObserverNeedsAQuorumOfOthers() {
+        Recorder observer =
+                new Recorder(
+                        4,
+                        new ZabState(z(1, 2), z(1, 2), 1, 1),
+                        options -> options.withFailover(TIMEOUT));
+        observer.serve(new Heartbeats(HEARTBEAT));
+        observer.passStepwise(TIMEOUT);
+        observer.vote(2, PeerState.LOOKING, 2, 2);
+        assertThat(observer.zab.role()).isEqualTo(Role.OBSERVING);
+        observer.vote(1, PeerState.LOOKING, 2, 2);
+        assertThat(observer.zab.role()).isEqualTo(Role.LOOKING);
+    }
+
+    @Test
+    void aBusyLeaderGetsFourTimeouts() {
+        healthy(3 * TIMEOUT);
+        assertThat(millisUntilItLeaves(() -> link.says(new Heartbeats(HEARTBEAT))))
+                .isEqualTo(4 * TIMEOUT);
+    }
+
+    @Test
+    void aLeaderThatHearsNoQuorumGetsFourTimeouts() {
+        healthy(3 * TIMEOUT);
+        assertThat(millisUntilItLeaves(() -> link.says(PING, new Lease(2 * TIMEOUT))))
+                .isEqualTo(4 * TIMEOUT);
+        assertThat(follower.zab.lookingBecause()).contains("has heard no quorum for 4000 ms");
+    }
+
+    @Test
+    void aYoungerLeaseShowsAQuorum() {
+        millisUntilItLeaves(() -> link.says(PING, new Lease(2 * TIMEOUT - 1)));
+        assertThat(follower.zab.role()).isEqualTo(Role.FOLLOWING);
+    }
+
+    @Test
+    void aCommitShowsAQuorum() {
+        int[] counter = {0};
+        millisUntilItLeaves(() -> link.says(txn(2, ++counter[0]), new Commit(z(2, counter[0]))));
+        assertThat(follower.zab.role()).isEqualTo(Role.FOLLOWING);
+    }
+
+    @Test
+    void aLongMessageThatStillArrivesIsNoSilence() {
+        millisUntilItLeaves(() -> follower.zab.onProgress(link));
+        assertThat(follower.zab.role()).isEqualTo(Role.FOLLOWING);
+    }
+
+    @Test
+    void whileItDoesNotReadItWaitsForSyncLimit() {
+        assertThat(millisUntilItLeaves(() -> follower.zab.onNotReading(link)))
+                .isEqualTo(Recorder.SYNC_LIMIT * Recorder.TICK);
+    }
+
+    @Test
+    void itsOwnPauseDoesNotCount() {
+        healthy(3 * TIMEOUT);
+        follower.pass(3 * TIMEOUT);
+        // It notices the pause after one and a half heartbeats.
+        assertThat(millisUntilItLeaves(() -> {})).isEqualTo(TIMEOUT - HEARTBEAT * 3 / 2);
+    }
+
+    @Test
+    void aLeaderWithLongerHeartbeatsGetsALongerTimeout() {
+        link.says(new Heartbeats(2 * HEARTBEAT));
+        assertThat(follower.zab.failoverTimeoutMillis()).isEqualTo(2 * TIMEOUT);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"500, 1000", "501, 1002", "1500, 3000", "4000, 4000", "4001, 1000"})
+    void aFalseAlarmRaisesTheTimeoutToTwiceTheSilence(int silence, long timeout) {
+        follower.passStepwise(silence);
+        link.says(PING);
+        assertThat(follower.zab.failoverTimeoutMillis()).isEqualTo(timeout);
+        assertThat(follower.told())
+                .isEqualTo(timeout > TIMEOUT ? List.of("timeout " + timeout) : List.of());
+    }
+
+    @Test
+    void aRaisedTimeoutHalvesInEachMinute() {
+        follower.passStepwise(2 * TIMEOUT);
+        link.says(PING, new Lease(0));
+        healthy(60_000 - HEARTBEAT);
+        assertThat(follower.zab.failoverTimeoutMillis()).isEqualTo(4 * TIMEOUT);
+        healthy(HEARTBEAT);
+        assertThat(follower.zab.failoverTimeoutMillis()).isEqualTo(2 * TIMEOUT);
+    }
+
+    @Test
+    void aDeposedLeaderThatVotesAgainWasAFalseAlarm() {
+        healthy(3 * TIMEOUT);
+        millisUntilItLeaves(() -> {});
+        follower.passStepwise(300);
+        follower.forget();
+        follower.vote(2, PeerState.LOOKING, 2, 1);
+        assertThat(follower.told()).isEmpty();
+        follower.vote(3, PeerState.LOOKING, 3, 1);
+        assertThat(follower.told()).containsExactly("timeout 2600");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1800, 2000", "2000, 1000"})
+    void aLeaderThatFailsEarlyDoublesTheTimeout(int worked, long timeout) {
+        healthy(worked);
+        millisUntilItLeaves(() -> {});
+        assertThat(follower.zab.failoverTimeoutMillis()).isEqualTo(timeout);
+        assertThat(follower.told().contains("timeout 2000")).isEqualTo(timeout > TIMEOUT);
+    }
+
+    @Test
+    void theDoubledTimeoutEndsWhenALeaderHasWorkedForTwoTimeouts() {
+        millisUntilItLeaves(() -> {});
+        connectToNextLeader();
+        link.says(Recorder.offer(3));
+        follower.zab.onAcceptedEpochStored(3);
+        link.says(new Diff(z(1, 2)), new NewLeader(3, ""));
+        follower.zab.onCurrentEpochStored(3);
+        link.says(new Heartbeats(HEARTBEAT), new UpToDate());
+        healthy(2 * TIMEOUT);
+        assertThat(follower.zab.failoverTimeoutMillis()).isEqualTo(2 * TIMEOUT);
+        healthy(HEARTBEAT);
+        assertThat(follower.zab.failoverTimeoutMillis()).isEqualTo(TIMEOUT);
+    }
+
+    @Test
+    void anElectedLeaderThatDoesNotAnswerIsGivenUpAndTheNextGetsLonger() {
+        follower.zab.onClosed(link);
+        for (int timeout : new int[] {TIMEOUT, 2 * TIMEOUT}) {
+            connectToNextLeader();
+            follower.passStepwise(Voting.QUERY_MILLIS + 2L * timeout - 1);
+            assertThat(follower.votes())
+                    .filteredOn("query 2"::equals)
+                    .hasSize(2 * timeout / Voting.QUERY_MILLIS);
+            assertThat(follower.zab.role()).isEqualTo(Role.FOLLOWING);
+            follower.passStepwise(1);
+            assertThat(follower.asked()).endsWith("role LOOKING");
+            assertThat(follower.zab.lookingBecause()).startsWith("leader 2 does not answer");
+        }
+        follower.zab.onVote(3, Notification.of(PeerState.LOOKING, 3, z(1, 2), 9, 2, ""));
+        assertThat(follower.zab.leader()).as("without a wait for server 2").isEqualTo(3);
+    }
+
+    @Test
+    void anElectedLeaderThatAnswersQueriesMayTakeLong() {
+        follower.zab.onClosed(link);
+        connectToNextLeader();
+        for (int i = 0; i < 4; i++) {
+            follower.passStepwise(2 * TIMEOUT);
+            follower.vote(2, PeerState.LEADING, 2, 1);
+        }
+        assertThat(follower.asked()).isEmpty();
+    }
+
+    @Test
+    void anElectedLeaderMayTakeLongToSendItsHistory() {
+        follower.zab.onClosed(link);
+        connectToNextLeader();
+        link.says(Recorder.offer(3));
+        follower.zab.onAcceptedEpochStored(3);
+        link.says(new Diff(z(2, 9)));
+        follower.passStepwise(9 * TIMEOUT);
+        assertThat(follower.zab.role()).isEqualTo(Role.FOLLOWING);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5800, false", "6000, true"})
+    void aDiskThatHangsIsNamedWhenTheLeaderIsLost(int lag, boolean named) {
+        link.says(txn(2, 1), txn(2, 2), new Commit(z(2, 1)));
+        healthy(TIMEOUT);
+        link.says(new Commit(z(2, 2)));
+        follower.zab.durable(z(2, 1));
+        healthy(lag);
+        follower.zab.onClosed(link);
+        assertThat(follower.told().contains("disk too slow")).isEqualTo(named);
+    }
+
+    @Test
+    void aDiskThatNeverAnswersIsNamed() {
+        link.says(txn(2, 1), new Commit(z(2, 1)));
+        healthy(6 * TIMEOUT);
+        follower.zab.onClosed(link);
+        assertThat(follower.told()).containsExactly("disk too slow");
+    }
+
+    @Test
+    void anElectedServerWhoseDiskHangsGivesUpAndWaitsLongerNextTime() {
+        Recorder elected =
+                new Recorder(
+                        1,
+                        new ZabState(z(1, 2), z(1, 2), 1, 1),
+                        options -> options.withFailover(100));
+        elected.zab.onClosed(elected.serve(new Heartbeats(20)));
+        for (int attempt = 1; attempt <= 2; attempt++) {
+            Notification vote = Notification.of(PeerState.LOOKING, 1, z(1, 2), 1 + attempt, 2, "");
+            elected.zab.onVote(2, vote);
+            elected.zab.onVote(3, vote);
+            elected.connect(2, 2, true);
+            elected.passStepwise(600L * attempt - 1);
+            assertThat(elected.zab.role()).isEqualTo(Role.LEADING);
+            elected.passStepwise(1);
+            assertThat(elected.zab.lookingBecause())
+                    .endsWith("the epoch for " + 600 * attempt + " ms");
+            elected.zab.onAcceptedEpochStored(2 + attempt);
+        }
+    }
+}
