@@ -1,6 +1,7 @@
 package zabra.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
@@ -130,5 +131,35 @@ class EpochFilesTest {
                 assertThat(found.current()).isBetween(known.current(), found.accepted());
             }
         }
+    }
+
+    @Test
+    void unfinishedFilesAreRemoved() throws IOException {
+        assertThat(EpochFiles.exist(disk)).isFalse();
+        write("acceptedEpoch", "5");
+        assertThat(EpochFiles.exist(disk)).isTrue();
+        write("currentEpoch", "5");
+        write("acceptedEpoch.tmp", "6");
+        write("currentEpoch.tmp", "6");
+        assertThat(load(zxid(5))).isEqualTo(new EpochFiles.Epochs(5, 5));
+        assertThat(disk.list()).containsExactly("acceptedEpoch", "currentEpoch");
+    }
+
+    @Test
+    void whatIsStoredAlreadyIsNotWrittenAgain() throws IOException {
+        load(zxid(5));
+        long syncs = disk.syncs();
+        EpochFiles files = new EpochFiles(disk);
+        files.load(zxid(5));
+        files.writeAccepted(5);
+        files.writeCurrent(5);
+        assertThat(disk.syncs()).isEqualTo(syncs);
+    }
+
+    @Test
+    void noEpochMakesZxidsNegative() throws IOException {
+        EpochFiles files = new EpochFiles(disk);
+        files.load(0);
+        assertThatIllegalStateException().isThrownBy(() -> files.writeAccepted(1L << 31));
     }
 }

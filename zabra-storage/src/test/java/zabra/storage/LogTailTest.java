@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LogTailTest {
     /** Recovery would write the missing end byte there, a gigabyte after the end of the file. */
@@ -23,5 +25,100 @@ class LogTailTest {
             assertThat(reader.tail().kind()).isEqualTo(LogTail.Kind.TORN);
             assertThat(reader.tail().end()).isEqualTo(LogFormat.HEADER_LENGTH);
         }
+    }
+
+    /** One synced record, then a batch of two and its mark. */
+    private static final class Batch {
+        final int start;
+        final int end;
+        final byte[] bytes;
+
+        /**
+         * @param toEdge the bytes from the start of the batch to the end of its sector
+         */
+        Batch(int toEdge) throws IOException {
+            start = 2 * LogFormat.SECTOR - toEdge;
+            int overhead =
+                    LogFormat.HEADER_LENGTH
+                            + LogFormat.FRAME_LENGTH
+                            + Histories.payload(1, 0).length;
+            SimulatedDisk disk = new SimulatedDisk();
+            TxnLog log = new TxnLog(disk, new TxnLogOptions(0, 0, true));
+            Histories.append(log, 1, start - overhead);
+            log.sync();
+            Histories.append(log, 2, 700);
+            Histories.append(log, 3, 20);
+            log.sync();
+            bytes = Histories.bytes(disk, "log.1");
+            end = bytes.length - LogFormat.MARK_LENGTH;
+        }
+
+        /** The first bytes of the batch are still those of the mark that stood there. */
+        Batch withOldMark(int length) {
+            byte[] mark = new byte[LogFormat.MARK_LENGTH];
+            LogFormat.putMark(mark, 0, LogFormat.HEADER_LENGTH, start);
+            System.arraycopy(mark, 0, bytes, start, length);
+            return this;
+        }
+
+        Batch flipped(int offset, int bits) {
+            bytes[start + offset] ^= (byte) bits;
+            return this;
+        }
+
+        LogTail.Kind verdict() throws IOException {
+            return verdictOn(Histories.diskWith("log.1", bytes));
+        }
+    }
+
+    private static LogTail.Kind verdictOn(Disk disk) throws IOException {
+        try (TxnLogReader reader = new TxnLogReader(disk, "log.1")) {
+            while (reader.next()) {
+                assertThat(reader.zxid()).isPositive();
+            }
+            return reader.tail().kind();
+        }
+    }
+
+    @Test
+    void aBatchWhoseFirstSectorStillHasTheOldMarkWasTorn() throws IOException {
+        for (int toEdge = 5; toEdge < LogFormat.MARK_LENGTH; toEdge++) {
+            assertThat(new Batch(toEdge).withOldMark(toEdge).verdict())
+                    .as("%d bytes", toEdge)
+                    .isEqualTo(LogTail.Kind.TORN);
+        }
+    }
+
+    @Test
+    void whatOnlyResemblesAnOldMarkIsDamage() throws IOException {
+        for (int offset = 0; offset < 20; offset++) {
+            assertThat(new Batch(24).withOldMark(24).flipped(offset, 0x30).verdict())
+                    .as("byte %d", offset)
+                    .isEqualTo(LogTail.Kind.DAMAGED);
+        }
+        assertThat(new Batch(100).withOldMark(20).verdict())
+                .as("not up to the edge")
+                .isEqualTo(LogTail.Kind.DAMAGED);
+        assertThat(new Batch(4).flipped(200, 0x33).verdict())
+                .as("each record begins with four zeros")
+                .isEqualTo(LogTail.Kind.DAMAGED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"15, DAMAGED", "16, TORN"})
+    void sixteenZerosBeforeTheEndOfASectorAreAHole(int zeros, LogTail.Kind kind)
+            throws IOException {
+        Batch batch = new Batch(LogFormat.MARK_LENGTH + zeros);
+        int from = batch.start + LogFormat.MARK_LENGTH;
+        Arrays.fill(batch.bytes, from, from + zeros, (byte) 0);
+        assertThat(batch.verdict()).isEqualTo(kind);
+    }
+
+    @Test
+    void aMarkWithAWrongChecksumIsNone() throws IOException {
+        Batch batch = new Batch(100);
+        assertThat(batch.verdict()).isEqualTo(LogTail.Kind.CLEAN);
+        batch.bytes[batch.end + LogFormat.PREFIX_LENGTH + 15] ^= 1;
+        assertThat(batch.verdict()).isEqualTo(LogTail.Kind.TORN);
     }
 }

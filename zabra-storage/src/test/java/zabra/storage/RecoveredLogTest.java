@@ -1,0 +1,182 @@
+package zabra.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import org.junit.jupiter.api.Test;
+
+/** The state in which a recovery leaves the log, and what it says about it. */
+class RecoveredLogTest {
+    private static final TxnLogOptions SMALL = new TxnLogOptions(4096, 0, true);
+    private static final int RECORD_BYTES =
+            Histories.payload(1, 20).length + LogFormat.FRAME_LENGTH;
+    private static final int END = LogFormat.HEADER_LENGTH + 3 * RECORD_BYTES;
+
+    private final SimulatedDisk disk = new SimulatedDisk();
+
+    /** Three records, of which a crash has left this many bytes. */
+    private void crashedLog(int length) throws IOException {
+        Histories.write(disk, SMALL, 1, 3);
+        try (DiskFile file = disk.open("log.1")) {
+            file.truncate(length);
+            file.truncate(4096);
+            file.sync();
+        }
+    }
+
+    private void snapshot(long zxid) throws IOException {
+        new Snapshots(disk, disk, Snapshots.Compression.NONE).write(Histories.state(zxid, 3, 10));
+    }
+
+    private void assertClosedAt(int end) throws IOException {
+        byte[] bytes = Histories.bytes(disk, "log.1");
+        assertThat(bytes).hasSize(end + LogFormat.MARK_LENGTH);
+        assertThat(LogFormat.isMark(bytes, end, bytes.length)).isTrue();
+        assertThat(LogFormat.markBatchStart(bytes, end)).isEqualTo(end);
+        assertThat(disk.hasUnsynced("log.")).isFalse();
+    }
+
+    @Test
+    void aTornEndIsCutAndMarkedAsSynced() throws IOException {
+        crashedLog(END - 30);
+        assertThat(Histories.recover(disk).removed)
+                .singleElement()
+                .asString()
+                .contains("not written completely");
+        assertClosedAt(END - RECORD_BYTES);
+    }
+
+    @Test
+    void aTruncatedLogIsMarkedAsSynced() throws IOException {
+        snapshot(0);
+        Histories.write(disk, SMALL, 1, 3);
+        new LogTruncation(disk, disk).truncate(2, () -> {});
+        assertClosedAt(END - RECORD_BYTES);
+    }
+
+    @Test
+    void aLogOfZooKeeperGetsNoMark() throws IOException {
+        Histories.copyResource("log.1", disk);
+        Histories.copyResource("snapshot.0", disk);
+        new LogTruncation(disk, disk).truncate(2, () -> {});
+        byte[] bytes = Histories.bytes(disk, "log.1");
+        assertThat(bytes[bytes.length - 1]).isEqualTo(LogFormat.END_OF_RECORD);
+    }
+
+    @Test
+    void aClosedLogIsNotWrittenAgain() throws IOException {
+        Histories.write(disk, SMALL, 1, 3);
+        long syncs = disk.syncs();
+        assertThat(Histories.recover(disk).removed).isEmpty();
+        assertThat(disk.syncs()).isEqualTo(syncs + 1);
+    }
+
+    @Test
+    void aMissingEndByteIsAddedAlsoBeforeFilesWithoutRecords() throws IOException {
+        crashedLog(END - 1);
+        try (TxnLog log = new TxnLog(disk, SMALL)) {
+            log.rollAfter(3);
+        }
+        disk.open("log.5").close();
+        Histories.Collected found = Histories.recover(disk);
+        assertThat(found.zxids).containsExactly(1L, 2L, 3L);
+        assertThat(found.removed)
+                .singleElement()
+                .asString()
+                .contains("log.5", "the file has no header");
+        assertThat(disk.list()).containsExactly("log.1", "log.4");
+        assertClosedAt(END);
+    }
+
+    @Test
+    void aGapIsDamageUnlessASnapshotExplainsIt() throws IOException {
+        Histories.write(disk, SMALL, 1, 3);
+        Histories.write(disk, SMALL, 7, 8);
+        assertThat(failureOfReading().kind()).isEqualTo(StorageException.Kind.DAMAGED);
+        snapshot(6);
+        assertThat(failureOfReading().kind()).isEqualTo(StorageException.Kind.MISSING);
+
+        disk.corrupt("log.1", END - 30, 1);
+        assertThat(failureOfReading().kind()).isEqualTo(StorageException.Kind.DAMAGED);
+        assertThat(failureOfReading())
+                .hasMessageContaining("log.1: offset " + (END - RECORD_BYTES));
+    }
+
+    private StorageException failureOfReading() throws IOException {
+        try (LogHistory history = LogHistory.after(disk, 0, SnapshotZxids.of(disk))) {
+            while (history.next()) {
+                assertThat(history.zxid()).isLessThan(4);
+            }
+            throw new AssertionError("the gap was not noticed");
+        } catch (StorageException e) {
+            return e;
+        }
+    }
+
+    @Test
+    void aDamagedFileThatTheSnapshotCoversIsNotOpened() throws IOException {
+        Histories.write(disk, SMALL, 1, 3);
+        snapshot(3);
+        Histories.write(disk, SMALL, 4, 5);
+        disk.corrupt("log.1", 0, 1);
+        assertThat(Histories.recover(disk).zxids).containsExactly(4L, 5L);
+    }
+
+    @Test
+    void damageAfterTheLastRecordOfAFileDoesNotMatterIfTheNextOneContinues() throws IOException {
+        Histories.write(disk, SMALL, 1, 4);
+        disk.corrupt("log.1", END + 50, 1);
+        Histories.write(disk, SMALL, 4, 5);
+        assertThat(Histories.recover(disk).zxids).containsExactly(1L, 2L, 3L, 4L, 5L);
+    }
+
+    @Test
+    void everyFileIsClosedAgain() throws IOException {
+        crashedLog(END - 1);
+        disk.open("log.5").close();
+        OpenFiles counted = new OpenFiles(disk);
+        Histories.recover(counted);
+        Histories.write(counted, SMALL, 4, 5);
+        snapshot(0);
+        try (LogCursor cursor = new StoredHistory(counted, counted).after(0)) {
+            cursor.copyUpTo(4, 1 << 20, new ByteArrayOutputStream());
+        }
+        new LogTruncation(counted, counted).truncate(4, () -> {});
+        disk.corrupt("log.1", 0, 1);
+        assertThatThrownBy(() -> Histories.recover(counted)).isInstanceOf(StorageException.class);
+        assertThat(counted.open).isZero();
+    }
+
+    private static final class OpenFiles extends DelegatingDisk {
+        int open;
+
+        OpenFiles(Disk disk) {
+            super(disk);
+        }
+
+        @Override
+        public DiskFile open(String name) throws IOException {
+            return counted(super.open(name));
+        }
+
+        @Override
+        public DiskFile openForRead(String name) throws IOException {
+            return counted(super.openForRead(name));
+        }
+
+        private DiskFile counted(DiskFile file) {
+            open++;
+            return (DiskFile)
+                    Proxy.newProxyInstance(
+                            getClass().getClassLoader(),
+                            new Class<?>[] {DiskFile.class},
+                            (_, method, arguments) -> {
+                                open -= method.getName().equals("close") ? 1 : 0;
+                                return method.invoke(file, arguments);
+                            });
+        }
+    }
+}
