@@ -10,6 +10,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class LogTailTest {
+    private static final int RECORD_BYTES =
+            Histories.payload(1, 20).length + LogFormat.FRAME_LENGTH;
+    private static final int SECOND = LogFormat.HEADER_LENGTH + RECORD_BYTES;
+    private static final int END = SECOND + RECORD_BYTES;
+
     /** Recovery would write the missing end byte there, a gigabyte after the end of the file. */
     @Test
     void aRecordThatEndsOutsideTheFileNeverHasTheRightChecksum() throws IOException {
@@ -67,16 +72,16 @@ class LogTailTest {
         }
 
         LogTail.Kind verdict() throws IOException {
-            return verdictOn(Histories.diskWith("log.1", bytes));
+            return tailOf(bytes).kind();
         }
     }
 
-    private static LogTail.Kind verdictOn(Disk disk) throws IOException {
-        try (TxnLogReader reader = new TxnLogReader(disk, "log.1")) {
+    private static LogTail tailOf(byte[] bytes) throws IOException {
+        try (TxnLogReader reader = new TxnLogReader(Histories.diskWith("log.1", bytes), "log.1")) {
             while (reader.next()) {
                 assertThat(reader.zxid()).isPositive();
             }
-            return reader.tail().kind();
+            return reader.tail();
         }
     }
 
@@ -120,5 +125,42 @@ class LogTailTest {
         assertThat(batch.verdict()).isEqualTo(LogTail.Kind.CLEAN);
         batch.bytes[batch.end + LogFormat.PREFIX_LENGTH + 15] ^= 1;
         assertThat(batch.verdict()).isEqualTo(LogTail.Kind.TORN);
+    }
+
+    /** Two records and zeros, as ZooKeeper writes them. The second begins at {@link #SECOND}. */
+    private static byte[] unmarked() throws IOException {
+        SimulatedDisk disk = new SimulatedDisk();
+        Histories.write(disk, new TxnLogOptions(0, 0, true), 1, 2);
+        byte[] bytes = Arrays.copyOf(Arrays.copyOf(Histories.bytes(disk, "log.1"), END), 4096);
+        System.arraycopy(LogFormat.headerWithoutMarks(), 0, bytes, 0, LogFormat.HEADER_LENGTH);
+        return bytes;
+    }
+
+    @Test
+    void aWrongLengthDoesNotPassForAnUnfinishedRecord() throws IOException {
+        byte[] last = unmarked();
+        last[SECOND + 10] = 7;
+        assertThat(tailOf(last).reason())
+                .isEqualTo("the last record's length is damaged, but its content is intact");
+
+        byte[] first = unmarked();
+        first[LogFormat.HEADER_LENGTH + 10] = 7;
+        assertThat(tailOf(first).reason())
+                .isEqualTo("a damaged record, with intact ones after it at offset " + SECOND);
+    }
+
+    @Test
+    void aRecordMayLackItsEndByteButNotHaveAnother() throws IOException {
+        byte[] bytes = unmarked();
+        bytes[END - 1] = 0;
+        assertThat(tailOf(bytes))
+                .extracting(LogTail::kind, LogTail::end)
+                .containsExactly(LogTail.Kind.END_BYTE_MISSING, (long) END);
+        bytes[END - 1] = 1;
+        assertThat(tailOf(bytes).reason()).isEqualTo("the last record's end byte is damaged");
+        bytes[END - 1] = LogFormat.END_OF_RECORD;
+        bytes[END - 20] ^= 1;
+        assertThat(tailOf(bytes).reason())
+                .isEqualTo("the last record is damaged (its checksum is wrong)");
     }
 }

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.lang.reflect.Proxy;
+import java.util.List;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
+import zabra.protocol.Zxid;
 
 /** The state in which a recovery leaves the log, and what it says about it. */
 class RecoveredLogTest {
@@ -137,7 +139,7 @@ class RecoveredLogTest {
     void everyFileIsClosedAgain() throws IOException {
         crashedLog(END - 1);
         disk.open("log.5").close();
-        OpenFiles counted = new OpenFiles(disk);
+        WatchedDisk counted = new WatchedDisk(disk);
         Histories.recover(counted);
         Histories.write(counted, SMALL, 4, 5);
         snapshot(0);
@@ -147,36 +149,85 @@ class RecoveredLogTest {
         new LogTruncation(counted, counted).truncate(4, () -> {});
         disk.corrupt("log.1", 0, 1);
         assertThatThrownBy(() -> Histories.recover(counted)).isInstanceOf(StorageException.class);
-        assertThat(counted.open).isZero();
+        assertThat(counted.calls("close")).hasSameSizeAs(counted.calls("open"));
     }
 
-    private static final class OpenFiles extends DelegatingDisk {
-        int open;
+    @Test
+    void aDiskThatReadsFewBytesAtATimeGivesTheSameHistory() throws IOException {
+        crashedLog(END - 30);
+        WatchedDisk slow = new WatchedDisk(disk);
+        slow.readBytesMax = 7;
+        assertThat(Histories.recover(slow).zxids).containsExactly(1L, 2L);
+    }
 
-        OpenFiles(Disk disk) {
-            super(disk);
+    @Test
+    void aFileWithoutAHeaderIsDeletedOnlyIfNothingFollows() throws IOException {
+        Histories.write(disk, SMALL, 1, 3);
+        try (DiskFile file = disk.open("log.1")) {
+            file.zero(0, LogFormat.HEADER_LENGTH);
         }
+        assertThatThrownBy(() -> Histories.recover(disk))
+                .hasMessageContaining("this is not a transaction log");
+        assertThat(disk.list()).containsExactly("log.1");
+    }
 
-        @Override
-        public DiskFile open(String name) throws IOException {
-            return counted(super.open(name));
-        }
+    @Test
+    void whatARecoveryHasFoundOrRemovedStaysSoAfterAPowerFailure() throws IOException {
+        for (int seed = 0; seed < 10; seed++) {
+            SimulatedDisk snapshots = new SimulatedDisk("snapshots");
+            SimulatedDisk logs = new SimulatedDisk("logs");
+            SimulatedDisk home = new SimulatedDisk("home");
+            new Snapshots(snapshots, logs, Snapshots.Compression.NONE)
+                    .write(Histories.state(0, 3, 10));
+            Histories.write(logs, SMALL, 1, 3);
+            logs.open("log.4").close();
+            home.open("initialize").close();
+            logs.syncDirectory();
+            home.syncDirectory();
+            snapshots.open("acceptedEpoch").close();
 
-        @Override
-        public DiskFile openForRead(String name) throws IOException {
-            return counted(super.openForRead(name));
+            new Recovery(snapshots, logs, home, RecoveryOptions.DEFAULT)
+                    .recover(new Histories.Collected());
+            for (SimulatedDisk each : List.of(snapshots, logs, home)) {
+                each.crash(new SplittableRandom(seed));
+            }
+            assertThat(snapshots.list()).containsExactly("acceptedEpoch", "snapshot.0");
+            assertThat(logs.list()).containsExactly("log.1");
+            assertThat(home.list()).isEmpty();
         }
+    }
 
-        private DiskFile counted(DiskFile file) {
-            open++;
-            return (DiskFile)
-                    Proxy.newProxyInstance(
-                            getClass().getClassLoader(),
-                            new Class<?>[] {DiskFile.class},
-                            (_, method, arguments) -> {
-                                open -= method.getName().equals("close") ? 1 : 0;
-                                return method.invoke(file, arguments);
-                            });
-        }
+    @Test
+    void aStartRemovesUnfinishedFilesFromBothDirectoriesAndAReloadDoesNot() throws IOException {
+        SimulatedDisk logs = new SimulatedDisk("logs");
+        snapshot(0);
+        disk.open("snapshot.5.tmp").close();
+        logs.open("log.9.tmp").close();
+        Recovery recovery = new Recovery(disk, logs, new RecoveryOptions(false, false));
+        assertThat(recovery.reload(new Histories.Collected()))
+                .isEqualTo(new Recovery.Recovered(0, 0, 0));
+        assertThat(disk.list()).contains("snapshot.5.tmp");
+
+        recovery.recover(new Histories.Collected());
+        assertThat(disk.list()).containsExactly("snapshot.0");
+        assertThat(logs.list()).isEmpty();
+    }
+
+    @Test
+    void aTruncationToASnapshotKeepsTheRecordsUpToIt() throws IOException {
+        snapshot(0);
+        Histories.write(disk, SMALL, 1, 2);
+        Histories.write(disk, SMALL, 3, 5);
+        snapshot(3);
+        assertThat(new LogTruncation(disk, disk).truncate(3, () -> {})).isTrue();
+        disk.delete("snapshot.3");
+        assertThat(Histories.recover(disk).zxids).containsExactly(1L, 2L, 3L);
+    }
+
+    @Test
+    void aLogAfterTheEmptySnapshotMayBeginInAnyEpoch() throws IOException {
+        snapshot(0);
+        Histories.write(disk, SMALL, Zxid.of(4, 1), Zxid.of(4, 2));
+        assertThat(Histories.recover(disk, RecoveryOptions.DEFAULT).zxids).hasSize(2);
     }
 }

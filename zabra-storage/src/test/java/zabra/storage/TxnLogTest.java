@@ -1,9 +1,12 @@
 package zabra.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import zabra.protocol.Slice;
@@ -200,5 +203,93 @@ class TxnLogTest {
                 .hasMessageContaining("log.1");
         log.close();
         assertThat(Histories.recover(disk).zxids).containsExactly(1L, 2L, 3L);
+    }
+
+    @Test
+    void theHeaderIsOnDiskBeforeTheFirstRecordIsWritten() throws IOException {
+        Histories.append(new TxnLog(disk, SMALL), 1, 20);
+        assertThat(disk.hasUnsynced("log.")).isFalse();
+        assertThat(Histories.bytes(disk, "log.1")).startsWith(LogFormat.header());
+    }
+
+    @Test
+    void aFileIsOnDiskAndClosedBeforeTheNextOneBegins() throws IOException {
+        WatchedDisk watched = new WatchedDisk(disk);
+        TxnLog log = new TxnLog(watched, SMALL);
+        Histories.append(log, 1, 20);
+        log.roll();
+        Histories.append(log, 2, 20);
+        assertThat(disk.hasUnsynced("log.")).isFalse();
+        assertThat(watched.calls("close")).hasSize(1);
+        assertThat(watched.calls("sync"))
+                .as("the header, the records, their mark, the next header")
+                .hasSize(4);
+
+        byte[] bytes = Histories.bytes(disk, "log.1");
+        int end = bytes.length - LogFormat.MARK_LENGTH;
+        assertThat(LogFormat.markBatchStart(bytes, end))
+                .as("all is marked as synced")
+                .isEqualTo(end);
+        assertThat(Histories.recover(disk).zxids).containsExactly(1L);
+    }
+
+    @Test
+    void onlyALogAtRestContinuesAnotherHistory() throws IOException {
+        TxnLog log = new TxnLog(disk, SMALL);
+        Histories.append(log, 1, 20);
+        assertThatIllegalStateException()
+                .isThrownBy(() -> log.continueAfter(7))
+                .withMessageContaining("log.1");
+        log.rest();
+        assertThat(disk.hasUnsynced("log.")).isFalse();
+        log.continueAfter(7);
+        Histories.append(log, 8, 20);
+        assertThat(disk.list()).containsExactly("log.1", "log.8");
+    }
+
+    @Test
+    void theNextFileCanBeCreatedBeforeItsFirstRecord() throws IOException {
+        TxnLog log = new TxnLog(disk, SMALL);
+        Histories.append(log, 1, 20);
+        log.sync();
+        Histories.append(log, 2, 20);
+        log.roll();
+        Histories.append(log, 3, 20);
+        log.rollAfter(3);
+        assertThat(disk.list()).containsExactly("log.1", "log.3", "log.4");
+        assertThat(disk.size("log.4")).isEqualTo(LogFormat.HEADER_LENGTH + LogFormat.MARK_LENGTH);
+        assertThat(Histories.recover(disk).zxids).containsExactly(1L, 2L, 3L);
+    }
+
+    @Test
+    void afterAFailureNothingIsWrittenAndTheFileIsClosed() throws IOException {
+        WatchedDisk watched = new WatchedDisk(disk);
+        TxnLog log = new TxnLog(watched, SMALL);
+        Histories.append(log, 1, 20);
+        disk.failOnceAfter(1);
+        assertThatIOException().isThrownBy(log::sync);
+        assertThatIOException().isThrownBy(log::markSynced);
+        assertThatIOException().isThrownBy(log::zeroAhead);
+        assertThatIOException().isThrownBy(log::rest);
+        log.close();
+        assertThat(watched.calls("close")).hasSize(1);
+    }
+
+    @Test
+    void aLargeBatchDoesNotStayInMemory() throws IOException {
+        WatchedDisk watched = new WatchedDisk(disk);
+        TxnLog log = new TxnLog(watched, new TxnLogOptions(0, 0, true));
+        for (long zxid = 1; zxid <= 25; zxid++) {
+            Histories.append(log, zxid, 100_000);
+        }
+        assertThat(watched.calls("write")).as("the header, and two pieces").hasSize(3);
+    }
+
+    @Test
+    void theSystemMayForgetAClosedFile() throws IOException {
+        WatchedDisk watched = new WatchedDisk(disk);
+        Histories.write(watched, SMALL, 1, 3);
+        assertThat(watched.calls("forget"))
+                .containsExactly(List.of(0L, disk.size("log.1") - LogFormat.MARK_LENGTH));
     }
 }
