@@ -4,8 +4,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.zab.ZabOptions;
@@ -17,6 +19,7 @@ import zabra.peer.ensemble.EnsemblePort;
 import zabra.peer.ensemble.MemberOptions;
 import zabra.peer.ensemble.PeerLink;
 import zabra.peer.exchange.Extensions;
+import zabra.protocol.ConnectRequest;
 import zabra.protocol.ConnectResponse;
 import zabra.protocol.JuteWriter;
 import zabra.protocol.quorum.Notification;
@@ -26,6 +29,7 @@ import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.snapshot.StateImage;
 import zabra.tree.DataTree;
 import zabra.tree.TreeOptions;
+import zabra.tree.prepare.PrepareOptions;
 
 /**
  * Whole peers joined by a network that is quick and faithful, on disks that are, too: all on the
@@ -42,6 +46,9 @@ final class Members {
     /** The options of the servers that start from now on. */
     PeerOptions peerOptions = PeerOptions.defaults(TICK);
 
+    UnaryOperator<ZabOptions> zabOptions = options -> options;
+    PrepareOptions prepareOptions = PrepareOptions.DEFAULT;
+
     Members(int size, MemberOptions clients) {
         this.clients = clients;
         List<Member> members = new ArrayList<>();
@@ -57,12 +64,13 @@ final class Members {
     }
 
     static Members serving(int size, MemberOptions clients) {
-        Members members = new Members(size, clients);
-        for (long sid = 1; sid <= size; sid++) {
-            members.start(sid);
-        }
-        members.pass(1_000);
-        return members;
+        return new Members(size, clients).startAll();
+    }
+
+    Members startAll() {
+        membership.members().keySet().forEach(this::start);
+        pass(1_000);
+        return this;
     }
 
     One start(long sid) {
@@ -148,12 +156,34 @@ final class Members {
 
     /** A client of that server with an open session. */
     PeerHarness.Client connect(One one) {
-        PeerHarness.Client client = one.harness.new Client();
-        client.connect(0, new byte[16]);
-        settle();
+        return connect(one, null, 30_000);
+    }
+
+    /** The same with that timeout, and the session of another client unless that is null. */
+    PeerHarness.Client connect(One one, PeerHarness.Client owner, int timeoutMillis) {
+        PeerHarness.Client client = ask(one, owner, timeoutMillis);
         ConnectResponse response = ConnectResponse.read(client.frames().getFirst());
         client.sessionId = response.sessionId();
         client.password = response.password();
+        return client;
+    }
+
+    /** A client asks for a session with that timeout: its own, or a new one for null. */
+    PeerHarness.Client ask(One one, PeerHarness.Client owner, int timeoutMillis) {
+        PeerHarness.Client client = one.harness.new Client();
+        client.sessionId = owner == null ? 0 : owner.sessionId;
+        client.password = owner == null ? new byte[16] : owner.password;
+        client.send(
+                PeerHarness.connectFrame(
+                        new ConnectRequest(
+                                0,
+                                0,
+                                timeoutMillis,
+                                client.sessionId,
+                                client.password,
+                                true,
+                                false)));
+        settle();
         return client;
     }
 
@@ -178,6 +208,9 @@ final class Members {
         /** Whether it pretends to send its state to a learner that reads nothing. */
         boolean sendsState;
 
+        /** Why it cannot connect to a server that is to become a voter; null if it can. */
+        String probeProblem;
+
         /** Runs what this server does; a test may measure it. */
         Consumer<Runnable> runner = Runnable::run;
 
@@ -195,8 +228,12 @@ final class Members {
                             new ZabOptions.Timing(TICK, 10, 5, 200, 0),
                             new ZabOptions.Sync(500, 8L << 20, 32L << 20, alwaysSnapshot),
                             ZabOptions.COUNTER_MAX);
-            Ensemble ensemble = new Ensemble(options, new ZabState(0, 0, 0, 0), this, clients);
-            harness = new PeerHarness(peerOptions.with(extensions), (int) sid, ensemble);
+            Ensemble ensemble =
+                    new Ensemble(
+                            zabOptions.apply(options), new ZabState(0, 0, 0, 0), this, clients);
+            harness =
+                    new PeerHarness(
+                            peerOptions.with(extensions), prepareOptions, (int) sid, ensemble);
         }
 
         /** What it sends on its links from now on is on its way until {@link #arrives}. */
@@ -239,6 +276,11 @@ final class Members {
                 sendsState = false;
                 closed.accept("learner");
             }
+        }
+
+        @Override
+        public Optional<String> probe(Member server) {
+            return Optional.ofNullable(probeProblem);
         }
 
         @Override

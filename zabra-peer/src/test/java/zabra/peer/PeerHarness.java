@@ -50,6 +50,9 @@ public final class PeerHarness {
     /** What operators are told, in words. */
     final List<String> told = new ArrayList<>();
 
+    /** The same for rare events of sessions and ensembles. */
+    final List<String> warnings = new ArrayList<>();
+
     final List<Limit> limits = new ArrayList<>();
     boolean snapshotting;
     long snapshotIdleMillis;
@@ -188,6 +191,31 @@ public final class PeerHarness {
             @Override
             public void tick(Census census) {
                 told.add("tick at " + millis);
+            }
+
+            @Override
+            public void sessionRefused(long sessionId, String why) {
+                warnings.add("session refused: " + why);
+            }
+
+            @Override
+            public void clientsDisconnected(String why) {
+                warnings.add("disconnected: " + why);
+            }
+
+            @Override
+            public void leaseRanOut(long ageMillis, int timeoutMillis) {
+                warnings.add("no lease for " + timeoutMillis);
+            }
+
+            @Override
+            public void membershipRefused(String why) {
+                warnings.add("members refused: " + why);
+            }
+
+            @Override
+            public void diskTooSlow(String why) {
+                warnings.add("disk too slow");
             }
 
             @Override

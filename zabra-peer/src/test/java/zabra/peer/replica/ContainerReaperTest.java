@@ -1,0 +1,113 @@
+package zabra.peer.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import zabra.protocol.Acl;
+import zabra.protocol.OpCode;
+import zabra.protocol.txn.LoggedTxn;
+import zabra.protocol.txn.Txn;
+import zabra.tree.DataTree;
+import zabra.tree.TreeListener;
+import zabra.tree.TreeOptions;
+
+final class ContainerReaperTest {
+    private static final long START = 500_000;
+    private static final long CHECK_MILLIS = 60_000;
+
+    private final DataTree tree = new DataTree(new TreeOptions(true, false, true));
+    private final List<String> deleted = new ArrayList<>();
+    private long zxid;
+
+    /** It deletes one znode in 100 ms. */
+    private ContainerReaper reaper(long neverUsedMillis) {
+        return new ContainerReaper(
+                tree, new ReplicaOptions.Containers(CHECK_MILLIS, 600, neverUsedMillis), START);
+    }
+
+    private void apply(Txn txn) {
+        tree.apply(new LoggedTxn(7, 1, ++zxid, 1_000, txn), TreeListener.NONE);
+    }
+
+    private void child(String parent) {
+        apply(new Txn.Create(OpCode.CREATE, parent + "/child", null, Acl.OPEN, false, -1));
+    }
+
+    private void container(String path) {
+        apply(new Txn.CreateContainer(path, null, Acl.OPEN, -1));
+    }
+
+    private void emptiedContainer(String path) {
+        container(path);
+        child(path);
+        apply(new Txn.Delete(OpCode.DELETE, path + "/child"));
+    }
+
+    /** Runs one check, at that age of all znodes, until nothing is left. */
+    private List<String> check(ContainerReaper reaper, long ageMillis) {
+        long at = reaper.nextMillis();
+        reaper.run(at, 1_000 + ageMillis, deleted::add);
+        reaper.run(at + 1_000, 1_000 + ageMillis, deleted::add);
+        return deleted;
+    }
+
+    @Test
+    void aContainerGoesOnlyAfterItsLastChild() {
+        container("/new");
+        container("/full");
+        child("/full");
+        emptiedContainer("/emptied");
+        assertThat(check(reaper(0), 1_000_000)).containsExactly("/emptied");
+    }
+
+    @Test
+    void oneThatWasNeverUsedGoesAfterItsOwnLimit() {
+        container("/new");
+        assertThat(check(reaper(5_000), 5_000)).isEmpty();
+        assertThat(check(reaper(5_000), 5_001)).containsExactly("/new");
+    }
+
+    @Test
+    void aZnodeWithATtlGoesAfterItUnlessItHasChildren() {
+        apply(new Txn.CreateTtl("/empty", null, Acl.OPEN, -1, 5_000));
+        apply(new Txn.CreateTtl("/full", null, Acl.OPEN, -1, 5_000));
+        child("/full");
+        assertThat(check(reaper(0), 5_000)).isEmpty();
+        assertThat(check(reaper(0), 5_001)).containsExactly("/empty");
+    }
+
+    @Test
+    void itChecksOnceInEachIntervalAndDeletesAtItsRate() {
+        for (int i = 0; i < 3; i++) {
+            emptiedContainer("/c" + i);
+        }
+        ContainerReaper reaper = reaper(0);
+        long due = START + CHECK_MILLIS;
+        reaper.run(due - 1, 0, deleted::add);
+        assertThat(deleted).isEmpty();
+        reaper.run(due, 0, deleted::add);
+        assertThat(deleted).hasSize(1);
+        assertThat(reaper.nextMillis()).isEqualTo(due + 1);
+        reaper.run(due + 90, 0, deleted::add);
+        assertThat(deleted).hasSize(1);
+        reaper.run(due + 210, 0, deleted::add);
+        assertThat(deleted).hasSize(3);
+        assertThat(reaper.nextMillis()).isEqualTo(due + CHECK_MILLIS);
+    }
+
+    @Test
+    void aServerThatStopsLeadingForgetsWhatItHadFound() {
+        emptiedContainer("/a");
+        emptiedContainer("/b");
+        ContainerReaper reaper = reaper(0);
+        reaper.run(START + CHECK_MILLIS - 1, 0, deleted::add);
+        reaper.run(START + CHECK_MILLIS, 0, deleted::add);
+        reaper.pass(START + CHECK_MILLIS + 1);
+        assertThat(reaper.nextMillis()).isEqualTo(START + 2 * CHECK_MILLIS);
+        reaper.pass(START + 2 * CHECK_MILLIS);
+        assertThat(reaper.nextMillis()).isEqualTo(START + 3 * CHECK_MILLIS);
+        assertThat(deleted).hasSize(1);
+    }
+}
