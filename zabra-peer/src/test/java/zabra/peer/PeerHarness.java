@@ -25,8 +25,10 @@ import zabra.protocol.Acl;
 import zabra.protocol.ConnectRequest;
 import zabra.protocol.ConnectResponse;
 import zabra.protocol.ErrorCode;
+import zabra.protocol.Id;
 import zabra.protocol.JuteReader;
 import zabra.protocol.JuteWriter;
+import zabra.protocol.MultiHeader;
 import zabra.protocol.OpCode;
 import zabra.protocol.ReplyHeader;
 import zabra.protocol.snapshot.StateImage;
@@ -35,6 +37,7 @@ import zabra.tree.TreeOptions;
 import zabra.tree.acl.Acls;
 import zabra.tree.acl.DigestAuthProvider;
 import zabra.tree.acl.IpAuthProvider;
+import zabra.tree.prepare.AskedChange;
 import zabra.tree.prepare.PrepareOptions;
 
 /** A whole peer on the test's thread: time, disk and sockets are the test's. */
@@ -68,6 +71,9 @@ public final class PeerHarness {
     private final List<Timed> timers = new ArrayList<>();
 
     boolean auditBehind;
+
+    /** The entries of the audit log, in words; null while none is kept. */
+    List<String> audited;
 
     PeerHarness() {
         this(PeerOptions.defaults(2000));
@@ -148,7 +154,23 @@ public final class PeerHarness {
                 return new AuditTrail() {
                     @Override
                     public boolean isKept() {
-                        return false;
+                        return audited != null;
+                    }
+
+                    @Override
+                    public void changed(
+                            long sessionId,
+                            List<Id> identities,
+                            String address,
+                            AskedChange change,
+                            boolean done) {
+                        audited.add(
+                                change.operation() + " " + change.path() + (done ? "" : " failed"));
+                    }
+
+                    @Override
+                    public void expired(long sessionId, String path) {
+                        audited.add("expired " + path);
                     }
 
                     @Override
@@ -386,6 +408,19 @@ public final class PeerHarness {
         body.accept(out);
         out.endFrame(frame);
         return out.toByteArray();
+    }
+
+    /** One operation of a multi. */
+    record Part(OpCode op, Consumer<JuteWriter> body) {}
+
+    static Consumer<JuteWriter> multiBody(Part... parts) {
+        return out -> {
+            for (Part part : parts) {
+                new MultiHeader(part.op().code(), false, -1).write(out);
+                part.body().accept(out);
+            }
+            MultiHeader.END.write(out);
+        };
     }
 
     static Consumer<JuteWriter> createBody(String path, String data, int flags) {

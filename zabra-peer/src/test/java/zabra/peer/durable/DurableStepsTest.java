@@ -11,6 +11,8 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import zabra.consensus.quorum.Membership;
+import zabra.consensus.quorum.Memberships;
 import zabra.protocol.Acl;
 import zabra.protocol.JuteWriter;
 import zabra.protocol.OpCode;
@@ -306,5 +308,38 @@ class DurableStepsTest {
         assertThat(server.home.list())
                 .map(name -> name.replaceFirst("-znodes.*", ""))
                 .containsExactly("replaced-1-zxid-200000003", "replaced-2-zxid-200000004");
+    }
+
+    @Test
+    void aReloadReadsAllThatIsLoggedAndTheLogContinues() throws IOException {
+        Server server = new Server(new SimulatedDisk());
+        server.write(1, 3);
+        StepResult result = server.steps.perform(new DurableStep.Reload(3));
+        assertThat(znodesOf(result.reloaded())).isEqualTo(server.znodes());
+        server.write(4, 4);
+        assertThat(new Server(server.disk).znodes()).isEqualTo(server.znodes());
+    }
+
+    @Test
+    void theMembersAreOnDiskWhenTheStepIsDone() throws IOException {
+        Server server = new Server(new SimulatedDisk());
+        Membership members = Membership.parse("server.1=a:1:2\nserver.2=b:1:2\nversion=100000000");
+        server.steps.perform(new DurableStep.Belongs(Memberships.of(members)));
+        server.disk.crash(new SplittableRandom(1));
+        assertThat(new MembershipFiles(server.disk).read().map(RecoveredMembership::current))
+                .contains(members);
+    }
+
+    @Test
+    void anAdmittedServerWithoutDataVotesAfterARestart() throws IOException {
+        Server server = new Server(new SimulatedDisk());
+        server.disk.delete("snapshot.0");
+        server.steps.perform(new DurableStep.Admit());
+        Recovery careful =
+                new Recovery(server.disk, server.disk, new RecoveryOptions(false, false));
+        assertThat(
+                        careful.recover(new RecoveredState(new DataTree(TreeOptions.DEFAULT), true))
+                                .lastZxid())
+                .isZero();
     }
 }

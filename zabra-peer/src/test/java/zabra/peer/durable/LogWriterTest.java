@@ -15,6 +15,7 @@ import zabra.storage.DiskFile;
 import zabra.storage.SimulatedDisk;
 import zabra.storage.TxnLog;
 import zabra.storage.TxnLogOptions;
+import zabra.storage.TxnLogReader;
 
 class LogWriterTest implements LogHost {
     private static final int TXN_BYTES = 100;
@@ -291,6 +292,19 @@ class LogWriterTest implements LogHost {
         @Override
         public void close() throws IOException {
             file.close();
+        }
+    }
+
+    @Test
+    void anIdleWriterMarksItsLastBatchAsSynced() throws IOException {
+        flush(1, 2);
+        workAll();
+        try (DiskFile file = disk.open("log.1")) {
+            file.zero(100, 200);
+        }
+        try (TxnLogReader reader = new TxnLogReader(disk, "log.1")) {
+            assertThat(reader.next()).isFalse();
+            assertThat(reader.tail().reason()).endsWith("where everything had been synced");
         }
     }
 }

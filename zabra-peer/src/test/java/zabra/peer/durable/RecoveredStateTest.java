@@ -3,6 +3,7 @@ package zabra.peer.durable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -110,5 +111,24 @@ final class RecoveredStateTest {
         LoggedTxn last = apply(truth, 8);
         write(new LoggedTxn(7, 1, last.zxid(), 1000, last.txn(), true, last.digest() + 1));
         assertThat(mismatches()).isEqualTo(1);
+    }
+
+    @Test
+    void onlyTheFirstMismatchRaisesAnAlarmAndAllAreCounted() {
+        List<String> alarms = new ArrayList<>();
+        RecoveredState state =
+                new RecoveredState(new DataTree(TreeOptions.DEFAULT), true, alarms::add);
+        apply(truth, 1);
+        new DataTree(TreeOptions.DEFAULT).image().accept(state.snapshot(1));
+        state.snapshotDigest(1, 2, truth.digest());
+        state.txn(apply(truth, 2));
+        state.txn(apply(truth, 3));
+        state.passedOver("snapshot.9 is damaged");
+        assertThat(state.finish()).isEqualTo(3);
+        assertThat(alarms)
+                .singleElement()
+                .asString()
+                .startsWith("Digest mismatch at 0x1: the snapshot says");
+        assertThat(state.damagedSnapshots()).isOne();
     }
 }
