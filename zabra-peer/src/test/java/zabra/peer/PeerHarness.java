@@ -143,108 +143,107 @@ public final class PeerHarness {
                         prepare,
                         serverId,
                         ensemble,
-                        new PeerPorts(clock, journal, snapshots, new Random(1), events()));
+                        new PeerPorts(clock, journal, snapshots, new Random(1), new Events()));
         lane = peer.newLane(() -> laneWoken = true, this::schedule);
     }
 
-    private PeerEvents events() {
-        return new PeerEvents() {
-            @Override
-            public AuditTrail auditTrail() {
-                return new AuditTrail() {
-                    @Override
-                    public boolean isKept() {
-                        return audited != null;
-                    }
+    private final class Trail implements AuditTrail {
+        @Override
+        public boolean isKept() {
+            return audited != null;
+        }
 
-                    @Override
-                    public void changed(
-                            long sessionId,
-                            List<Id> identities,
-                            String address,
-                            AskedChange change,
-                            boolean done) {
-                        audited.add(
-                                change.operation() + " " + change.path() + (done ? "" : " failed"));
-                    }
+        @Override
+        public void changed(
+                long sessionId,
+                List<Id> identities,
+                String address,
+                AskedChange change,
+                boolean done) {
+            audited.add(change.operation() + " " + change.path() + (done ? "" : " failed"));
+        }
 
-                    @Override
-                    public void expired(long sessionId, String path) {
-                        audited.add("expired " + path);
-                    }
+        @Override
+        public void expired(long sessionId, String path) {
+            audited.add("expired " + path);
+        }
 
-                    @Override
-                    public boolean isBehind() {
-                        return auditBehind;
-                    }
-                };
-            }
+        @Override
+        public boolean isBehind() {
+            return auditBehind;
+        }
+    }
 
-            @Override
-            public void limitReached(Limit limit, String address) {
-                limits.add(limit);
-            }
+    private final class Events implements PeerEvents {
+        @Override
+        public AuditTrail auditTrail() {
+            return new Trail();
+        }
 
-            @Override
-            public void waited(Wait wait, long millis, long totalMillis) {
-                waits.merge(wait, millis, Long::sum);
-            }
+        @Override
+        public void limitReached(Limit limit, String address) {
+            limits.add(limit);
+        }
 
-            @Override
-            public void snapshotGivenUp(String learner) {
-                told.add("snapshot given up");
-            }
+        @Override
+        public void waited(Wait wait, long millis, long totalMillis) {
+            waits.merge(wait, millis, Long::sum);
+        }
 
-            @Override
-            public void digestMismatch(long zxid, long expected, long actual) {
-                mismatches.add(zxid);
-            }
+        @Override
+        public void snapshotGivenUp(String learner) {
+            told.add("snapshot given up");
+        }
 
-            @Override
-            public void connectionFailed(String address, Throwable cause) {
-                failures.add(cause);
-            }
+        @Override
+        public void digestMismatch(long zxid, long expected, long actual) {
+            mismatches.add(zxid);
+        }
 
-            @Override
-            public void clientAhead(String address, long clientZxid, long serverZxid) {
-                told.add(address + " saw " + clientZxid + ", here is " + serverZxid);
-            }
+        @Override
+        public void connectionFailed(String address, Throwable cause) {
+            failures.add(cause);
+        }
 
-            @Override
-            public void tick(Census census) {
-                told.add("tick at " + millis);
-            }
+        @Override
+        public void clientAhead(String address, long clientZxid, long serverZxid) {
+            told.add(address + " saw " + clientZxid + ", here is " + serverZxid);
+        }
 
-            @Override
-            public void sessionRefused(long sessionId, String why) {
-                warnings.add("session refused: " + why);
-            }
+        @Override
+        public void tick(Census census) {
+            told.add("tick at " + millis);
+        }
 
-            @Override
-            public void clientsDisconnected(String why) {
-                warnings.add("disconnected: " + why);
-            }
+        @Override
+        public void sessionRefused(long sessionId, String why) {
+            warnings.add("session refused: " + why);
+        }
 
-            @Override
-            public void leaseRanOut(long ageMillis, int timeoutMillis) {
-                warnings.add("no lease for " + timeoutMillis);
-            }
+        @Override
+        public void clientsDisconnected(String why) {
+            warnings.add("disconnected: " + why);
+        }
 
-            @Override
-            public void membershipRefused(String why) {
-                warnings.add("members refused: " + why);
-            }
+        @Override
+        public void leaseRanOut(long ageMillis, int timeoutMillis) {
+            warnings.add("no lease for " + timeoutMillis);
+        }
 
-            @Override
-            public void diskTooSlow(String why) {
-                warnings.add("disk too slow");
-            }
+        @Override
+        public void membershipRefused(String why) {
+            warnings.add("members refused: " + why);
+        }
 
-            @Override
-            public void sessionExpired(long sessionId, int timeoutMillis) {
-                told.add("session expired");
-            }
-        };
+        @Override
+        public void diskTooSlow(String why) {
+            warnings.add("disk too slow");
+        }
+
+        @Override
+        public void sessionExpired(long sessionId, int timeoutMillis) {
+            told.add("session expired");
+        }
     }
 
     private void schedule(Runnable task, long delayMillis) {

@@ -90,4 +90,28 @@ final class ReadOnlyTest {
         strict.pass(2 * Members.TICK);
         assertThat(strict.member(1).harness.peer.isReadOnly()).isFalse();
     }
+
+    @Test
+    void aReaderReturnsToItsSessionWithItsPassword() {
+        cutOff();
+        ConnectResponse first = ConnectResponse.read(connect(true).frames().getFirst());
+        PeerHarness.Client stranger = only.harness.new Client();
+        stranger.connect(first.sessionId(), new byte[16], true);
+        PeerHarness.Client again = only.harness.new Client();
+        again.connect(first.sessionId(), first.password(), true);
+        members.settle();
+        assertThat(stranger.transport.aborted).isTrue();
+        assertThat(ConnectResponse.read(again.frames().getFirst()).sessionId())
+                .isEqualTo(first.sessionId());
+    }
+
+    @Test
+    void readersAreDisconnectedWhenTheQuorumIsBack() {
+        cutOff();
+        PeerHarness.Client reader = connect(true);
+        members.start(2);
+        members.pass(3_000);
+        assertThat(only.harness.peer.view().serving()).isTrue();
+        assertThat(reader.transport.aborted).isTrue();
+    }
 }
