@@ -58,11 +58,13 @@ public final class LoopGuard implements TestExecutionListener {
         return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
     }
 
+    /** A test's object is made before the test starts, in the time of its class. */
     @Override
     public void executionStarted(TestIdentifier test) {
-        Long normal = NORMAL_NANOS.get(test.getUniqueId());
-        thread = normal == null ? null : Thread.currentThread();
-        limitNanos = normal == null ? 0 : FACTOR * normal + SPARE_NANOS;
+        thread = Thread.currentThread();
+        limitNanos =
+                FACTOR * NORMAL_NANOS.getOrDefault(test.getUniqueId(), SPARE_NANOS / FACTOR)
+                        + SPARE_NANOS;
         startNanos = nanos();
     }
 

@@ -2,7 +2,7 @@ package zabra.peer;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static zabra.peer.ScriptedLeader.STRANGER;
-import static zabra.peer.ScriptedLeader.create;
+import static zabra.peer.ScriptedLeader.creation;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -54,7 +54,7 @@ final class FollowerTest {
         sync(client, 1);
         follower.auditBehind = true;
         follower.pass(10);
-        leader.commit(STRANGER, 1, create("/a"));
+        leader.commit(STRANGER, 1, creation("/a"));
         leader.says(new Sync());
         assertThat(client.frames()).isEmpty();
         follower.auditBehind = false;
@@ -68,7 +68,7 @@ final class FollowerTest {
         PeerHarness.Client next = leader.connect();
         skipped.create(1, "/a", "");
         next.create(1, "/b", "");
-        leader.commit(next.sessionId, 1, create("/b"));
+        leader.commit(next.sessionId, 1, creation("/b"));
         assertThat(skipped.transport.aborted).isTrue();
         assertThat(next.errors()).containsExactly(ErrorCode.OK);
     }
@@ -78,7 +78,7 @@ final class FollowerTest {
         PeerHarness.Client client = connect(false);
         sync(client, 1);
         client.create(2, "/a", "");
-        leader.commit(client.sessionId, 2, create("/a"));
+        leader.commit(client.sessionId, 2, creation("/a"));
         assertThat(client.frames()).isEmpty();
         leader.says(new Sync());
         assertThat(client.xids()).containsExactly(1, 2);
@@ -108,7 +108,7 @@ final class FollowerTest {
         if (zabra) {
             leader.commit(old.sessionId, LoggedTxn.MOVE_CXID, new Txn.CreateSession(30_000));
         } else {
-            leader.commit(old.sessionId, 9, create("/new"));
+            leader.commit(old.sessionId, 9, creation("/new"));
         }
         old.getData(1, "/", false);
         sync(old, 2);
@@ -127,7 +127,7 @@ final class FollowerTest {
         PeerHarness.Client client = connect(false);
         leader.commit(client.sessionId, 9, Txn.Failed.of(ErrorCode.NONODE));
         client.create(1, "/a", "");
-        leader.commit(client.sessionId, 1, create("/a"));
+        leader.commit(client.sessionId, 1, creation("/a"));
         assertThat(client.errors()).containsExactly(ErrorCode.OK);
     }
 
@@ -143,7 +143,7 @@ final class FollowerTest {
         leader.end();
         leader.received.clear();
         leader.lead(2, true);
-        leader.commit(other.sessionId, 1, create("/other"));
+        leader.commit(other.sessionId, 1, creation("/other"));
         assertThat(leader.received).hasSize(1);
         assertThat(other.errors()).containsExactly(ErrorCode.OK);
     }
@@ -157,7 +157,7 @@ final class FollowerTest {
         next.frames();
         next.create(1, "/a", "");
 
-        leader.commit(old.sessionId, 1, create("/a"));
+        leader.commit(old.sessionId, 1, creation("/a"));
         leader.says(new Sync());
         assertThat(next.frames()).isEmpty();
         leader.commit(old.sessionId, 1, Txn.Failed.of(ErrorCode.NODEEXISTS));
@@ -184,7 +184,7 @@ final class FollowerTest {
         leader.says(new Diff(leader.zxid));
         if (nextEpochHasWrites) {
             leader.zxid = Zxid.of(2, 0);
-            leader.commit(STRANGER, 1, create("/b"));
+            leader.commit(STRANGER, 1, creation("/b"));
         }
         leader.establish(true);
         assertThat(next.transport.aborted).isTrue();
@@ -200,7 +200,7 @@ final class FollowerTest {
         leader.end();
         leader.offer(2, true);
         leader.says(new Diff(leader.zxid + 1));
-        leader.commit(client.sessionId, 2, create("/a"));
+        leader.commit(client.sessionId, 2, creation("/a"));
         assertThat(leader.followerHas("/a")).isFalse();
 
         leader.received.clear();
@@ -212,11 +212,11 @@ final class FollowerTest {
     @Test
     void heldClientsAreDisconnectedBeforeAnUncommittedTransactionIsApplied() {
         PeerHarness.Client client = connect(true);
-        leader.propose(STRANGER, 1, create("/a"));
+        leader.propose(STRANGER, 1, creation("/a"));
         leader.end();
         leader.offer(2, true);
         leader.says(new Diff(leader.zxid + 1));
-        leader.propose(STRANGER, 2, create("/b"));
+        leader.propose(STRANGER, 2, creation("/b"));
         assertThat(leader.followerHas("/a")).isTrue();
         assertThat(client.transport.aborted).isTrue();
         assertThat(follower.warnings)
@@ -229,9 +229,9 @@ final class FollowerTest {
     void aRemovedProposalIsNeverAppliedAndItsWriteIsSentAgain() {
         PeerHarness.Client client = connect(true);
         long kept = leader.zxid + 1;
-        leader.propose(STRANGER, 1, create("/kept"));
+        leader.propose(STRANGER, 1, creation("/kept"));
         client.create(1, "/a", "");
-        leader.propose(client.sessionId, 1, create("/a"));
+        leader.propose(client.sessionId, 1, creation("/a"));
         leader.end();
 
         leader.received.clear();
@@ -252,8 +252,8 @@ final class FollowerTest {
         leader.offer(1, false);
         leader.says(new Diff(Zxid.of(1, 2)));
         leader.zxid = Zxid.of(1, 0);
-        leader.commit(STRANGER, 1, create("/a"));
-        leader.commit(STRANGER, 2, create("/b"));
+        leader.commit(STRANGER, 1, creation("/a"));
+        leader.commit(STRANGER, 2, creation("/b"));
         leader.end();
 
         long to = Zxid.of(1, removed ? 1 : 2);
@@ -266,12 +266,12 @@ final class FollowerTest {
     @Test
     void aSnapshotReplacesTheTreeTheSessionsAndTheProposals() {
         leader.lead(1, true);
-        leader.propose(STRANGER, 1, create("/proposed"));
+        leader.propose(STRANGER, 1, creation("/proposed"));
         leader.end();
         leader.offer(2, true);
         leader.sendState(ScriptedLeader.state(Zxid.of(2, 5), new Txn.CreateSession(4_000)));
         leader.establish(true);
-        leader.commit(STRANGER, 2, create("/a"));
+        leader.commit(STRANGER, 2, creation("/a"));
         follower.pass(10);
         assertThat(leader.followerHas("/proposed")).isFalse();
         assertThat(leader.followerHas("/a")).isTrue();
@@ -282,10 +282,10 @@ final class FollowerTest {
     @Test
     void aSnapshotOfAnotherHistoryIsRefused() {
         leader.lead(1, true);
-        leader.commit(STRANGER, 1, create("/a"));
+        leader.commit(STRANGER, 1, creation("/a"));
         leader.end();
         leader.offer(2, true);
-        leader.sendState(ScriptedLeader.state(Zxid.of(2, 1), create("/b")));
+        leader.sendState(ScriptedLeader.state(Zxid.of(2, 1), creation("/b")));
         assertThat(leader.followerHas("/a")).isTrue();
         assertThat(leader.steps).noneMatch(DurableStep.Install.class::isInstance);
     }
@@ -294,13 +294,19 @@ final class FollowerTest {
     @ValueSource(booleans = {true, false})
     void digestsAreComparedAsSoonAsTheTreeCanMatchThem(boolean zabra) {
         leader.offer(1, zabra);
-        leader.sendState(ScriptedLeader.state(Zxid.of(1, 5), create("/a")));
+        leader.sendState(ScriptedLeader.state(Zxid.of(1, 5), creation("/a")));
         assertThat(((DurableStep.Install) leader.steps.getLast()).exact()).isEqualTo(zabra);
         leader.says(new NewLeader(1, null));
         for (int counter = 6; counter <= 7; counter++) {
             leader.propose(
                     new LoggedTxn(
-                            STRANGER, 1, Zxid.of(1, counter), 0, create("/b" + counter), true, 1));
+                            STRANGER,
+                            1,
+                            Zxid.of(1, counter),
+                            0,
+                            creation("/b" + counter),
+                            true,
+                            1));
             leader.says(new Commit(leader.zxid), counter == 6 ? new UpToDate() : new Ping(0));
         }
         assertThat(follower.mismatches)
@@ -315,7 +321,7 @@ final class FollowerTest {
         long last = leader.zxid;
         leader.says(new Diff(last + 2));
         leader.commit(STRANGER, 1, Txn.Failed.of(ErrorCode.NONODE));
-        leader.propose(new LoggedTxn(STRANGER, 2, last + 2, 0, create("/a"), true, 1));
+        leader.propose(new LoggedTxn(STRANGER, 2, last + 2, 0, creation("/a"), true, 1));
         assertThat(follower.peer.replica().member().zab().lookingBecause())
                 .contains("does not fit the data");
     }

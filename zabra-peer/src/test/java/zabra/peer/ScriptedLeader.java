@@ -144,7 +144,7 @@ final class ScriptedLeader implements EnsemblePort {
         return state;
     }
 
-    static Txn create(String path) {
+    static Txn creation(String path) {
         return new Txn.Create(OpCode.CREATE, path, null, Acl.OPEN, false, -1);
     }
 
