@@ -1,7 +1,9 @@
 package zabra.simulator.check;
 
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import zabra.protocol.Zxid;
 import zabra.protocol.quorum.QuorumMessage;
 
@@ -17,6 +19,9 @@ final class HonestAcknowledgements implements Check {
     /** The epoch that a connection is about. */
     private final Map<String, Long> offered = new TreeMap<>();
 
+    /** The links of observers. After lost disks, the electorate does not know who observes. */
+    private final Set<String> observing = new TreeSet<>();
+
     HonestAcknowledgements(Electorate electorate) {
         this.electorate = electorate;
     }
@@ -31,13 +36,16 @@ final class HonestAcknowledgements implements Check {
         switch (message) {
             case QuorumMessage.FollowerInfo _ when from.damaged ->
                     throw broken(from, "offers to vote with damaged data");
+            case QuorumMessage.ObserverInfo _ -> observing.add(connection);
             case QuorumMessage.LeaderInfo info -> offered.put(connection, info.epoch());
             case QuorumMessage.AckEpoch(_, int current) -> {
                 long epoch = offered.getOrDefault(connection, -1L);
                 // Servers without a vote follow the leader of an older epoch than they promised,
                 // too.
                 boolean countsNowhere =
-                        (from.damaged || !electorate.hasAlwaysVoted(from.sid()))
+                        (from.damaged
+                                        || observing.contains(connection)
+                                        || !electorate.hasAlwaysVoted(from.sid()))
                                 && current == QuorumMessage.AckEpoch.ALREADY_ACCEPTED
                                 && from.acceptedEpoch() > epoch;
                 if (from.acceptedEpoch() != epoch && !countsNowhere) {
