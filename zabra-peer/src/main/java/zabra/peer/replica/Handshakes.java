@@ -24,6 +24,9 @@ final class Handshakes {
     /** A client that connected while nobody was served. It waits a tick for a leader. */
     private record Early(ReplicaMessage.OpenSession open, long untilMillis) {}
 
+    /** A client whose session the leader does not know. It waits a tick for a quorum to confirm. */
+    private record Doubted(ReplicaMessage.OpenSession open, long untilMillis) {}
+
     /**
      * A client that must log in, and has returned to a session that this learner does not know. It
      * waits a tick for the learner to catch up.
@@ -55,6 +58,7 @@ final class Handshakes {
     private final int tickMillis;
     private final ArrayDeque<Early> early = new ArrayDeque<>();
     private final ArrayDeque<Unknown> unknown = new ArrayDeque<>();
+    private final ArrayDeque<Doubted> doubted = new ArrayDeque<>();
     private long nowMillis;
 
     /**
@@ -86,6 +90,9 @@ final class Handshakes {
         nowMillis = millis;
         while (!early.isEmpty() && early.getFirst().untilMillis() <= millis) {
             early.removeFirst().open().connection().abort();
+        }
+        while (!doubted.isEmpty() && doubted.getFirst().untilMillis() <= millis) {
+            doubted.removeFirst().open().connection().abort();
         }
         while (!unknown.isEmpty()) {
             Unknown first = unknown.getFirst();
@@ -228,7 +235,31 @@ final class Handshakes {
                             && sessions.leader().raisesTimeout(sessionId, open.timeoutMillis()));
             findOwnerSince(open.connection());
         } else {
+            refuseWhenConfirmed(open);
+        }
+    }
+
+    /**
+     * A leader that has been replaced does not know what its successor has created or renewed. A
+     * refusal ends the session for its client, so a quorum must first confirm the leader.
+     */
+    private void refuseWhenConfirmed(ReplicaMessage.OpenSession open) {
+        if (leader == null) {
             pending.refuse(open, UNKNOWN);
+            return;
+        }
+        Doubted client = new Doubted(open, nowMillis + tickMillis);
+        doubted.add(client);
+        Runnable confirmed =
+                () -> {
+                    if (doubted.remove(client)) {
+                        pending.refuse(open, UNKNOWN);
+                    }
+                };
+        if (proposer.isPrimary()) {
+            proposer.sync(confirmed);
+        } else {
+            leader.sync(0, _ -> confirmed.run());
         }
     }
 
@@ -241,7 +272,7 @@ final class Handshakes {
         long sessionId = open.sessionId();
         boolean local = sessions.isLocal(sessionId);
         if (!local && !isOpen(sessionId)) {
-            pending.refuse(open, UNKNOWN);
+            refuseWhenConfirmed(open);
             return;
         }
         // The client takes the answer for a renewal, and its login may take a while.
@@ -259,7 +290,7 @@ final class Handshakes {
             return;
         }
         if (!answer.valid()) {
-            pending.refuse(open, UNKNOWN);
+            refuseWhenConfirmed(open);
             return;
         }
         move(open, false, answer.awaitsCommit());

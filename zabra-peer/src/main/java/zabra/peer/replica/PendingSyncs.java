@@ -8,7 +8,7 @@ import zabra.protocol.quorum.QuorumMessage;
 
 /** Syncs of clients and learners that wait for a barrier, in order. Replica thread only. */
 final class PendingSyncs {
-    /** A client of this server that waits, or a learner that waits for one of its clients. */
+    /** Who waits: a client of this server, a learner for one of its clients, or this server. */
     private sealed interface Waiting {
         /**
          * @param proposed the last transaction that was proposed before it
@@ -16,6 +16,8 @@ final class PendingSyncs {
         record Client(ClientRequest sync, long proposed) implements Waiting {}
 
         record Learner(Link link) implements Waiting {}
+
+        record Own(Runnable reached) implements Waiting {}
     }
 
     private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
@@ -32,6 +34,10 @@ final class PendingSyncs {
         consensus.barrier(add(new Waiting.Learner(learner)), sid);
     }
 
+    void add(Runnable reached, Consensus consensus) {
+        consensus.barrier(add(new Waiting.Own(reached)));
+    }
+
     /** Returns the token. */
     private long add(Waiting who) {
         waiting.add(who);
@@ -44,6 +50,7 @@ final class PendingSyncs {
             switch (waiting.remove()) {
                 case Waiting.Client(ClientRequest sync, long proposed) -> sync.reach(proposed);
                 case Waiting.Learner(Link link) -> link.send(new QuorumMessage.Sync());
+                case Waiting.Own(Runnable action) -> action.run();
             }
         }
     }

@@ -112,6 +112,11 @@ final class Proposer {
         barriers.add(sync, proposed, consensus);
     }
 
+    /** Starts a sync of this server. It is never reached if the server loses its role first. */
+    void sync(Runnable reached) {
+        barriers.add(reached, consensus);
+    }
+
     /** Starts a sync that a learner has forwarded. */
     void sync(Link learner, long sid) {
         barriers.add(learner, sid, consensus);
