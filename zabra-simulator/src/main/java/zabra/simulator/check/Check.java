@@ -70,6 +70,9 @@ public interface Check {
     /** A client has lost a connection that it wanted to keep. */
     default void disconnected(Connection connection, String why) {}
 
+    /** A leader has no room for a write that a learner has forwarded, and refuses it. */
+    default void forwardedRefused() {}
+
     /** A client sends a request. */
     default void invoked(Operation operation) {}
 

@@ -313,6 +313,10 @@ public final class Checks {
         all.forEach(check -> check.applied(server, zxid, tree));
     }
 
+    public void forwardedRefused() {
+        all.forEach(Check::forwardedRefused);
+    }
+
     public void digestDiffers(String server, long zxid, long expected, long actual) {
         all.forEach(check -> check.digestDiffers(server, zxid, expected, actual));
     }

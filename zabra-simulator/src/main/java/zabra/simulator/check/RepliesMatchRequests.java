@@ -31,6 +31,9 @@ final class RepliesMatchRequests implements Check {
     private boolean limitsEphemerals;
     private boolean limitsSessions;
 
+    /** Each allows one SystemError, as docs/limits.md says for writes that wait at the leader. */
+    private int forwardedRefused;
+
     RepliesMatchRequests(History history, List<String> linearizable) {
         this.history = history;
         this.model = history.model();
@@ -59,6 +62,17 @@ final class RepliesMatchRequests implements Check {
         }
     }
 
+    @Override
+    public void forwardedRefused() {
+        forwardedRefused++;
+    }
+
+    private boolean usesRefusal() {
+        boolean left = forwardedRefused > 0;
+        forwardedRefused -= left ? 1 : 0;
+        return left;
+    }
+
     /** Whether it has an error that does not depend on the znodes, and a reason for it. */
     private boolean isRefusedByServer(Operation operation) {
         RequestBody request = operation.request();
@@ -78,7 +92,8 @@ final class RepliesMatchRequests implements Check {
                             || (limitsWatches && (request.watch || request.op == OpCode.ADD_WATCH))
                             || (limitsEphemerals
                                     && request.operations().stream()
-                                            .anyMatch(RequestBody::isEphemeral));
+                                            .anyMatch(RequestBody::isEphemeral))
+                            || (operation.isWrite() && usesRefusal());
             case null, default -> false;
         };
     }

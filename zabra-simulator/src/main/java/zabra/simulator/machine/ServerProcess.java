@@ -18,6 +18,7 @@ import zabra.peer.ensemble.LiveMembership;
 import zabra.peer.ensemble.MemberView;
 import zabra.peer.ensemble.RareBranch;
 import zabra.peer.exchange.TreeLock;
+import zabra.peer.limits.Limit;
 import zabra.peer.limits.Wait;
 import zabra.peer.network.DiskSyncStorage;
 import zabra.peer.port.PeerEvents;
@@ -305,6 +306,13 @@ final class ServerProcess {
             @Override
             public void took(RareBranch branch) {
                 checks.took(branch);
+            }
+
+            @Override
+            public void limitReached(Limit limit, String remoteAddress) {
+                if (limit == Limit.FORWARDED) {
+                    checks.forwardedRefused();
+                }
             }
 
             @Override

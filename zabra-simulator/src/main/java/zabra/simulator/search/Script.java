@@ -79,9 +79,8 @@ record Script(String name, Schedule schedule, int setup, List<Fault> paired) {
                                     "crowd",
                                     "c1 connect s1; c1 xids restarting; c2 connect s2;"
                                             + " c3 connect s3; c4 connect s2; c3 create /tree",
-                                    "c1 set /tree &; c1 connect s2; c2 set /tree &;"
-                                            + " c2 sync /tree &; c1 set /tree &; wait 5; c3 set /tree;"
-                                            + " c4 get /tree")
+                                    "c1 set /tree &; c1 connect s2; c2 set /tree &; c2 sync /tree"
+                                        + " &; c1 set /tree &; wait 5; c3 set /tree; c4 get /tree")
                             .pairing(List.of(Fault.HOLD, Fault.SLOW, Fault.BREAK)));
 
     private Script pairing(List<Fault> faults) {
