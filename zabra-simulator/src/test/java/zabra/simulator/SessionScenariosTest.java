@@ -281,6 +281,23 @@ final class SessionScenariosTest {
         }
     }
 
+    @Test
+    void theLearnerOfAReplacedLeaderRefusesNoLivingSession() {
+        Machine learner = ensemble.addLearner();
+        for (Machine minority : List.of(leader, learner)) {
+            ensemble.cut(minority, low);
+            ensemble.cut(minority, high);
+        }
+        ScriptedClient client = ensemble.connect(high);
+        client.moveTo(learner.name(), SESSION_MILLIS);
+        ensemble.run(100);
+        ensemble.network().mendAll();
+        ensemble.await("the client returns", client::isConnected);
+
+        assertThat(ensemble.complete(client.get("/a", false)).session().id() >> 56)
+                .isEqualTo(high.sid());
+    }
+
     /** A follower of ZooKeeper would take it for the transaction of such a write. */
     @Test
     void aMoveHasNoXidThatAClientUses() {
