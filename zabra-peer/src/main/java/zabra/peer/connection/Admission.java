@@ -12,6 +12,7 @@ import zabra.peer.tenant.Resource;
 import zabra.peer.tenant.TenantLimits;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.OpCode;
+import zabra.protocol.RequestHeader;
 
 /** Applies the limits of tenants to the requests of one connection. Lane thread only. */
 final class Admission {
@@ -130,7 +131,7 @@ final class Admission {
             return connection.dispatcher.refuse(xid, ErrorCode.SYSTEMERROR);
         }
         // The requests in flight decide.
-        delay(DELAY_MILLIS_MIN);
+        retrySoon();
         return Verdict.WAIT;
     }
 
@@ -151,12 +152,19 @@ final class Admission {
         silentSinceMillis = Math.min(silentSinceMillis, lane.nowMillis());
         if (lane.nowMillis() - silentSinceMillis >= interval / 2) {
             silentSinceMillis = lane.nowMillis();
-            connection.dispatcher.ping();
+            // Without a zxid: the request that waits may restore the client's watches, and a client
+            // that moves again restores them from the last zxid that it has seen.
+            connection.sender.reply(RequestHeader.PING_XID, 0, ErrorCode.OK);
         }
         connection.session().touch(lane.nowMillis());
         connection.waits.begin(WaitReason.TENANT_LIMIT);
         connection.flow().pause();
         scheduler.schedule(this::endDelay, Math.clamp(millis, DELAY_MILLIS_MIN, interval));
+    }
+
+    /** Pauses the connection briefly, because other requests decide on the answer. */
+    void retrySoon() {
+        delay(DELAY_MILLIS_MIN);
     }
 
     private void endDelay() {

@@ -190,6 +190,10 @@ final class RequestDispatcher implements FrameInput.Owner {
             flow.awaitReplies();
             return false;
         }
+        if (isOpen() && isMovePending()) {
+            admission.retrySoon();
+            return false;
+        }
         return isOpen();
     }
 
@@ -260,9 +264,11 @@ final class RequestDispatcher implements FrameInput.Owner {
      * not, because they report these writes later.
      */
     private boolean awaitsMove(OpCode op) {
-        return handle.ownerSince() > context.replica.lastZxid()
-                && op != OpCode.SET_WATCHES
-                && op != OpCode.SET_WATCHES2;
+        return isMovePending() && op != OpCode.SET_WATCHES && op != OpCode.SET_WATCHES2;
+    }
+
+    private boolean isMovePending() {
+        return handle.ownerSince() > context.replica.lastZxid();
     }
 
     /** The writes before a read may make a list longer. */
@@ -308,7 +314,7 @@ final class RequestDispatcher implements FrameInput.Owner {
      * clients use the zxid of any reply as the last one that they have seen, and restore their
      * watches from there.
      */
-    void ping() {
+    private void ping() {
         lane.lockForRead();
         if (isOpen()) {
             sender.reply(RequestHeader.PING_XID, context.replica.lastZxid(), ErrorCode.OK);

@@ -253,8 +253,10 @@ final class Link implements Network.Receiver {
 
     private void pinged(ReplyHeader header, JuteReader in) {
         requireEmpty(OpCode.PING, header, in);
-        heard(header);
-        // While a request waits for a limit, the server sends such replies without a ping.
+        // While a request waits for a limit, the server sends replies without a ping or a zxid.
+        if (header.zxid() != 0) {
+            heard(header);
+        }
         if (outstanding.isEmpty() && !pings.isEmpty()) {
             checks.answered(connection, pings.remove());
         }

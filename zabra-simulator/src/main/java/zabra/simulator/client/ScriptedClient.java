@@ -1,7 +1,10 @@
 package zabra.simulator.client;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import zabra.peer.tenant.LimitText;
+import zabra.protocol.Acl;
 import zabra.protocol.OpCode;
 import zabra.simulator.check.Checks;
 import zabra.simulator.check.Operation;
@@ -95,6 +98,13 @@ public final class ScriptedClient {
 
     public Operation getEphemerals(String prefix) {
         return client.ask(Requests.ofPath(OpCode.GET_EPHEMERALS, prefix));
+    }
+
+    /** Sets the first limits of tenants. */
+    public Operation createLimits(String text) {
+        byte[] data = text.getBytes(StandardCharsets.UTF_8);
+        return client.askAsSuperUser(
+                Requests.create(OpCode.CREATE, LimitText.PATH, data, Acl.OPEN, 0));
     }
 
     public Operation reconfigure(String members) {
