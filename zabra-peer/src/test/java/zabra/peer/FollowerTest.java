@@ -10,9 +10,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import zabra.peer.durable.DurableStep;
 import zabra.peer.limits.MemoryKind;
+import zabra.peer.limits.MemoryLimits;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.OpCode;
 import zabra.protocol.ReplyHeader;
+import zabra.protocol.Slice;
 import zabra.protocol.Zxid;
 import zabra.protocol.quorum.QuorumMessage.Commit;
 import zabra.protocol.quorum.QuorumMessage.Diff;
@@ -20,6 +22,7 @@ import zabra.protocol.quorum.QuorumMessage.NewLeader;
 import zabra.protocol.quorum.QuorumMessage.Ping;
 import zabra.protocol.quorum.QuorumMessage.Revalidate;
 import zabra.protocol.quorum.QuorumMessage.Revalidated;
+import zabra.protocol.quorum.QuorumMessage.Snap;
 import zabra.protocol.quorum.QuorumMessage.Sync;
 import zabra.protocol.quorum.QuorumMessage.Trunc;
 import zabra.protocol.quorum.QuorumMessage.UpToDate;
@@ -335,5 +338,43 @@ final class FollowerTest {
         leader.end();
         assertThat(client.transport.aborted).isTrue();
         assertThat(follower.warnings).singleElement().asString().contains("an older release");
+    }
+
+    @Test
+    void aTreeIsUnloadedIfTwoDoNotFitAndLoadedAgainIfNoSnapshotComes() {
+        MemoryLimits tiny = new MemoryLimits(64 << 20, 2, 64 << 20, 1_000, 0, 1_000);
+        ScriptedLeader small = new ScriptedLeader(PeerOptions.defaults(Members.TICK).with(tiny));
+        small.offer(1, false);
+        small.sendState(ScriptedLeader.state(Zxid.of(1, 1), creation("/a")));
+        small.establish(false);
+        small.end();
+
+        small.offer(2, false);
+        small.says(new Snap(Zxid.of(2, 1)));
+        assertThat(small.follower.peer.tree().isUnloaded()).isTrue();
+        small.end();
+        assertThat(small.steps).endsWith(new DurableStep.Reload(Zxid.of(1, 1)));
+        assertThat(small.follower.peer.tree().isUnloaded()).isFalse();
+        small.lead(2, false);
+        assertThat(small.follower.peer.isServing()).isTrue();
+    }
+
+    @Test
+    void theBudgetKnowsTheTreeTheSessionsAndTheProposals() {
+        connect(true);
+        follower.pass(10);
+        long oneSession = follower.used(MemoryKind.SESSIONS);
+        leader.connect();
+        leader.propose(
+                STRANGER, 1, new Txn.SetData(OpCode.SET_DATA, "/", Slice.of(new byte[50_000]), 1));
+        follower.pass(10);
+        assertThat(follower.used(MemoryKind.SESSIONS)).isPositive().isEqualTo(2 * oneSession);
+        assertThat(follower.used(MemoryKind.LOG)).isBetween(50_000L, 51_000L);
+        assertThat(follower.used(MemoryKind.WINDOW)).isLessThan(1_000);
+
+        leader.says(new Commit(leader.zxid));
+        follower.pass(10);
+        assertThat(follower.used(MemoryKind.WINDOW)).isBetween(50_000L, 51_000L);
+        assertThat(follower.used(MemoryKind.TREE)).isEqualTo(follower.peer.tree().heapBytes());
     }
 }

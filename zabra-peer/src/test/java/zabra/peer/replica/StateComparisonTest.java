@@ -2,6 +2,7 @@ package zabra.peer.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import zabra.protocol.Acl;
 import zabra.protocol.OpCode;
@@ -102,5 +103,38 @@ class StateComparisonTest {
     void anotherHistoryWithOnlyLaterEpochsIsNotTakenForTheOwn() {
         assertThat(verdict(common(), new Writes(500).epoch(5).create("/a", "/a/b", "/c")))
                 .isEqualTo("unknown");
+    }
+
+    @Test
+    void aCreateAChangeOrADeleteShowsHowFarTheLeaderWasInTheEpoch() {
+        // Each leader was one transaction further in epoch 1, so all before it must agree.
+        for (Writes leader :
+                List.of(
+                        common().set("/c").create("/z"),
+                        common().set("/c").set("/c"),
+                        common().set("/c").delete("/a/b"))) {
+            assertThat(verdict(common().create("/own"), leader.epoch(2).set("/a")))
+                    .contains("disagree");
+        }
+    }
+
+    @Test
+    void aFuzzyStateMayLackAChildButNotAtTheTop() {
+        for (String path : List.of("/a/own", "/own")) {
+            Writes own = common().create(path);
+            DataTree leader = common().set("/c").epoch(2).set("/c").tree;
+            StateComparison fuzzy =
+                    new StateComparison(own.tree, leader, own.zxid, own.zxid, false, false);
+            assertThat(fuzzy.difference().isPresent()).as(path).isEqualTo(path.equals("/own"));
+        }
+    }
+
+    @Test
+    void znodesBelowZookeeperMayDiffer() {
+        assertThat(
+                        verdict(
+                                common().create("/zookeeper/own"),
+                                common().set("/zookeeper/quota").create("/z")))
+                .doesNotContain("/zookeeper/");
     }
 }
