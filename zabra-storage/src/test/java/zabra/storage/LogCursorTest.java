@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import zabra.protocol.JuteWriter;
+import zabra.protocol.Zxid;
 import zabra.protocol.txn.LoggedTxn;
 
 class LogCursorTest {
@@ -122,5 +124,48 @@ class LogCursorTest {
                     .hasMessageContaining("log.5: offset " + offsetOf(2))
                     .hasMessageNotContaining("restart");
         }
+    }
+
+    @Test
+    void aLongCopyIsExactAndComesInLargePieces() throws IOException {
+        try (TxnLog log = new TxnLog(disk, SMALL)) {
+            for (long zxid = 9; zxid <= 1_000; zxid++) {
+                Histories.append(log, zxid, (int) zxid % 700);
+            }
+        }
+        List<Integer> pieces = new ArrayList<>();
+        ByteArrayOutputStream out =
+                new ByteArrayOutputStream() {
+                    @Override
+                    public synchronized void write(byte[] bytes, int offset, int length) {
+                        pieces.add(length);
+                        super.write(bytes, offset, length);
+                    }
+                };
+        try (LogCursor cursor = history.after(8)) {
+            cursor.copyUpTo(1_000, Integer.MAX_VALUE, out);
+        }
+        byte[] file = Histories.bytes(disk, "log.9");
+        assertThat(out.toByteArray())
+                .isEqualTo(
+                        Arrays.copyOfRange(
+                                file,
+                                LogFormat.HEADER_LENGTH,
+                                file.length - LogFormat.MARK_LENGTH));
+        assertThat(pieces).hasSizeLessThan(10);
+    }
+
+    @Test
+    void aCopyStopsBeforeALaterEpoch() throws IOException {
+        try (TxnLog log = new TxnLog(disk, SMALL)) {
+            Histories.append(log, 9, 20);
+            Histories.append(log, Zxid.of(1, 1), 20);
+        }
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        try (LogCursor cursor = history.after(8)) {
+            assertThat(cursor.copyUpTo(20, Integer.MAX_VALUE, out).orElseThrow().last().zxid())
+                    .isEqualTo(9);
+        }
+        assertThat(out.size()).isEqualTo(RECORD_BYTES);
     }
 }

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import zabra.protocol.Slice;
 
 class LogTailTest {
     private static final int RECORD_BYTES =
@@ -162,5 +163,51 @@ class LogTailTest {
         bytes[END - 20] ^= 1;
         assertThat(tailOf(bytes).reason())
                 .isEqualTo("the last record is damaged (its checksum is wrong)");
+    }
+
+    /** An older ZooKeeper logs the end of a session as a header alone. */
+    @Test
+    void theShortestRecordsCount() throws IOException {
+        SimulatedDisk disk = new SimulatedDisk();
+        try (TxnLog log = new TxnLog(disk, new TxnLogOptions(0, 0, true))) {
+            for (long zxid = 1; zxid <= 2; zxid++) {
+                log.append(
+                        zxid,
+                        Slice.of(Arrays.copyOf(Histories.payload(zxid, 0), LogFormat.PAYLOAD_MIN)));
+            }
+        }
+        int second = LogFormat.HEADER_LENGTH + LogFormat.PAYLOAD_MIN + LogFormat.FRAME_LENGTH;
+        int end = 2 * second - LogFormat.HEADER_LENGTH;
+        byte[] bytes = Arrays.copyOf(Histories.bytes(disk, "log.1"), end);
+        assertThat(tailOf(bytes)).isEqualTo(new LogTail(LogTail.Kind.CLEAN, end, ""));
+        bytes[end - 1] = 1;
+        assertThat(tailOf(bytes).reason()).isEqualTo("the last record's end byte is damaged");
+        bytes[end - 1] = LogFormat.END_OF_RECORD;
+        bytes[second - 2] ^= 1;
+        assertThat(tailOf(bytes).reason()).endsWith("intact ones after it at offset " + second);
+    }
+
+    @Test
+    void aConstructedTailCannotKeepARecoveryBusy() throws IOException {
+        ByteBuffer log = ByteBuffer.allocate(1 << 19).put(LogFormat.header());
+        while (log.hasRemaining()) {
+            // Each of these looks like the beginning of a long record.
+            log.putLong(1).putInt(1 << 18).putInt(0x42424242);
+        }
+        assertThat(tailOf(log.array()).reason()).isEqualTo("unreadable data follows");
+    }
+
+    @Test
+    void noInterruptedWriteIsLargerThan64Mebibytes() throws IOException {
+        byte[] log = Arrays.copyOf(LogFormat.header(), LogFormat.HEADER_LENGTH + (64 << 20) + 1);
+        log[log.length - 1] = 1;
+        assertThat(tailOf(log).reason()).startsWith("more than 67108864 bytes");
+    }
+
+    @Test
+    void oneByteAfterTheLastRecordIsNoCleanEnd() throws IOException {
+        byte[] bytes = unmarked();
+        bytes[END] = 1;
+        assertThat(tailOf(bytes).kind()).isEqualTo(LogTail.Kind.TORN);
     }
 }

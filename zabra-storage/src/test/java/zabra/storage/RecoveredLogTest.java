@@ -1,6 +1,7 @@
 package zabra.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
@@ -8,7 +9,15 @@ import java.io.IOException;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import zabra.protocol.Acl;
+import zabra.protocol.JuteWriter;
+import zabra.protocol.OpCode;
+import zabra.protocol.Slice;
 import zabra.protocol.Zxid;
+import zabra.protocol.txn.LoggedTxn;
+import zabra.protocol.txn.Txn;
 
 /** The state in which a recovery leaves the log, and what it says about it. */
 class RecoveredLogTest {
@@ -229,5 +238,81 @@ class RecoveredLogTest {
         snapshot(0);
         Histories.write(disk, SMALL, Zxid.of(4, 1), Zxid.of(4, 2));
         assertThat(Histories.recover(disk, RecoveryOptions.DEFAULT).zxids).hasSize(2);
+    }
+
+    @Test
+    void aMissingEndByteIsAddedToTheFirstRecordOfALaterFile() throws IOException {
+        Histories.write(disk, SMALL, 1, 3);
+        Histories.write(disk, SMALL, 4, 4);
+        try (DiskFile file = disk.open("log.4")) {
+            file.truncate(LogFormat.HEADER_LENGTH + RECORD_BYTES - 1);
+        }
+        disk.open("log.5").close();
+        assertThat(Histories.recover(disk).zxids).containsExactly(1L, 2L, 3L, 4L);
+        assertThat(disk.list()).containsExactly("log.1", "log.4");
+    }
+
+    @Test
+    void anUnfinishedRepairIsRefused() throws IOException {
+        Histories.write(disk, SMALL, 1, 3);
+        DamagedData.setAside(disk, disk);
+        assertThatThrownBy(() -> Histories.recover(disk))
+                .hasMessageContaining("has not finished replacing");
+    }
+
+    /** The first znode says how many the root had before. */
+    @ParameterizedTest
+    @CsvSource({"1, true", "2, false", "-1, false"})
+    void anEnsemblesLogWithoutASnapshotMustShowThatItIsWhole(int firstChild, boolean whole)
+            throws IOException {
+        Txn session = new Txn.CreateSession(4_000);
+        Txn create = new Txn.Create(OpCode.CREATE, "/a", null, Acl.OPEN, false, firstChild);
+        try (TxnLog log = new TxnLog(disk, SMALL)) {
+            long zxid = Zxid.of(1, 0);
+            for (Txn txn : List.of(session, firstChild < 0 ? session : create)) {
+                JuteWriter out = new JuteWriter();
+                new LoggedTxn(7, 1, ++zxid, 0, txn).write(out);
+                log.append(zxid, Slice.of(out.toByteArray()));
+            }
+        }
+        if (whole) {
+            assertThat(Histories.recover(disk, RecoveryOptions.DEFAULT).zxids).hasSize(2);
+        } else {
+            assertThatThrownBy(() -> Histories.recover(disk, RecoveryOptions.DEFAULT))
+                    .hasMessageContaining(
+                            "offset 16: the log does not begin with the first transaction");
+        }
+    }
+
+    @Test
+    void aFileThatIsCutWhileItIsReadEndsEarly() throws IOException {
+        try (TxnLog log = new TxnLog(disk, SMALL)) {
+            Histories.append(log, 1, 100_000);
+        }
+        try (TxnLogReader reader = new TxnLogReader(disk, "log.1");
+                DiskFile file = disk.open("log.1")) {
+            file.truncate(90_000);
+            assertThat(reader.next()).isFalse();
+        }
+    }
+
+    @Test
+    void aDiskThatReadsNothingIsNotTakenForAnEmptyFile() throws IOException {
+        Histories.write(disk, SMALL, 1, 3);
+        WatchedDisk stuck = new WatchedDisk(disk);
+        stuck.readBytesMax = 0;
+        assertThatIOException()
+                .isThrownBy(() -> Histories.recover(stuck))
+                .withMessageContaining("nothing read");
+    }
+
+    @Test
+    void aLogOfOneFileWithoutRecordsHasNoTransactions() throws IOException {
+        try (TxnLog log = new TxnLog(disk, SMALL)) {
+            log.rollAfter(3);
+        }
+        try (LogHistory history = LogHistory.behind(disk, 3, SnapshotZxids.NONE)) {
+            assertThat(history.next()).isFalse();
+        }
     }
 }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import zabra.protocol.Slice;
+import zabra.protocol.Zxid;
 
 class TxnLogTest {
     private static final TxnLogOptions SMALL = new TxnLogOptions(8192, 0, true);
@@ -291,5 +292,27 @@ class TxnLogTest {
         Histories.write(watched, SMALL, 1, 3);
         assertThat(watched.calls("forget"))
                 .containsExactly(List.of(0L, disk.size("log.1") - LogFormat.MARK_LENGTH));
+    }
+
+    @Test
+    void anEpochDoesNotBeginTwice() throws IOException {
+        TxnLog log = new TxnLog(disk, SMALL);
+        Histories.append(log, Zxid.of(1, 1), 20);
+        assertThatIllegalStateException()
+                .isThrownBy(() -> Histories.append(log, Zxid.of(1, 1), 20));
+    }
+
+    @Test
+    void aFileWithoutRecordsIsUsedAgainWithoutItsRemains() throws IOException {
+        Histories.write(disk, SMALL, 1, 2);
+        TxnLog log = new TxnLog(disk, new TxnLogOptions(0, 0, true));
+        log.rollAfter(2);
+        assertThat(disk.list()).containsExactly("log.1", "log.3");
+        try (DiskFile file = disk.open("log.3")) {
+            file.write(3_000, new byte[] {1}, 0, 1);
+        }
+        Histories.append(log, 3, 20);
+        log.sync();
+        assertThat(Histories.recover(disk).removed).isEmpty();
     }
 }

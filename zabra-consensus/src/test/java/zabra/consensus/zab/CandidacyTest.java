@@ -97,4 +97,12 @@ final class CandidacyTest {
         ensemble.run(3 * Ensemble.TICK);
         assertThat(ensemble.serving()).containsExactly(1L, 2L);
     }
+
+    @Test
+    void aWithdrawnServerRunsAgainAfterAVoteForAnEarlierEpoch() {
+        Candidacy candidacy = new Candidacy();
+        candidacy.withdraw();
+        assertThat(candidacy.zxid(3, SECOND, 1, new Election.Vote(1, FIRST, 2, 1))).isNegative();
+        assertThat(candidacy.zxid(3, SECOND, 1, new Election.Vote(1, 5, 0, 1))).isEqualTo(SECOND);
+    }
 }

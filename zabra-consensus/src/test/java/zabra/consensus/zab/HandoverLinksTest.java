@@ -3,12 +3,14 @@ package zabra.consensus.zab;
 import static org.assertj.core.api.Assertions.assertThat;
 import static zabra.consensus.zab.Recorder.offer;
 import static zabra.consensus.zab.Recorder.txn;
+import static zabra.consensus.zab.Recorder.voters;
 import static zabra.consensus.zab.Recorder.z;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import zabra.consensus.quorum.Membership;
 import zabra.consensus.zab.Recorder.RecordedLink;
 import zabra.protocol.quorum.QuorumMessage.Ack;
 import zabra.protocol.quorum.QuorumMessage.AckEpoch;
@@ -185,5 +187,31 @@ final class HandoverLinksTest {
         server.zab.onClosed(second);
         assertThat(server.asked()).endsWith("resigned");
         assertThat(server.zab.isPrimary()).isTrue();
+    }
+
+    @Test
+    void aPreparedFollowerThatIsGoneDoesNotCount() {
+        server = new Recorder(3, STATE);
+        RecordedLink first = server.establish(true);
+        RecordedLink second = server.join(2);
+        server.zab.resign();
+        second.says(new Prepared(3));
+        first.says(new Prepared(3));
+        server.zab.onClosed(first);
+        server.zab.onAcceptedEpochStored(3);
+        assertThat(server.zab.isPrimary()).isTrue();
+    }
+
+    @Test
+    void aFollowerWithoutWeightIsNoSuccessor() {
+        Membership weighted =
+                Membership.parse(
+                        voters(0, 1, 2, 3).lines()
+                                + "\ngroup.1=1:2:3\nweight.1=2\nweight.2=0\nversion=0");
+        server = new Recorder(3, STATE, _ -> ZabOptions.of(3, weighted, Recorder.TICK, 10, 5));
+        server.establish(true);
+        server.join(2);
+        server.zab.resign();
+        assertThat(server.asked()).startsWith("link1 " + new Prepare(1, 3));
     }
 }

@@ -239,4 +239,11 @@ final class LeadingRulesTest {
         first.says(new Prepared(3));
         assertThat(leader.told().contains("handed over for disk")).isEqualTo(hangs);
     }
+
+    @Test
+    void aLeaderThatLosesItsQuorumToAReconnectionOffersNothing() {
+        leader.establish(true);
+        leader.connect(1, 2, true);
+        assertThat(leader.asked()).containsExactly("link1 close", "link2 close", "role LOOKING");
+    }
 }

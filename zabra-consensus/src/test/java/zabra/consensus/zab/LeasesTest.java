@@ -1,6 +1,7 @@
 package zabra.consensus.zab;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static zabra.consensus.zab.Recorder.voters;
 import static zabra.consensus.zab.Recorder.z;
 
 import java.util.List;
@@ -106,9 +107,7 @@ final class LeasesTest {
     @Test
     void heartbeatsDoNotWaitAfterAPause() {
         leader.pass(3_000);
-        leader.asked();
-        leader.passStepwise(HEARTBEAT + 1);
-        assertThat(leader.asked()).containsExactly("link1 PING 0x200000000");
+        assertThat(leader.zab.nextMillis()).isEqualTo(leader.now() + HEARTBEAT);
     }
 
     @Test
@@ -159,5 +158,28 @@ final class LeasesTest {
                         "link2 " + Recorder.checksum(common),
                         "link2 NEWLEADER 2");
         assertThat(leader.told()).containsExactly("history sent");
+    }
+
+    @Test
+    void theShortestLeaseFitsIntoTheShortestSession() {
+        assertThat(new ZabOptions.Timing(2_000, 10, 5, 200, 500).leaseMinMillis()).isEqualTo(500);
+        assertThat(new ZabOptions.Timing(300, 10, 5, 200, 500).leaseMinMillis()).isEqualTo(200);
+    }
+
+    @Test
+    void aLeaderThatOutweighsAllOthersRenewsItsOwnLease() {
+        Membership weighted =
+                Membership.parse(
+                        voters(0, 1, 2, 3).lines() + "\ngroup.1=1:2:3\nweight.3=3\nversion=0");
+        Recorder heavy =
+                new Recorder(
+                        3,
+                        new ZabState(z(1, 2), z(1, 2), 1, 1),
+                        _ -> ZabOptions.of(3, weighted, Recorder.TICK, 10, 5).withFailover(1_000));
+        heavy.lead(z(1, 2), 1);
+        heavy.zab.onAcceptedEpochStored(2);
+        heavy.zab.onCurrentEpochStored(2);
+        heavy.passStepwise(10 * HEARTBEAT);
+        assertThat(heavy.lease).isEqualTo(heavy.now());
     }
 }

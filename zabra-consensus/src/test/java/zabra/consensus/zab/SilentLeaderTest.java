@@ -1,6 +1,7 @@
 package zabra.consensus.zab;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static zabra.consensus.zab.Recorder.offer;
 import static zabra.consensus.zab.Recorder.txn;
 import static zabra.consensus.zab.Recorder.z;
 
@@ -348,5 +349,27 @@ final class SilentLeaderTest {
                     .endsWith("the epoch for " + 600 * attempt + " ms");
             elected.zab.onAcceptedEpochStored(2 + attempt);
         }
+    }
+
+    @Test
+    void afterItsOwnPauseTheTimeoutIsAsBefore() {
+        follower.pass(3 * TIMEOUT);
+        healthy(3 * TIMEOUT);
+        assertThat(millisUntilItLeaves(() -> {})).isEqualTo(TIMEOUT);
+    }
+
+    @Test
+    void eachStepOfJoiningRestartsTheWaitForAnElectedLeader() {
+        link.says(txn(2, 1));
+        follower.zab.durable(z(2, 1));
+        follower.zab.onClosed(link);
+        follower.vote(3, PeerState.FOLLOWING, 2, 1);
+        follower.vote(2, PeerState.LEADING, 2, 1);
+        follower.passStepwise(2 * TIMEOUT);
+        link = follower.dialed(2);
+        follower.passStepwise(2 * TIMEOUT);
+        link.says(offer(2));
+        follower.passStepwise(2 * TIMEOUT);
+        assertThat(follower.zab.leader()).isEqualTo(2);
     }
 }

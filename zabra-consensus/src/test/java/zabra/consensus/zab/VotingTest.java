@@ -166,4 +166,23 @@ final class VotingTest {
         assertThat(server.votes()).containsExactly("1 LOOKING 1", "2 LOOKING 1");
         assertThat(server.lastVote.zxid()).isEqualTo(z(2, 1));
     }
+
+    @Test
+    void aVoteThatEndsARoleAlsoTellsTheNewElectionItsMembers() {
+        server.follow();
+        String later = voters(z(1, 7), 1, 3, 5).text();
+        server.zab.onVote(3, Notification.of(PeerState.LOOKING, 3, 0, 2, 0, later));
+        assertThat(server.asked()).endsWith("role LOOKING", "belongs [1, 3, 5]");
+    }
+
+    @Test
+    void theElectionEndsAsSoonAsTheLastSilentVoterIsUnreachable() {
+        server.zab.start();
+        server.zab.onVote(2, Notification.of(PeerState.LOOKING, 1, z(1, 2), 1, 1, ""));
+        server.zab.onReachable(3, false);
+        assertThat(server.zab.role()).isEqualTo(Role.LEADING);
+        server.forget();
+        server.zab.tellVote(2);
+        assertThat(server.votes()).containsExactly("2 LEADING 1");
+    }
 }
