@@ -79,4 +79,11 @@ final class DiskLagTest {
         }
         assertThat(unwatched.isTooSlow()).isFalse();
     }
+
+    @Test
+    void aDiskThatHasAllOfAFollowerIsNotBehindIt() {
+        disk.behindFollowerMillis(server.durable);
+        server.now += TIMEOUT;
+        assertThat(disk.behindFollowerMillis(server.durable)).isZero();
+    }
 }

@@ -14,10 +14,11 @@ final class FakeServer implements Server, Server.Log, Leader, HandoverEffects {
     static final long TICK = 2_000;
     static final long SYNC_MILLIS = 10_000;
 
-    /** A serving follower. */
+    /** A follower. It serves unless a test changes that. */
     final class Follower implements Learner {
         private final long sid;
         boolean zabra = true;
+        boolean serving = true;
         long acked = LAST;
 
         private Follower(long sid) {
@@ -31,12 +32,12 @@ final class FakeServer implements Server, Server.Log, Leader, HandoverEffects {
 
         @Override
         public boolean isServing() {
-            return true;
+            return serving;
         }
 
         @Override
         public boolean supportsHandover() {
-            return zabra;
+            return zabra && serving;
         }
 
         @Override

@@ -7,6 +7,8 @@ import static zabra.consensus.zab.handover.FakeServer.TICK;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import zabra.protocol.quorum.QuorumMessage.Prepare;
 
 final class StepDownTest {
@@ -260,5 +262,22 @@ final class StepDownTest {
         last.exhausted();
         last.checkCommits();
         assertThat(server.asked()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aDiskThatIsBehindAFollowerIsGivenUpIfAQuorumWaitsToJoin(boolean waits) {
+        server.follower(4).serving = !waits;
+        server.follower(5).serving = !waits;
+        DiskLag disk = new DiskLag(server, server::now, 500);
+        server.now = 70_000;
+        server.durable = LAST - 1;
+        stepDown.checkDisk(disk);
+        server.now += FakeServer.SYNC_MILLIS;
+        stepDown.checkDisk(disk);
+        assertThat(stepDown.hasStoppedProposing()).isFalse();
+        server.now++;
+        stepDown.checkDisk(disk);
+        assertThat(stepDown.hasStoppedProposing()).isEqualTo(waits);
     }
 }
