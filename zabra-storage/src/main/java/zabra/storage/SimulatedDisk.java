@@ -51,6 +51,8 @@ public final class SimulatedDisk implements Disk {
 
     /** Bytes with an implicit tail of zeros, so that preallocated space costs nothing. */
     private static final class Content {
+        private static final byte[] ZEROS = new byte[256];
+
         byte[] bytes = new byte[0];
         long size;
 
@@ -64,6 +66,17 @@ public final class SimulatedDisk implements Disk {
         void write(long position, byte[] source, int offset, int length) {
             size = Math.max(size, position + length);
             int useful = length;
+            while (useful >= ZEROS.length
+                    && position + useful - ZEROS.length >= bytes.length
+                    && Arrays.equals(
+                            source,
+                            offset + useful - ZEROS.length,
+                            offset + useful,
+                            ZEROS,
+                            0,
+                            ZEROS.length)) {
+                useful -= ZEROS.length;
+            }
             while (useful > 0
                     && position + useful > bytes.length
                     && source[offset + useful - 1] == 0) {

@@ -273,6 +273,9 @@ final class Learners {
 
     /** The learners that were silent for too long. */
     List<LearnerState> silent() {
+        if (!member.isOver(nextSilentAt())) {
+            return List.of();
+        }
         return byLink.values().stream()
                 .filter(learner -> member.isOver(silentAt(learner)))
                 .toList();

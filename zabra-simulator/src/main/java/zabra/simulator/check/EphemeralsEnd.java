@@ -7,6 +7,13 @@ import zabra.tree.DataTree;
 final class EphemeralsEnd implements Check {
     @Override
     public void applied(String server, long zxid, DataTree tree) {
+        int owned = 0;
+        for (long session : tree.sessions().keySet()) {
+            owned += tree.ephemeralCount(session);
+        }
+        if (owned == tree.ephemeralCount()) {
+            return;
+        }
         tree.forEachEphemeralOwner((session, paths) -> {
             if (!tree.sessions().containsKey(session)) {
                 throw new Violation(

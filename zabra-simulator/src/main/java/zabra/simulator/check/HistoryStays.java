@@ -1,5 +1,6 @@
 package zabra.simulator.check;
 
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SortedSet;
 import zabra.protocol.Zxid;
@@ -15,6 +16,7 @@ final class HistoryStays implements Check {
 
     private final History history;
     private final Map<String, Ledger> ledgers;
+    private final Map<Long, Ledger> bySid = new LinkedHashMap<>();
     private final Electorate electorate;
 
     HistoryStays(History history, Electorate electorate, Map<String, Ledger> ledgers) {
@@ -52,12 +54,11 @@ final class HistoryStays implements Check {
 
     private void look(long zxid) {
         for (SortedSet<Long> quorum : electorate.quorums()) {
-            if (quorum.stream().anyMatch(sid -> ledgers.get("s" + sid).damaged)) {
-                continue;
-            }
             Ledger preferred = null;
+            boolean damaged = false;
             for (long sid : quorum) {
-                Ledger each = ledgers.get("s" + sid);
+                Ledger each = bySid.computeIfAbsent(sid, key -> ledgers.get("s" + key));
+                damaged |= each.damaged;
                 if (preferred == null
                         || each.currentEpoch() > preferred.currentEpoch()
                         || (each.currentEpoch() == preferred.currentEpoch()
@@ -65,7 +66,7 @@ final class HistoryStays implements Check {
                     preferred = each;
                 }
             }
-            if (!preferred.holdsDurably(zxid)) {
+            if (!damaged && !preferred.holdsDurably(zxid)) {
                 throw new Violation(
                         RULE,
                         "%s is history; of %s the best is %s, at %s of epoch %d, without it"
