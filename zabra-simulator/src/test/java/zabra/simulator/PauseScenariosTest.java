@@ -11,6 +11,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import zabra.protocol.ErrorCode;
+import zabra.protocol.quorum.LearnerInfo;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.simulator.check.Operation;
 import zabra.simulator.client.ScriptedClient;
@@ -50,6 +51,27 @@ final class PauseScenariosTest {
             }
             ensemble.run(500);
         }
+    }
+
+    @Test
+    void aLeaderWithoutALeaseSitsOutAShortHangOfItsDisk() {
+        ensemble = new ScriptedEnsemble(seed);
+        ensemble.rewrite(PauseScenariosTest::withoutHeartbeatsOfServerOne);
+        ensemble.serving().machines().forEach(Machine::calm);
+        leader = ensemble.leader();
+        own = ensemble.connect(leader);
+        ensemble.complete(own.create("/a"));
+        leader.hangDisk(5_000_000);
+        writeFor(6_000, own);
+        assertEachWriteAppliedOnce();
+    }
+
+    private static QuorumMessage withoutHeartbeatsOfServerOne(QuorumMessage message) {
+        return message instanceof QuorumMessage.FollowerInfo(long epoch, LearnerInfo info)
+                        && info.sid() == 1
+                ? new QuorumMessage.FollowerInfo(
+                        epoch, LearnerInfo.withRanges(1, info.configVersion()))
+                : message;
     }
 
     private void assertEachWriteAppliedOnce() {

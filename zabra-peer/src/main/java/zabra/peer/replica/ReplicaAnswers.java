@@ -54,8 +54,14 @@ record ReplicaAnswers(ReplicaParts parts, StateTransfer transfer) implements Rep
         return least[0];
     }
 
-    /** A client gives up its connection after two thirds of its timeout. */
+    /**
+     * A client gives up its connection after two thirds of its timeout. Without a lease, a server
+     * that looks for a leader disconnects it at once.
+     */
     private long canWaitMillis(ClientHandle connection) {
+        if (!parts.shared().lease().isLimited()) {
+            return 0;
+        }
         return Math.min(
                 parts.serving().holdMillisMax(), connection.session().timeoutMillis() * 2L / 3);
     }
