@@ -2,22 +2,24 @@ package zabra.peer.replica;
 
 import java.util.ArrayDeque;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import zabra.protocol.EphemeralOwner;
 import zabra.tree.DataTree;
 import zabra.tree.ZnodeView;
 
 /**
  * Finds containers that lost their last child, and expired TTL znodes, and has them deleted at a
- * limited rate. The delete is checked again when it is prepared, so a znode that was used in the
- * meantime stays. Replica thread.
+ * limited rate. The delete is checked again when it is prepared, so a znode that was used or
+ * created again in the meantime stays. Replica thread.
  */
 final class ContainerReaper {
+    private record Candidate(String path, long mzxid) {}
+
     private final DataTree tree;
     private final long checkMillis;
     private final double perMilli;
     private final long neverUsedMillis;
-    private final ArrayDeque<String> candidates = new ArrayDeque<>();
+    private final ArrayDeque<Candidate> candidates = new ArrayDeque<>();
     private final ZnodeView view = new ZnodeView();
     private long nextCheckMillis;
     private long lastRunMillis;
@@ -37,7 +39,10 @@ final class ContainerReaper {
         return candidates.isEmpty() ? nextCheckMillis : lastRunMillis + 1;
     }
 
-    void run(long nowMillis, long wallMillis, Consumer<String> delete) {
+    /**
+     * @param delete gets the path and the mzxid of each znode
+     */
+    void run(long nowMillis, long wallMillis, ObjLongConsumer<String> delete) {
         if (nowMillis >= nextCheckMillis) {
             nextCheckMillis = nowMillis + checkMillis;
             if (candidates.isEmpty()) {
@@ -49,7 +54,8 @@ final class ContainerReaper {
             allowance = Math.min(1000, allowance + (nowMillis - lastRunMillis) * perMilli);
             while (allowance >= 1 && !candidates.isEmpty()) {
                 allowance--;
-                delete.accept(candidates.poll());
+                Candidate next = candidates.remove();
+                delete.accept(next.path(), next.mzxid());
             }
         }
         lastRunMillis = nowMillis;
@@ -70,7 +76,7 @@ final class ContainerReaper {
             if (tree.find(path, view) && view.childCount() == 0) {
                 boolean used = view.storedCversion() > 0;
                 if (used || (neverUsedMillis > 0 && wallMillis - view.mtime() > neverUsedMillis)) {
-                    candidates.add(path);
+                    candidates.add(new Candidate(path, view.mzxid()));
                 }
             }
         }
@@ -79,7 +85,7 @@ final class ContainerReaper {
                     && view.childCount() == 0
                     && wallMillis - view.mtime()
                             > EphemeralOwner.ttlMillis(view.ephemeralOwner())) {
-                candidates.add(path);
+                candidates.add(new Candidate(path, view.mzxid()));
             }
         }
     }

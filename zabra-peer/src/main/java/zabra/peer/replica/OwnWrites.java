@@ -81,9 +81,9 @@ final class OwnWrites {
         orphans.forEach(this::closeSession);
     }
 
-    void deleteContainer(String path) {
-        waiting.inOrder(() ->
-                propose(0, 0, OpCode.DELETE_CONTAINER, record(new JuteWriter().writeString(path))));
+    void deleteContainer(String path, long mzxid) {
+        JuteWriter body = new JuteWriter().writeString(path).writeLong(mzxid);
+        waiting.inOrder(() -> propose(0, 0, OpCode.DELETE_CONTAINER, record(body)));
     }
 
     /** See {@link Replica#changeMembers}. */

@@ -12,6 +12,7 @@ import zabra.protocol.txn.Txn;
 import zabra.tree.DataTree;
 import zabra.tree.TreeListener;
 import zabra.tree.TreeOptions;
+import zabra.tree.ZnodeView;
 
 final class ContainerReaperTest {
     private static final long START = 500_000;
@@ -25,6 +26,13 @@ final class ContainerReaperTest {
     private ContainerReaper reaper(long neverUsedMillis) {
         return new ContainerReaper(
                 tree, new ReplicaOptions.Containers(CHECK_MILLIS, 600, neverUsedMillis), START);
+    }
+
+    private void delete(String path, long mzxid) {
+        ZnodeView view = new ZnodeView();
+        assertThat(tree.find(path, view)).isTrue();
+        assertThat(mzxid).isEqualTo(view.mzxid());
+        deleted.add(path);
     }
 
     private void apply(Txn txn) {
@@ -48,8 +56,8 @@ final class ContainerReaperTest {
     /** Runs one check, at that age of all znodes, until nothing is left. */
     private List<String> check(ContainerReaper reaper, long ageMillis) {
         long at = reaper.nextMillis();
-        reaper.run(at, 1_000 + ageMillis, deleted::add);
-        reaper.run(at + 1_000, 1_000 + ageMillis, deleted::add);
+        reaper.run(at, 1_000 + ageMillis, this::delete);
+        reaper.run(at + 1_000, 1_000 + ageMillis, this::delete);
         return deleted;
     }
 
@@ -85,14 +93,14 @@ final class ContainerReaperTest {
         }
         ContainerReaper reaper = reaper(0);
         long due = START + CHECK_MILLIS;
-        reaper.run(due - 1, 0, deleted::add);
+        reaper.run(due - 1, 0, this::delete);
         assertThat(deleted).isEmpty();
-        reaper.run(due, 0, deleted::add);
+        reaper.run(due, 0, this::delete);
         assertThat(deleted).hasSize(1);
         assertThat(reaper.nextMillis()).isEqualTo(due + 1);
-        reaper.run(due + 90, 0, deleted::add);
+        reaper.run(due + 90, 0, this::delete);
         assertThat(deleted).hasSize(1);
-        reaper.run(due + 210, 0, deleted::add);
+        reaper.run(due + 210, 0, this::delete);
         assertThat(deleted).hasSize(3);
         assertThat(reaper.nextMillis()).isEqualTo(due + CHECK_MILLIS);
     }
@@ -102,8 +110,8 @@ final class ContainerReaperTest {
         emptiedContainer("/a");
         emptiedContainer("/b");
         ContainerReaper reaper = reaper(0);
-        reaper.run(START + CHECK_MILLIS - 1, 0, deleted::add);
-        reaper.run(START + CHECK_MILLIS, 0, deleted::add);
+        reaper.run(START + CHECK_MILLIS - 1, 0, this::delete);
+        reaper.run(START + CHECK_MILLIS, 0, this::delete);
         reaper.pass(START + CHECK_MILLIS + 1);
         assertThat(reaper.nextMillis()).isEqualTo(START + 2 * CHECK_MILLIS);
         reaper.pass(START + 2 * CHECK_MILLIS);

@@ -26,7 +26,10 @@ sealed interface WriteOp {
 
     record Delete(String path, int version) implements WriteOp {}
 
-    record DeleteContainer(String path) implements WriteOp {}
+    /**
+     * @param mzxid that of the znode when the server found it unused; -1 if the request has none
+     */
+    record DeleteContainer(String path, long mzxid) implements WriteOp {}
 
     record SetData(String path, Slice data, int version) implements WriteOp {}
 
@@ -61,7 +64,9 @@ sealed interface WriteOp {
                             in.readInt(),
                             in.readLong());
             case DELETE -> new Delete(in.readString(), in.readInt());
-            case DELETE_CONTAINER -> new DeleteContainer(in.readString());
+            case DELETE_CONTAINER ->
+                    new DeleteContainer(
+                            in.readString(), in.remaining() < Long.BYTES ? -1 : in.readLong());
             case SET_DATA -> new SetData(in.readString(), in.readSlice(), in.readInt());
             case SET_ACL -> new SetAcl(in.readString(), Acl.readList(in), in.readInt());
             case CHECK -> new Check(in.readString(), in.readInt());

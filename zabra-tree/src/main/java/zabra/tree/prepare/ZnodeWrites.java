@@ -238,7 +238,7 @@ final class ZnodeWrites {
         if (znode.childCount > 0) {
             return Failures.of(ErrorCode.NOTEMPTY);
         }
-        if (!isReapable(znode)) {
+        if (!isReapable(znode) || (op.mzxid() >= 0 && op.mzxid() != znode.row.mzxid)) {
             return Failures.of(ErrorCode.BADVERSION);
         }
         tree.delete(parent, znode);

@@ -196,6 +196,22 @@ class PreparerChangeTest {
     }
 
     @Test
+    void aContainerThatWasCreatedAgainSinceTheReaperSawItStays() {
+        leader.ask(OpCode.CREATE_CONTAINER, Bodies.create("/c", null, Acl.OPEN, 4));
+        long seen = leader.zxid;
+        leader.applyAll();
+        leader.delete("/c");
+        leader.ask(OpCode.CREATE_CONTAINER, Bodies.create("/c", null, Acl.OPEN, 4));
+        assertThat(reap("/c", seen)).isEqualTo(ErrorCode.BADVERSION);
+        assertThat(reap("/c", leader.zxid)).isEqualTo(ErrorCode.OK);
+    }
+
+    private ErrorCode reap(String path, long mzxid) {
+        byte[] body = new JuteWriter().writeString(path).writeLong(mzxid).toByteArray();
+        return Leader.errorOf(leader.prepareFrom(null, OpCode.DELETE_CONTAINER, body));
+    }
+
+    @Test
     void aTtlNodeIsReapedOnlyOnceItsTimeIsOver() {
         leader.ask(OpCode.CREATE_TTL, Bodies.createTtl("/t", 5, 1000));
         leader.nowMillis += 990;
