@@ -254,4 +254,38 @@ final class EnsembleSessionsTest {
         local.settle();
         assertThat(at.harness.peer.tree().znodeCount()).isEqualTo(znodes);
     }
+
+    @Test
+    void nobodyReturnsToASessionThatIsBeingClosed() {
+        PeerHarness.Client client = members.connect(leader);
+        leader.holdsDisk = follower.holdsDisk = true;
+        client.request(1, OpCode.CLOSE_SESSION, _ -> {});
+        members.settle();
+        PeerHarness.Client here = members.ask(leader, client, TIMEOUT);
+        PeerHarness.Client there = members.ask(follower, client, TIMEOUT);
+        leader.holdsDisk = follower.holdsDisk = false;
+        members.settle();
+        assertThat(ConnectResponse.read(here.frames().getFirst()).sessionId()).isZero();
+        assertThat(ConnectResponse.read(there.frames().getFirst()).sessionId()).isZero();
+    }
+
+    @Test
+    void aServerThatLeadsAgainAnswersNewSyncsAndKnowsItsOldProposals() {
+        PeerHarness.Client lost = members.connect(leader);
+        leader.sendsSlowly();
+        lost.create(1, "/a", "");
+        lost.request(2, OpCode.SYNC, out -> out.writeString("/"));
+        members.settle();
+        members.end(follower);
+        leader.harness.peer.replica().member().zab().abandonRole("a broken link");
+        leader.arrives();
+        members.pass(3_000);
+
+        // Its history is the longest, so it is elected, and the proposal is committed after all.
+        PeerHarness.Client client = members.connect(leader);
+        client.request(1, OpCode.SYNC, out -> out.writeString("/"));
+        client.create(2, "/a", "");
+        members.settle();
+        assertThat(client.errors()).containsExactly(ErrorCode.OK, ErrorCode.NODEEXISTS);
+    }
 }

@@ -8,9 +8,12 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import zabra.consensus.zab.Role;
+import zabra.consensus.zab.ZabState;
 import zabra.peer.durable.DurableStep;
 import zabra.peer.limits.MemoryKind;
 import zabra.peer.limits.MemoryLimits;
+import zabra.peer.replica.ReplicaOptions;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.OpCode;
 import zabra.protocol.ReplyHeader;
@@ -376,5 +379,43 @@ final class FollowerTest {
         follower.pass(10);
         assertThat(follower.used(MemoryKind.WINDOW)).isBetween(50_000L, 51_000L);
         assertThat(follower.used(MemoryKind.TREE)).isEqualTo(follower.peer.tree().heapBytes());
+    }
+
+    @Test
+    void aServerWithoutDataStoresThatItMayVoteAndThenServes() {
+        ScriptedLeader first =
+                new ScriptedLeader(
+                        PeerOptions.defaults(Members.TICK), new ZabState(-1, 0, 0, 0, true));
+        first.offer(1, false);
+        first.sendState(ScriptedLeader.state(Zxid.of(1, 1), creation("/a")));
+        first.establish(false);
+        assertThat(first.steps).endsWith(new DurableStep.Admit());
+        first.lead(1, false);
+        assertThat(first.follower.peer.view().role()).isEqualTo(Role.FOLLOWING);
+        assertThat(first.follower.peer.isServing()).isTrue();
+    }
+
+    @Test
+    void noSnapshotHasTransactionsThatMayStillBeRemoved() {
+        PeerOptions defaults = PeerOptions.defaults(Members.TICK);
+        ScriptedLeader eager =
+                new ScriptedLeader(
+                        new PeerOptions(
+                                ReplicaOptions.of(Members.TICK, 2),
+                                defaults.requests(),
+                                defaults.admission(),
+                                defaults.throttle(),
+                                defaults.memory(),
+                                defaults.extensions()));
+        eager.offer(1, false);
+        eager.says(new Diff(Zxid.of(1, 3)));
+        eager.zxid = Zxid.of(1, 0);
+        for (int i = 1; i <= 3; i++) {
+            eager.commit(STRANGER, i, creation("/a" + i));
+        }
+        assertThat(eager.followerHas("/a3")).isTrue();
+        assertThat(eager.follower.saved).isEmpty();
+        eager.establish(false);
+        assertThat(eager.follower.saved).hasSize(1);
     }
 }

@@ -108,4 +108,12 @@ final class LocalSessionsTest {
         assertThat(client.transport.aborted).isTrue();
         assertThat(follower.harness.peer.replica().sessions().localCount()).isZero();
     }
+
+    @Test
+    void keepTheirTimeoutWhenTheyBecomeGlobal() {
+        PeerHarness.Client client = members.connect(follower, null, 7_000);
+        client.request(1, OpCode.CREATE, PeerHarness.createBody("/e", "x", EPHEMERAL));
+        members.settle();
+        assertThat(leader.harness.peer.tree().sessions()).containsEntry(client.sessionId, 7_000);
+    }
 }

@@ -6,6 +6,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.quorum.MembershipRequest;
+import zabra.consensus.quorum.Memberships;
 import zabra.consensus.zab.ZabOptions;
 import zabra.peer.ensemble.EnsemblePort;
 import zabra.peer.ensemble.MemberOptions;
@@ -43,6 +44,7 @@ final class MemberChangesTest {
         change(leader, FOURTH, null, -1);
         for (long sid = 1; sid <= 3; sid++) {
             assertThat(inTree(members.member(sid)).voters()).containsExactly(1L, 2L, 3L, 4L);
+            assertThat(members.member(sid).stored).isEqualTo(Memberships.of(inTree(leader)));
             assertThat(members.member(sid).harness.mismatches).isEmpty();
         }
     }

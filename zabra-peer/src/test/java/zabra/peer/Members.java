@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
+import zabra.consensus.quorum.Memberships;
 import zabra.consensus.zab.ZabOptions;
 import zabra.consensus.zab.ZabState;
 import zabra.peer.durable.DurableStep;
@@ -202,6 +203,9 @@ final class Members {
         /** The states that it was sent and has installed. */
         int installed;
 
+        /** The members that it has stored last. */
+        Memberships stored;
+
         /** Whether its answers to syncs are lost, and nothing else. */
         boolean answersNoSync;
 
@@ -259,6 +263,7 @@ final class Members {
             List<DurableStep> steps = List.copyOf(journal.steps);
             journal.steps.clear();
             for (DurableStep step : steps) {
+                stored = step instanceof DurableStep.Belongs(Memberships now) ? now : stored;
                 installed += step instanceof DurableStep.Install ? 1 : 0;
                 harness.peer.replica().performed(step, new StepResult(true, null));
             }

@@ -60,15 +60,16 @@ final class ScriptedLeader implements EnsemblePort {
     private long epoch;
 
     ScriptedLeader(PeerOptions peerOptions) {
+        this(peerOptions, new ZabState(0, 0, 0, 0));
+    }
+
+    ScriptedLeader(PeerOptions peerOptions, ZabState onDisk) {
         Membership members =
                 Membership.parse("server.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2\nversion=0");
         ZabOptions options = ZabOptions.of(1, members, Members.TICK, 10, 5).withFailover(500);
         follower =
                 new PeerHarness(
-                        peerOptions,
-                        1,
-                        new Ensemble(
-                                options, new ZabState(0, 0, 0, 0), this, MemberOptions.DEFAULT));
+                        peerOptions, 1, new Ensemble(options, onDisk, this, MemberOptions.DEFAULT));
         inbox = follower.peer.ensemble();
         follower.run();
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import zabra.protocol.Acl;
+import zabra.protocol.ErrorCode;
 import zabra.protocol.OpCode;
 import zabra.protocol.Zxid;
 import zabra.protocol.txn.LoggedTxn;
@@ -107,15 +108,39 @@ class StateComparisonTest {
 
     @Test
     void aCreateAChangeOrADeleteShowsHowFarTheLeaderWasInTheEpoch() {
-        // Each leader was one transaction further in epoch 1, so all before it must agree.
+        // Each leader had another fourth transaction in epoch 1.
         for (Writes leader :
                 List.of(
-                        common().set("/c").create("/z"),
-                        common().set("/c").set("/c"),
-                        common().set("/c").delete("/a/b"))) {
-            assertThat(verdict(common().create("/own"), leader.epoch(2).set("/a")))
-                    .contains("disagree");
+                        common().create("/z").epoch(2).create("/y").set("/z"),
+                        common().set("/c").epoch(2).set("/a"),
+                        common().delete("/a/b").epoch(2).set("/c"))) {
+            assertThat(verdict(common().create("/own"), leader)).contains("disagree");
         }
+    }
+
+    @Test
+    void equalZnodesShowThatTheOwnHistoryIsContainedOnlyIfAllOfItIsApplied() {
+        Txn refused = Txn.Failed.of(ErrorCode.NONODE);
+        Writes own = common().apply(refused);
+        Writes leader = common().apply(refused).epoch(2).apply(refused);
+        assertThat(verdict(own, leader)).isEqualTo("contained");
+        assertThat(
+                        new StateComparison(own.tree, leader.tree, 0, own.zxid + 1, true, false)
+                                .containsOwn())
+                .isFalse();
+    }
+
+    @Test
+    void aChangeThatBothHaveShowsThatTheEpochHadOneLeader() {
+        assertThat(verdict(common().epoch(2).set("/a"), common().epoch(2).set("/a").create("/z")))
+                .isEqualTo("contained");
+        assertThat(
+                        verdict(
+                                common().epoch(2).create("/y"),
+                                common().epoch(2).create("/y").set("/y")))
+                .isEqualTo("contained");
+        assertThat(verdict(common().epoch(2).set("/a"), common().epoch(2).set("/c")))
+                .contains("disagree");
     }
 
     @Test

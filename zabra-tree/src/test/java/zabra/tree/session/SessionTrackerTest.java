@@ -1,6 +1,7 @@
 package zabra.tree.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
@@ -365,5 +366,30 @@ class SessionTrackerTest {
             leader.expire(now, _ -> {});
         }
         assertThat(now).isGreaterThan(300 + 1_000);
+    }
+
+    @Test
+    void addingAKnownSessionOrAReportRenewsIt() {
+        tracker.add(1, 300, 0);
+        tracker.add(2, 300, 0);
+        runTo(200);
+        tracker.add(1, 300, now);
+        SessionReporter learner = new SessionReporter();
+        learner.reported(now);
+        tracker.get(2).reportedBy(learner);
+        tracker.forEach(session -> assertThat(session.isHeardSince(200)).isTrue());
+        assertThat(tracker.deadlines()).containsOnlyKeys(600L);
+    }
+
+    @Test
+    void deadlinesIncludeAStall() {
+        tracker.add(1, 300, 0);
+        tracker.expire(10_000, expired::add);
+        assertThat(tracker.deadlines()).containsOnlyKeys(10_400L);
+    }
+
+    @Test
+    void aTickMustHaveALength() {
+        assertThatIllegalArgumentException().isThrownBy(() -> new SessionTracker(0));
     }
 }
