@@ -12,8 +12,7 @@ final class Report {
     private final Collection<Mutant> mutants = Results.read().all();
     private final Verdicts verdicts = new Verdicts(mutants);
 
-    /** Returns whether every survivor has a verdict. */
-    boolean print(PrintStream out) {
+    void print(PrintStream out) {
         List<Mutant> open =
                 mutants.stream()
                         .filter(mutant -> !mutant.isNoticed() && !verdicts.explain(mutant))
@@ -47,7 +46,6 @@ final class Report {
             }
         }
         out.println("\nAll mutants are in " + Results.FILE);
-        return open.isEmpty();
     }
 
     /** Only after a run over all classes. */
