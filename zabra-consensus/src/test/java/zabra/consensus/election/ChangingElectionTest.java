@@ -98,4 +98,23 @@ final class ChangingElectionTest implements Election.Effects {
     public void decided(Election.Vote vote) {
         decided.add(vote.leader());
     }
+
+    @Test
+    void theNextRoundAlsoBeginsIfAVoterKeepsAnswering() {
+        election.look(5, 1, 0);
+        for (int i = 0; i < 10; i++) {
+            long now = election.nextMillis();
+            election.receive(2, Notification.of(PeerState.LOOKING, 2, 4, 1, 1, ""), now - 1);
+            election.tick(now);
+        }
+        assertThat(election.vote().round()).isGreaterThan(1);
+    }
+
+    @Test
+    void inEvenRoundsAVoterInForceWinsAmongEqualHistories() {
+        election.look(5, 1, 0);
+        vote(4, PeerState.LOOKING, 4, 6, 2);
+        vote(2, PeerState.LOOKING, 2, 6, 2);
+        assertThat(election.vote().leader()).isEqualTo(2);
+    }
 }

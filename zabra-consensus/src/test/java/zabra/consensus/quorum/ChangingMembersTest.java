@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -72,5 +73,36 @@ final class ChangingMembersTest {
                         "server.1=0.0.0.0:1:2\nserver.2=0.0.0.0:1:2\nserver.7=g:1:2\nversion=5");
         assertThat(wild.withHostsOf(PRESENT, 1).text())
                 .contains("server.1=0.0.0.0:1:2", "server.2=b:1:2", "server.7=g:1:2");
+    }
+
+    @Test
+    void whatIsOnlyHeardIsPassedOnSoThatItsServersAreDialed() {
+        roster.hear(NEXT);
+        assertThat(stored)
+                .singleElement()
+                .extracting(Memberships::heard)
+                .isEqualTo(Optional.of(NEXT));
+    }
+
+    @Test
+    void otherWeightsAreOtherMembersAndZeroIsANumber() {
+        String servers = "server.0=a:1:2\nserver.1=b:1:2\ngroup.1=0:1\nversion=1\nweight.0=";
+        assertThat(Membership.parse(servers + 1).hasSameMembers(Membership.parse(servers + 2)))
+                .isFalse();
+    }
+
+    @Test
+    void aGroupWithoutWeightDoesNotCount() {
+        Membership two =
+                Membership.parse(
+                        """
+                        server.1=a:1:2
+                        server.2=b:1:2
+                        group.1=1
+                        group.2=2
+                        weight.2=0
+                        version=1\
+                        """);
+        assertThat(two.quorums().containsQuorum(Set.of(1L))).isTrue();
     }
 }

@@ -377,7 +377,9 @@ class SessionTrackerTest {
         SessionReporter learner = new SessionReporter();
         learner.reported(now);
         tracker.get(2).reportedBy(learner);
-        tracker.forEach(session -> assertThat(session.isHeardSince(200)).isTrue());
+        List<Boolean> heard = new ArrayList<>();
+        tracker.forEach(session -> heard.add(session.isHeardSince(200)));
+        assertThat(heard).containsExactly(true, true);
         assertThat(tracker.deadlines()).containsOnlyKeys(600L);
     }
 
