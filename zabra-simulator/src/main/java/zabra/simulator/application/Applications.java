@@ -10,6 +10,7 @@ import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import zabra.client.ClientBuilder;
 import zabra.client.ZabraClient;
+import zabra.peer.tenant.LimitText;
 import zabra.simulator.check.History;
 import zabra.simulator.check.Violation;
 import zabra.simulator.check.Znode;
@@ -135,6 +136,10 @@ public final class Applications {
     /** Ends the faults, and checks that everything comes to rest. */
     public void finish(LongConsumer runFor) {
         faults = false;
+        if (history.model().at(LimitText.PATH, history.last()).exists()) {
+            // A limit may allow fewer requests than the renewals of the locks need.
+            return;
+        }
         await("every application gets every lock", runFor, () -> all(Application::hasWonEveryLock));
         await("no future stays open", runFor, this::areFuturesDone);
         await(

@@ -16,7 +16,7 @@ final class HistoryStays implements Check {
 
     private final History history;
     private final Map<String, Ledger> ledgers;
-    private final Map<Long, Ledger> bySid = new LinkedHashMap<>();
+    private final Map<Long, String> names = new LinkedHashMap<>();
     private final Electorate electorate;
 
     HistoryStays(History history, Electorate electorate, Map<String, Ledger> ledgers) {
@@ -57,7 +57,7 @@ final class HistoryStays implements Check {
             Ledger preferred = null;
             boolean damaged = false;
             for (long sid : quorum) {
-                Ledger each = bySid.computeIfAbsent(sid, key -> ledgers.get("s" + key));
+                Ledger each = ledgers.get(names.computeIfAbsent(sid, key -> "s" + key));
                 damaged |= each.damaged;
                 if (preferred == null
                         || each.currentEpoch() > preferred.currentEpoch()
