@@ -90,18 +90,19 @@ public final class DurableFiles {
 
     /**
      * Makes the names in a directory durable, and the names that lead to it on its device. Another
-     * process may have created or renamed one of them without a sync. It leaves out directories
-     * that this user may not read.
+     * process may have created or renamed one of them without a sync. It leaves out parents that
+     * cannot be synced.
      */
     public static void syncWithParents(Path directory) throws IOException {
         Path real = directory.toRealPath();
-        for (Path each = real;
+        sync(real);
+        for (Path each = real.getParent();
                 each != null && FileAccess.isSameDevice(real, each);
                 each = each.getParent()) {
             try {
                 sync(each);
-            } catch (AccessDeniedException e) {
-                // This user may only pass through it.
+            } catch (IOException e) {
+                // This user may only pass through it, or a mount or a sandbox forbids the sync.
             }
         }
     }

@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordedEvent;
@@ -116,6 +119,18 @@ final class DurableFilesTest {
         DurableFiles.replaceLike(old("zoo.cfg", "rw-r-----"), link, NEW);
         assertThat(other).hasContent("old");
         assertThat(link).hasContent("new");
+    }
+
+    /** The JDK's file system for archives can sync a file, but no directory. */
+    @Test
+    void aParentThatCannotBeSyncedIsLeftOut() throws IOException {
+        try (FileSystem odd =
+                FileSystems.newFileSystem(directory.resolve("odd.zip"), Map.of("create", true))) {
+            Path parent = Files.createDirectory(odd.getPath("/parent"));
+            DurableFiles.syncWithParents(Files.writeString(parent.resolve("data"), "data"));
+            assertThatThrownBy(() -> DurableFiles.syncWithParents(parent))
+                    .isInstanceOf(IOException.class);
+        }
     }
 
     /** The paths that were synced, in order. Only the JVM's flight recorder can see a sync. */
