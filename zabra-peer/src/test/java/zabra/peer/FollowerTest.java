@@ -14,6 +14,7 @@ import zabra.peer.durable.DurableStep;
 import zabra.peer.limits.MemoryKind;
 import zabra.peer.limits.MemoryLimits;
 import zabra.peer.replica.ReplicaOptions;
+import zabra.protocol.ConnectResponse;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.OpCode;
 import zabra.protocol.ReplyHeader;
@@ -31,6 +32,7 @@ import zabra.protocol.quorum.QuorumMessage.Trunc;
 import zabra.protocol.quorum.QuorumMessage.UpToDate;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.protocol.txn.Txn;
+import zabra.tree.session.SessionPassword;
 
 /** What a follower makes of its leader's transactions: whom it answers, and what clients see. */
 final class FollowerTest {
@@ -52,6 +54,66 @@ final class FollowerTest {
         client.connect(owner.sessionId, owner.password);
         leader.settle();
         return client;
+    }
+
+    /** The leader has said that it does not know the session of this client. */
+    private PeerHarness.Client unknownToLeader() {
+        PeerHarness.Client client = follower.new Client();
+        client.connect(STRANGER, SessionPassword.of(STRANGER));
+        leader.settle();
+        leader.says(new Revalidated(STRANGER, false));
+        return client;
+    }
+
+    private static void assertRefused(PeerHarness.Client client) {
+        assertThat(client.frames())
+                .singleElement()
+                .matches(frame -> ConnectResponse.read(frame).isRefused());
+    }
+
+    /** A sync waits for the commits before it, so slow disks can make each one that slow. */
+    @Test
+    void aClientLearnsOfItsExpiryAfterASyncOfMoreThanATick() {
+        leader.lead(1, false);
+        PeerHarness.Client client = unknownToLeader();
+        follower.pass(2 * Members.TICK);
+        assertThat(client.frames()).isEmpty();
+        leader.says(new Sync());
+        assertRefused(client);
+    }
+
+    @Test
+    void theNextLeaderDecidesOnARefusalThatWasNotConfirmed() {
+        leader.lead(1, true);
+        PeerHarness.Client client = unknownToLeader();
+        leader.end();
+        leader.received.clear();
+        leader.lead(2, true);
+        assertThat(leader.received).singleElement().isInstanceOf(Revalidate.class);
+        leader.says(new Revalidated(STRANGER, false), new Sync());
+        assertRefused(client);
+    }
+
+    @Test
+    void aRefusalThatWasNotConfirmedEndsWithTheOtherConnections() {
+        leader.lead(1, false);
+        PeerHarness.Client client = unknownToLeader();
+        leader.end();
+        assertThat(client.transport.aborted).isTrue();
+        assertThat(client.frames()).isEmpty();
+    }
+
+    @Test
+    void atMostAThousandRefusalsWaitForTheLeader() {
+        leader.lead(1, false);
+        for (int i = 0; i < 1_000; i++) {
+            unknownToLeader().connection.onClosed();
+        }
+        leader.received.clear();
+        assertThat(unknownToLeader().transport.aborted).isTrue();
+        assertThat(leader.received).singleElement().isInstanceOf(Revalidate.class);
+        leader.says(new Sync());
+        assertThat(unknownToLeader().transport.aborted).isFalse();
     }
 
     @Test

@@ -24,9 +24,6 @@ final class Handshakes {
     /** A client that connected while nobody was served. It waits a tick for a leader. */
     private record Early(ReplicaMessage.OpenSession open, long untilMillis) {}
 
-    /** A client whose session the leader does not know. It waits a tick for a quorum to confirm. */
-    private record Doubted(ReplicaMessage.OpenSession open, long untilMillis) {}
-
     /**
      * A client that must log in, and has returned to a session that this learner does not know. It
      * waits a tick for the learner to catch up.
@@ -58,7 +55,6 @@ final class Handshakes {
     private final int tickMillis;
     private final ArrayDeque<Early> early = new ArrayDeque<>();
     private final ArrayDeque<Unknown> unknown = new ArrayDeque<>();
-    private final ArrayDeque<Doubted> doubted = new ArrayDeque<>();
     private long nowMillis;
 
     /**
@@ -90,9 +86,6 @@ final class Handshakes {
         nowMillis = millis;
         while (!early.isEmpty() && early.getFirst().untilMillis() <= millis) {
             early.removeFirst().open().connection().abort();
-        }
-        while (!doubted.isEmpty() && doubted.getFirst().untilMillis() <= millis) {
-            doubted.removeFirst().open().connection().abort();
         }
         while (!unknown.isEmpty()) {
             Unknown first = unknown.getFirst();
@@ -248,14 +241,11 @@ final class Handshakes {
             pending.refuse(open, UNKNOWN);
             return;
         }
-        Doubted client = new Doubted(open, nowMillis + tickMillis);
-        doubted.add(client);
-        Runnable confirmed =
-                () -> {
-                    if (doubted.remove(client)) {
-                        pending.refuse(open, UNKNOWN);
-                    }
-                };
+        if (!pending.awaitRefusal(open)) {
+            open.connection().abort();
+            return;
+        }
+        Runnable confirmed = () -> pending.refusalConfirmed(open, UNKNOWN);
         if (proposer.isPrimary()) {
             proposer.sync(confirmed);
         } else {

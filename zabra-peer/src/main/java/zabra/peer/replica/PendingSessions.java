@@ -1,9 +1,12 @@
 package zabra.peer.replica;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import zabra.peer.exchange.ClientHandle;
 import zabra.peer.exchange.OpenStep;
 import zabra.peer.exchange.OutputBatch;
@@ -16,6 +19,9 @@ import zabra.tree.session.SessionPassword;
 
 /** The clients that wait for their ConnectResponse, and the writing of it. Replica thread only. */
 final class PendingSessions {
+    /** Anybody can ask for an unknown session, and nothing is confirmed while the disks hang. */
+    private static final int REFUSING_MAX = 1_000;
+
     /** Sessions whose createSession is proposed, but not applied yet. */
     private final Map<Long, ReplicaMessage.OpenSession> opening = new LinkedHashMap<>();
 
@@ -30,6 +36,9 @@ final class PendingSessions {
 
     /** Clients that have returned, and are answered when their moves are applied. */
     private final LongMap<ReplicaMessage.OpenSession> moving = new LongMap<>();
+
+    /** Clients whose sessions the leader does not know. They wait for a quorum to confirm it. */
+    private final Set<ReplicaMessage.OpenSession> refusing = new LinkedHashSet<>();
 
     private final PeerEvents events;
 
@@ -113,9 +122,23 @@ final class PendingSessions {
         return open;
     }
 
+    /** The client waits for {@link #refusalConfirmed}. Returns false if too many wait. */
+    boolean awaitRefusal(ReplicaMessage.OpenSession open) {
+        return refusing.size() < REFUSING_MAX && refusing.add(open);
+    }
+
+    /** Refuses the client, if it still waits for that. */
+    void refusalConfirmed(ReplicaMessage.OpenSession open, String why) {
+        if (refusing.remove(open)) {
+            refuse(open, why);
+        }
+    }
+
     /** Removes and returns the clients that wait for the leader's answer. They must ask again. */
     List<ReplicaMessage.OpenSession> takeRevalidating() {
-        List<ReplicaMessage.OpenSession> taken = List.copyOf(revalidating);
+        List<ReplicaMessage.OpenSession> taken = new ArrayList<>(refusing);
+        taken.addAll(revalidating);
+        refusing.clear();
         revalidating.clear();
         newest.clear();
         return taken;
