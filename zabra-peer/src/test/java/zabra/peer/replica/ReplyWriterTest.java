@@ -90,6 +90,14 @@ final class ReplyWriterTest {
     }
 
     @Test
+    void theRepliesToATtlZnodeAndToANewAclHaveAStat() {
+        JuteReader in = reply(new Txn.CreateTtl("/a", null, Acl.OPEN, 1, 5_000));
+        assertThat(in.readString()).isEqualTo("/a");
+        assertThat(in.remaining()).isEqualTo(Stat.LENGTH);
+        assertThat(reply(new Txn.SetAcl("/a", Acl.OPEN, 1)).remaining()).isEqualTo(Stat.LENGTH);
+    }
+
+    @Test
     void aFailedMultiTellsAllErrors() {
         List<Integer> errors =
                 List.of(0, ErrorCode.NODEEXISTS.code(), ErrorCode.RUNTIMEINCONSISTENCY.code());
