@@ -12,6 +12,7 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 import zabra.consensus.quorum.Membership;
+import zabra.peer.ensemble.MemberOptions;
 import zabra.protocol.Zxid;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.QuorumMessage;
@@ -74,6 +75,26 @@ final class MembershipScenariosTest {
         ensemble.killAll();
         ensemble.start(first, second);
         assertWritable();
+    }
+
+    @Test
+    void aLeaderThatCommitsAChangeOfTheLastEpochAnswersSyncsBeforeAnyWrite() {
+        ensemble = new ScriptedEnsemble(seed, new MemberOptions(true, true, false)).serving();
+        leader = ensemble.leader();
+        added = ensemble.addLearner();
+        client = ensemble.connect(leader);
+        ensemble.delay(added, QuorumMessage.Ack.class);
+        client.reconfigure(voters(leader, added));
+        ensemble.run(200);
+        client.walkAway();
+        ensemble.killAll();
+        ensemble.machines().forEach(ensemble::start);
+        ensemble.await("the new voters serve", () -> leader.isServing() && added.isServing());
+
+        // A local session needs no transaction.
+        Operation sync = ensemble.connect(ensemble.leader()).sync("/");
+        ensemble.run(1_000);
+        assertThat(sync.isOk()).isTrue();
     }
 
     @Test

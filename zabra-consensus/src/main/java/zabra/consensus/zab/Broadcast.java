@@ -89,6 +89,8 @@ final class Broadcast {
     /** A quorum has the initial history. */
     void established() {
         established = true;
+        // That history may end with a change of the members, which is committed now.
+        recount();
         leases.established(learners);
     }
 
