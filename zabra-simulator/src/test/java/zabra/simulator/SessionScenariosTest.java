@@ -115,6 +115,32 @@ final class SessionScenariosTest {
     }
 
     @Test
+    void aWriteOfAClosedConnectionBehindAnUnansweredMoveIsAppliedOnce() {
+        ensemble = new ScriptedEnsemble(seed, new MemberOptions(true, true, false)).serving();
+        ensemble.machines().forEach(Machine::calm);
+        leader = ensemble.leader();
+        low = ensemble.follower(0);
+        ScriptedClient returning = ensemble.connect(low);
+        ScriptedClient writer = ensemble.connect(low);
+        ensemble.complete(writer.create("/a"));
+        ensemble.run(2_000);
+        ensemble.network().cut(leader.name(), low.name());
+        ensemble.move(returning, low, SESSION_MILLIS);
+        returning.create("/b");
+        ensemble.run(20);
+        writer.set("/a");
+        ensemble.run(20);
+        returning.walkAway();
+        writer.walkAway();
+        ensemble.await("the follower looks for a leader", () -> !low.isServing());
+        ensemble.network().mendAll();
+        ensemble.serving().run(1_000);
+
+        Operation read = ensemble.complete(ensemble.connect(leader).get("/a", false));
+        assertThat(read.stat().version()).isOne();
+    }
+
+    @Test
     void aServerThatMissedTheMoveDoesNotSubmitTheOldWriteAgain() {
         ScriptedClient client = ensemble.connect(high);
         ensemble.cut(high, leader);

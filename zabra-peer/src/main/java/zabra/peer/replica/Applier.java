@@ -406,9 +406,13 @@ final class Applier {
         return false;
     }
 
-    /** Avoids a search for most transactions. A refusal for a move may be anybody's. */
+    /**
+     * Avoids a search for most transactions. A refusal for a move may be anybody's. A held write
+     * that is not matched is submitted again, so it must be found also if its client has left.
+     */
     private boolean mayHaveWriteHere(LoggedTxn txn) {
-        return !isRefusedAsMoved(txn.txn()) && sessions.connection(txn.sessionId()) != null;
+        return !isRefusedAsMoved(txn.txn())
+                && (serving.isHolding() || sessions.connection(txn.sessionId()) != null);
     }
 
     static boolean isRefusedAsMoved(Txn txn) {

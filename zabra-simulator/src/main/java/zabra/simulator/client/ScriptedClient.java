@@ -43,6 +43,11 @@ public final class ScriptedClient {
         client.leave();
     }
 
+    /** Leaves for good, and lets its session expire. */
+    public void walkAway() {
+        client.walkAway();
+    }
+
     /** Leaves, and returns to the session at that server. */
     public void moveTo(String server, int timeoutMillis) {
         client.moveTo(server + ":client", timeoutMillis);
