@@ -3,9 +3,11 @@ package zabra.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.Arrays;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -103,5 +105,12 @@ class LogRecordsTest {
                 .hasMessageContaining("is no transaction log");
         log[0] ^= 1;
         assertThatThrownBy(() -> open(log)).hasMessageContaining("is no transaction log");
+    }
+
+    @Test
+    void closingClosesTheSource() throws IOException {
+        InputStream source = new BufferedInputStream(new ByteArrayInputStream(log));
+        new LogRecords(source, "log.1", log.length).close();
+        assertThatThrownBy(source::read).isInstanceOf(IOException.class);
     }
 }

@@ -20,4 +20,16 @@ final class ResendingTest {
         }
         assertThat(pauses).endsWith(200L, 400L, 800L, 1_600L, 2_000L);
     }
+
+    @Test
+    void thePausesGrowLongIfAVoterHasAnsweredOnlyOnce() {
+        Resending resending = new Resending();
+        resending.begin();
+        resending.heard(1, 0);
+        for (int i = 0; i < 12; i++) {
+            resending.slowDown(true);
+            resending.sent(0);
+        }
+        assertThat(resending.at()).isEqualTo(Resending.MAX_MILLIS);
+    }
 }

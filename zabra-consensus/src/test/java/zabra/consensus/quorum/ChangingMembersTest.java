@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -59,7 +60,7 @@ final class ChangingMembersTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"a:1:9;9", "a:9:2;9", "d:8:9;a:1"})
+    @ValueSource(strings = {"a:1:9;9", "a:9:2;9", "d:8:9;a:1", "d:8:9;9;a:1"})
     void twoServersCannotUseOnePort(String addresses) {
         MembershipRequest request = new MembershipRequest("server.4=" + addresses, null, null);
         assertThatThrownBy(() -> request.apply(PRESENT, 9))
@@ -104,5 +105,31 @@ final class ChangingMembersTest {
                         version=1\
                         """);
         assertThat(two.quorums().containsQuorum(Set.of(1L))).isTrue();
+    }
+
+    @Test
+    void anObserverOfBothMembershipsDoesNotVote() {
+        Memberships both = new Memberships(PRESENT, Optional.of(PRESENT.withVersion(6)));
+        assertThat(both.everybody(PRESENT.members().get(3L)).voters()).containsExactly(1L, 2L);
+    }
+
+    @Test
+    void aServerIsOnlyListedUnderItsOwnNumber() {
+        TreeMap<Long, Member> members = new TreeMap<>(PRESENT.members());
+        members.put(7L, members.remove(3L));
+        assertThatThrownBy(() -> new Membership(5, members, PRESENT.quorums()))
+                .hasMessage("server 3 under 7");
+    }
+
+    @Test
+    void aListOfAddressesCannotBeginWithAnEmptyOne() {
+        assertThatThrownBy(() -> Member.parse(1, "|a:1:2"))
+                .hasMessageContaining("not host:quorumPort:electionPort");
+    }
+
+    @Test
+    void anotherClientPortLeavesTheOtherAddresses() {
+        assertThat(Member.parse(1, "a:1:2;a:3;4").withClientPort(5))
+                .isEqualTo(Member.parse(1, "a:1:2;5;4"));
     }
 }

@@ -15,6 +15,7 @@ import zabra.consensus.zab.Recorder.RecordedLink;
 import zabra.protocol.quorum.QuorumMessage.Ack;
 import zabra.protocol.quorum.QuorumMessage.AckEpoch;
 import zabra.protocol.quorum.QuorumMessage.Commit;
+import zabra.protocol.quorum.QuorumMessage.CommitAndActivate;
 import zabra.protocol.quorum.QuorumMessage.HandOver;
 import zabra.protocol.quorum.QuorumMessage.Leaving;
 import zabra.protocol.quorum.QuorumMessage.Ping;
@@ -213,5 +214,18 @@ final class HandoverLinksTest {
         server.join(2);
         server.zab.resign();
         assertThat(server.asked()).startsWith("link1 " + new Prepare(1, 3));
+    }
+
+    @Test
+    void theNewLinksAreClosedIfAChangeOfTheMembersNamesALeader() {
+        server = new Recorder(1, STATE, Recorder.changing(voters(z(1, 1), 1, 2, 3)));
+        RecordedLink leader = server.serve();
+        leader.says(new Prepare(2, 3));
+        server.zab.onAcceptedEpochStored(3);
+        server.dialed(2);
+        leader.says(Recorder.reconfig(voters(z(2, 1), 1, 2)));
+        server.zab.durable(z(2, 1));
+        leader.says(new CommitAndActivate(z(2, 1), 2));
+        assertThat(server.asked()).contains("link2 close", "role FOLLOWING");
     }
 }

@@ -184,6 +184,7 @@ final class StepDownTest {
 
         server.now++;
         stepDown.checkDisk(disk);
+        assertThat(stepDown.hasStoppedProposing()).isTrue();
         waitUntilDue();
         assertThat(server.asked())
                 .containsExactly(
