@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import zabra.protocol.Acl;
+import zabra.protocol.Id;
 import zabra.protocol.JuteWriter;
 import zabra.protocol.OpCode;
 import zabra.protocol.Slice;
@@ -130,5 +134,38 @@ final class RecoveredStateTest {
                 .asString()
                 .startsWith("Digest mismatch at 0x1: the snapshot says");
         assertThat(state.damagedSnapshots()).isOne();
+    }
+
+    @Test
+    void digestsCountOnlyOnceOneHasMatched() {
+        DataTree ahead = new DataTree(TreeOptions.DEFAULT);
+        apply(ahead, 3);
+        RecoveredState state = new RecoveredState(new DataTree(TreeOptions.DEFAULT), true, _ -> {});
+        ahead.image().accept(state.snapshot(0));
+        IntStream.rangeClosed(1, 4).forEach(zxid -> state.txn(apply(truth, zxid)));
+        assertThat(state.finish()).isZero();
+    }
+
+    /** The tree counts each entry of an ACL, although here they are one object. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void deletedZnodesAreFreedDuringTheReplayIfTheHeapIsHalfFull(boolean halfFull) {
+        int entries = halfFull ? (int) (Runtime.getRuntime().maxMemory() * 0.6 / (1 << 20)) : 1;
+        Acl large = new Acl(1, new Id("digest", "x".repeat(1 << 20)));
+        List<Txn> txns = new ArrayList<>();
+        txns.add(
+                new Txn.Create(
+                        OpCode.CREATE, "/a", null, Collections.nCopies(entries, large), false, -1));
+        Slice data = Slice.of(new byte[1_000]);
+        for (int i = 0; i < 12_000; i++) {
+            txns.add(new Txn.Create(OpCode.CREATE, "/n" + i, data, Acl.OPEN, false, -1));
+        }
+        IntStream.range(0, 12_000)
+                .filter(i -> i % 8 != 0)
+                .forEach(i -> txns.add(new Txn.Delete(OpCode.DELETE, "/n" + i)));
+
+        RecoveredState state = new RecoveredState(truth, false);
+        txns.forEach(txn -> state.txn(new LoggedTxn(7, 1, truth.lastZxid() + 1, 1000, txn)));
+        assertThat(truth.garbageBytes() > 8 << 20).isEqualTo(!halfFull);
     }
 }

@@ -108,4 +108,12 @@ final class SnapshotScheduleTest {
         log(TOO_LARGE);
         assertThat(begunAt(30_001)).isEqualTo(2);
     }
+
+    @Test
+    void countsAgainFromEachSnapshot() {
+        log(SNAP_COUNT);
+        begunAt(0);
+        port.busy = false;
+        assertThat(begunAt(1)).isEqualTo(1);
+    }
 }

@@ -162,4 +162,45 @@ class StateComparisonTest {
                                 common().set("/zookeeper/quota").create("/z")))
                 .doesNotContain("/zookeeper/");
     }
+
+    private static Writes refuse(Writes writes) {
+        return writes.apply(Txn.Failed.of(ErrorCode.NONODE));
+    }
+
+    @Test
+    void theLastZxidOrACreationAloneShowsHowFarTheLeaderWas() {
+        for (Writes leader :
+                List.of(
+                        refuse(common()),
+                        common().create("/z").epoch(2).create("/y", "/z/child").set("/z"))) {
+            assertThat(verdict(common().create("/a/own"), leader)).endsWith("znode /a/own");
+        }
+    }
+
+    @Test
+    void anEmptyLeaderIsAcceptedIfThisServerHasNoZnodes() {
+        assertThat(verdict(refuse(new Writes(0)), new Writes(500))).isEqualTo("contained");
+    }
+
+    @Test
+    void znodesFromBeforeTheLastEpochDoNotShowThatItHadOneLeader() {
+        assertThat(verdict(refuse(common().epoch(2)), refuse(common().epoch(2)).create("/z")))
+                .isEqualTo("unknown");
+        assertThat(
+                        verdict(
+                                refuse(new Writes(0).epoch(0)),
+                                refuse(new Writes(0).epoch(0)).create("/z")))
+                .isEqualTo("unknown");
+    }
+
+    @Test
+    void theLastSharedTransactionExcusesNoMissingZnode() {
+        assertThat(verdict(refuse(common()), common().delete("/a/b"))).endsWith("znode /a/b");
+        Txn both =
+                new Txn.Multi(
+                        List.of(
+                                new Txn.Create(OpCode.CREATE, "/p", null, Acl.OPEN, false, -1),
+                                new Txn.Create(OpCode.CREATE, "/p/c", null, Acl.OPEN, false, -1)));
+        assertThat(verdict(common().apply(both), common().create("/p"))).endsWith("znode /p/c");
+    }
 }
