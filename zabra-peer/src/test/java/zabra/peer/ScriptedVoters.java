@@ -52,7 +52,7 @@ final class ScriptedVoters implements EnsemblePort {
 
     static Ensemble ensemble(ZabState onDisk, EnsemblePort port) {
         ZabOptions options =
-                ZabOptions.of(1, Membership.parse(FIVE + "version=0"), Members.TICK, 10, 5)
+                ZabOptions.of(1, Membership.parse(FIVE + "version=1"), Members.TICK, 10, 5)
                         .withFailover(500)
                         .withReconfiguration();
         return new Ensemble(options, onDisk, port, new MemberOptions(false, false, true));

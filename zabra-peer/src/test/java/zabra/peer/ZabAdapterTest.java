@@ -72,7 +72,7 @@ final class ZabAdapterTest {
     }
 
     private static PeerOptions working(long bytes) {
-        return DEFAULTS.with(new MemoryLimits(64 << 20, bytes, 64 << 20, 1_000, 0, 1_000));
+        return DEFAULTS.with(new MemoryLimits(3 << 20, bytes, 64 << 20, 1_000, 0, 1_000));
     }
 
     private static PeerOptions keeper() {
@@ -171,7 +171,7 @@ final class ZabAdapterTest {
         DataTree state = state(Zxid.of(1, 2), creation("/a"));
         state.describeEnsemble(SIX.text(), SIX.version(), 0);
         voters.sendState(state);
-        Membership five = Membership.parse(FIVE + "version=0");
+        Membership five = Membership.parse(FIVE + "version=1");
         assertThat(voters.steps)
                 .contains(new DurableStep.Belongs(new Memberships(five, Optional.of(SIX))));
     }
@@ -252,8 +252,9 @@ final class ZabAdapterTest {
 
     @Test
     void readersHaveNoServerWhileTheTreeIsUnloaded() {
-        follow(working(2));
-        voters.commit(STRANGER, creation("/a"));
+        start(working(2), EMPTY);
+        voters.offer(1);
+        voters.sendState(state(Zxid.of(1, 1), creation("/a")));
         voters.end();
         voters.pass(Members.TICK - 100);
         voters.offer(2);
@@ -381,8 +382,12 @@ final class ZabAdapterTest {
                         ScriptedVoters.ensemble(EMPTY, voters),
                         new PeerPorts(watcher, new FakeJournal(), watcher, new Random(1), watcher));
         watched.ensemble().vote(2, knowsSix());
+        for (long voter = 2; voter <= 6; voter++) {
+            PeerState state = voter == 3 ? PeerState.LEADING : PeerState.FOLLOWING;
+            watched.ensemble().vote(voter, Notification.of(state, 3, 0, 7, 1, SIX.text()));
+        }
         watched.replica().work();
-        assertThat(watcher.seen).contains("2 has no data", "6 voters", "LOOKING");
+        assertThat(watcher.seen).contains("2 has no data", "6 voters", "FOLLOWING");
     }
 
     /** Time stands still, and no snapshot is written. */
