@@ -134,4 +134,14 @@ final class ReplicaTurnTest {
         harness.pass(500);
         assertThat(harness.peer.accounting().slow().entries().getFirst().path()).isEqualTo("/a");
     }
+
+    @Test
+    void aSilentLocalSessionExpires() {
+        Members members = Members.three(new MemberOptions(true, false, false));
+        PeerHarness follower = members.follower().harness;
+        members.connect(members.follower(), null, 4_000);
+        assertThat(follower.peer.replica().sessions().localCount()).isOne();
+        members.pass(8_000);
+        assertThat(follower.peer.replica().sessions().localCount()).isZero();
+    }
 }

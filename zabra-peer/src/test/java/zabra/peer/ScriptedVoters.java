@@ -209,7 +209,7 @@ final class ScriptedVoters implements EnsemblePort {
     @Override
     public void flush() {}
 
-    private PeerLink newLink() {
+    PeerLink newLink() {
         return new PeerLink() {
             @Override
             public void send(QuorumMessage message) {

@@ -32,11 +32,14 @@ import zabra.peer.replica.ServingMode;
 import zabra.protocol.OpCode;
 import zabra.protocol.Slice;
 import zabra.protocol.Zxid;
+import zabra.protocol.quorum.LearnerInfo;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.PeerState;
+import zabra.protocol.quorum.QuorumMessage.AckEpoch;
 import zabra.protocol.quorum.QuorumMessage.Commit;
 import zabra.protocol.quorum.QuorumMessage.CommitAndActivate;
 import zabra.protocol.quorum.QuorumMessage.Diff;
+import zabra.protocol.quorum.QuorumMessage.FollowerInfo;
 import zabra.protocol.quorum.QuorumMessage.Ping;
 import zabra.protocol.quorum.QuorumMessage.PingReply;
 import zabra.protocol.quorum.QuorumMessage.Request;
@@ -357,14 +360,18 @@ final class ZabAdapterTest {
 
     @Test
     void aSnapshotIsNotFollowedByItsOwnTransactions() {
-        Members members = Members.three(MemberOptions.DEFAULT);
-        Members.One follower = members.follower();
-        members.end(follower);
-        members.connect(members.leader());
-        Members.One returned = members.start(follower.sid);
-        members.pass(300);
-        assertThat(returned.installed).isOne();
-        assertThat(returned.harness.peer.isServing()).isTrue();
+        start(DEFAULTS, EMPTY);
+        voters.offer(1);
+        voters.sendState(state(Zxid.of(1, 5), creation("/a")));
+        voters.establish();
+        voters.end();
+        voters.followThePeer();
+        voters.link = voters.newLink();
+        voters.inbox.accepted(voters.link);
+        voters.says(new FollowerInfo(0, LearnerInfo.withRanges(5, 0)), new AckEpoch(0, 0));
+        voters.inbox.located(voters.link, -1);
+        voters.settle();
+        assertThat(voters.asked).contains("snapshot").doesNotContain("history");
     }
 
     @Test
@@ -387,7 +394,7 @@ final class ZabAdapterTest {
             watched.ensemble().vote(voter, Notification.of(state, 3, 0, 7, 1, SIX.text()));
         }
         watched.replica().work();
-        assertThat(watcher.seen).contains("2 has no data", "6 voters", "FOLLOWING");
+        assertThat(watcher.seen).startsWith("2 has no data").contains("6 voters", "FOLLOWING");
     }
 
     /** Time stands still, and no snapshot is written. */

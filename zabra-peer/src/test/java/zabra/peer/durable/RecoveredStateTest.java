@@ -157,17 +157,20 @@ final class RecoveredStateTest {
                 new Txn.Create(
                         OpCode.CREATE, "/a", null, Collections.nCopies(entries, large), false, -1));
         Slice data = Slice.of(new byte[2_000]);
-        for (int i = 0; i < 6 * 4_500; i++) {
+        for (int i = 0; i < 27_000; i++) {
             txns.add(new Txn.Create(OpCode.CREATE, "/n" + i, data, Acl.OPEN, false, -1));
         }
-        IntStream.range(0, 6 * 4_500)
+        IntStream.range(0, 27_000)
                 .filter(i -> i % 6 == 0)
                 .forEach(i -> txns.add(new Txn.Delete(OpCode.DELETE, "/n" + i)));
 
         RecoveredState state = new RecoveredState(truth, false);
-        txns.forEach(txn -> state.txn(new LoggedTxn(7, 1, truth.lastZxid() + 1, 1000, txn)));
-        assertThat(truth.garbageBytes() > 8 << 20)
-                .as("%d bytes", truth.garbageBytes())
-                .isEqualTo(!halfFull);
+        long most = 0;
+        for (Txn txn : txns) {
+            state.txn(new LoggedTxn(7, 1, truth.lastZxid() + 1, 1000, txn));
+            most = Math.max(most, truth.garbageBytes());
+        }
+        assertThat(most).isGreaterThan(7 << 20);
+        assertThat(most <= 8 << 20).as("%d bytes", most).isEqualTo(halfFull);
     }
 }
