@@ -5,7 +5,9 @@ import java.util.Iterator;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 import zabra.cli.terminal.Subcommand;
 import zabra.json.JsonObject;
 import zabra.simulator.search.Finding;
@@ -27,7 +29,7 @@ import zabra.simulator.search.Tally;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:every check passed, in every schedule",
-            "1:a check failed, or the run was interrupted",
+            "1:a check failed, or the output was closed before the end",
             "2:wrong arguments"
         },
         footer = {
@@ -66,7 +68,10 @@ final class SearchCommand extends Subcommand {
 
     @Mixin private ThreadsOption threads;
 
+    @Spec private CommandSpec spec;
+
     private int findings;
+    private boolean outputClosed;
 
     static final class Scripts implements Iterable<String> {
         @Override
@@ -77,7 +82,12 @@ final class SearchCommand extends Subcommand {
 
     @Override
     protected int run() {
+        SimulateCommand.refuseOptionsBefore(spec);
         Tally all = Search.run(options(), new Output());
+        if (outputClosed) {
+            report.note("zabra: the search has stopped, because its output is closed");
+            return ExitCode.FAILED;
+        }
         report.result(
                 () -> json(new JsonObject(), all).put("findings", findings),
                 () ->
@@ -127,6 +137,12 @@ final class SearchCommand extends Subcommand {
                                                 these.broken()));
                 report.out().flush();
             }
+        }
+
+        @Override
+        public boolean wantsMore() {
+            outputClosed = report.out().checkError();
+            return !outputClosed;
         }
 
         @Override

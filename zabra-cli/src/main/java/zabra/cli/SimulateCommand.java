@@ -2,12 +2,16 @@ package zabra.cli;
 
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import zabra.cli.terminal.Durations;
 import zabra.cli.terminal.Subcommand;
 import zabra.json.JsonObject;
@@ -22,7 +26,7 @@ import zabra.simulator.search.ParallelRuns;
         description = {
             "Simulates ensembles with faults, and checks the guarantees.",
             "",
-            "Servers, clients, network, disks and time are simulated in one thread. The seed"
+            "Each run simulates servers, clients, network, disks and time in one thread. The seed"
                     + " decides everything that happens.",
             "A seed repeats a run exactly, as long as the code is the same."
         },
@@ -30,17 +34,17 @@ import zabra.simulator.search.ParallelRuns;
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
             "0:every check passed, with every seed",
-            "1:a check failed, or the run was interrupted",
+            "1:a check failed",
             "2:wrong arguments"
         },
         footer = {
             "",
             "Examples:",
-            "  zabra simulate --seeds 1000                  a thousand runs, with 3 to 5 servers",
-            "  zabra simulate --seeds 1000 --seed 7000      another thousand",
-            "  zabra simulate --seed 7042 --trace           repeat one run and print all events",
+            "  zabra simulate --seeds 1000               a thousand runs",
+            "  zabra simulate --seeds 1000 --seed 7000   another thousand",
+            "  zabra simulate --seed 7042 --trace        one run, with all its events",
             "  zabra simulate --seeds 100 --servers 5",
-            "  zabra simulate search                        every placement of two faults"
+            "  zabra simulate search                     every placement of two faults"
         })
 final class SimulateCommand extends Subcommand {
     static final int FAILURES_MAX = 10;
@@ -130,6 +134,20 @@ final class SimulateCommand extends Subcommand {
                         .put("answered", answered)
                         .put("rareBranches", branches));
         return failures == 0 ? ExitCode.OK : ExitCode.FAILED;
+    }
+
+    /** A subcommand would ignore the options that stand before its name. */
+    static void refuseOptionsBefore(CommandSpec subcommand) {
+        List<OptionSpec> options =
+                subcommand.parent().commandLine().getParseResult().matchedOptions();
+        if (!options.isEmpty()) {
+            String name = options.getFirst().longestName();
+            throw new ParameterException(
+                    subcommand.commandLine(),
+                    subcommand.findOption(name) == null
+                            ? subcommand.name() + " has no option " + name
+                            : "put " + name + " after " + subcommand.name());
+        }
     }
 
     /** Returns whether to go on. */

@@ -2,6 +2,8 @@ package zabra.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import org.junit.jupiter.api.Test;
 
 class SimulateCommandTest {
@@ -66,6 +68,36 @@ class SimulateCommandTest {
         Run run = Run.of("simulate", "replay", "c1 get /a; kill s3 before TRUNC from s1 to s3");
         assertThat(run.code()).isEqualTo(ExitCode.FAILED);
         assertThat(run.out()).contains("no packet came for: kill s3 before TRUNC");
+        assertThat(run.out()).contains("these packets came:", "\n  GET_DATA from c1 to s1\n");
+    }
+
+    @Test
+    void anOptionBeforeItsSubcommandIsNotIgnored() {
+        Run run = Run.of("simulate --seed 5 search --script move --faults 0 --sample 0".split(" "));
+        assertThat(run.code()).isEqualTo(ExitCode.INVALID);
+        assertThat(run.err()).contains("put --seed after search");
+        assertThat(Run.of("simulate", "--recipes", "replay", "heal").err())
+                .contains("replay has no option --recipes");
+        assertThat(Run.of("simulate", "--json", "replay", "heal").out())
+                .contains("\"error\":\"INVALID\"");
+    }
+
+    @Test
+    void theSearchStopsWhenItsOutputIsClosed() {
+        PrintWriter closed = new PrintWriter(new StringWriter());
+        closed.close();
+        StringWriter err = new StringWriter();
+        String[] command = "simulate search --faults 0 --sample 0".split(" ");
+        assertThat(Main.execute(closed, new PrintWriter(err, true), false, command))
+                .isEqualTo(ExitCode.FAILED);
+        assertThat(err.toString()).contains("the search has stopped");
+    }
+
+    @Test
+    void theHelpListsTheWordsOfASchedule() {
+        assertThat(Run.of("simulate", "replay", "--help").out())
+                .containsOnlyOnce("Faults: kill, reset")
+                .contains("Requests: create", "Settings: local-sessions");
     }
 
     @Test
@@ -74,5 +106,8 @@ class SimulateCommandTest {
         assertThat(Run.of("simulate", "--threads", "0").code()).isEqualTo(ExitCode.INVALID);
         assertThat(Run.of("simulate", "search", "--script", "x").err()).contains("move, timeout");
         assertThat(Run.of("simulate", "replay", "kill").err()).contains("name a server");
+        assertThat(Run.of("simulate", "replay", " ;").err()).contains("the schedule is empty");
+        assertThat(Run.of("simulate", "search", "--sample", "2000000000").err())
+                .contains("--sample 0 to");
     }
 }

@@ -28,6 +28,11 @@ record Packet(String kind, String from, String to) {
         return new Packet(kind, at.remoteHost(), to);
     }
 
+    /** How a schedule names the packet that is the {@code count}th like this one. */
+    String text(int count) {
+        return kind + (count == 1 ? "" : " " + count) + " from " + from + " to " + to;
+    }
+
     /** Whether hosts also send it when nothing happens. */
     boolean isPing() {
         return kind.equals(PING) || kind.equals("PINGREPLY") || kind.equals("LEASE");

@@ -38,8 +38,13 @@ public final class Replay {
      *
      * @param violation null if all rules held
      * @param missed the faults whose packets did not come
+     * @param instead the last packet of each kind that came while the first of those faults waited
      */
-    public record Result(Violation violation, List<String> missed, Set<RareBranch> branches) {
+    public record Result(
+            Violation violation,
+            List<String> missed,
+            List<String> instead,
+            Set<RareBranch> branches) {
         boolean breaks(String rule) {
             return violation != null && violation.rule().equals(rule);
         }
@@ -58,6 +63,7 @@ public final class Replay {
     private final Positions positions;
     private final List<Lasting> lasting = new ArrayList<>();
     private final List<String> missed = new ArrayList<>();
+    private final List<String> instead = new ArrayList<>();
 
     /** The packets since the last line began. */
     private final Map<Packet, Integer> counts = new LinkedHashMap<>();
@@ -102,7 +108,7 @@ public final class Replay {
             violation = broken;
             say("BROKEN " + broken.getMessage());
         }
-        return new Result(violation, missed, ensemble.checks().branches().keySet());
+        return new Result(violation, missed, instead, ensemble.checks().branches().keySet());
     }
 
     /** Where the run could have had one more fault. */
@@ -123,6 +129,9 @@ public final class Replay {
         while (next < steps.size()) {
             Step step = steps.get(next);
             if (step.interrupts()) {
+                if (missed.isEmpty()) {
+                    counts.forEach((packet, count) -> instead.add(packet.text(count)));
+                }
                 missed.add(step.toString());
                 next++;
             } else {

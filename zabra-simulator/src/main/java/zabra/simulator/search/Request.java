@@ -30,7 +30,8 @@ enum Request {
     /** Closes the session. The client soon opens another. */
     CLOSE("", (client, _) -> client.closeSession());
 
-    private static final String PATH = "(/[\\w-]+)+";
+    /** The model does not know the rules for {@code /zookeeper}. */
+    private static final String PATH = "(?!/zookeeper(/|$))(/[\\w-]+)+";
 
     private final String argument;
 
@@ -44,6 +45,15 @@ enum Request {
 
     boolean accepts(String text) {
         return text.matches(argument);
+    }
+
+    /** What {@link #accepts} wants, for an error message. */
+    String expected() {
+        return switch (this) {
+            case MEMBERS -> "servers from s1 to s4, such as s1,s2";
+            case CLOSE -> "no argument";
+            default -> "a path of letters, digits, _ and - outside /zookeeper, such as /a";
+        };
     }
 
     Operation send(ScriptedClient client, String text) {

@@ -3,6 +3,7 @@ package zabra.simulator.search;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import zabra.simulator.client.SimulatedClient.Xids;
 
 /**
  * The steps and faults of one run. Its text has one step in each line, or steps with semicolons
@@ -50,6 +51,15 @@ public final class Schedule {
             }
         }
         return new Schedule(settings, seed, steps);
+    }
+
+    /** The words that a schedule may use, for the help. */
+    public static List<String> words() {
+        return List.of(
+                "Requests: " + String.join(", ", Words.all(Request.values())),
+                "Faults: " + String.join(", ", Words.all(Fault.values())),
+                "Settings: " + String.join(", ", Words.all(Setting.values())),
+                "Xids: " + String.join(", ", Words.all(Xids.values())));
     }
 
     List<Setting> settings() {

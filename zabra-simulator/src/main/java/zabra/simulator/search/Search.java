@@ -28,6 +28,11 @@ public final class Search {
         /** All schedules with this script and this number of faults are done. */
         default void searched(String script, int faults, Tally these) {}
 
+        /** Is asked after each script with each number of faults. */
+        default boolean wantsMore() {
+            return true;
+        }
+
         /**
          * A script has broken a rule for the first time. The schedule is shrunk.
          *
@@ -83,6 +88,7 @@ public final class Search {
                     return !ended;
                 });
         listener.searched(script.name(), faults, these);
+        ended |= !listener.wantsMore();
     }
 
     private void report(Script script, Tally part) {

@@ -16,6 +16,9 @@ public record SearchOptions(
         List<String> scripts, int faults, int slice, int sample, long seed, int threads) {
     public static final int SAMPLE_DEFAULT = 2_000;
 
+    /** The search keeps a list of the parts of a sample in memory. */
+    private static final int SAMPLE_MAX = 10_000_000;
+
     /**
      * @throws IllegalArgumentException for an unknown script, or a number out of its range
      */
@@ -26,8 +29,9 @@ public record SearchOptions(
                         "the script " + script + " is none of " + allScripts());
             }
         }
-        if (faults < 0 || faults > 2 || slice < 1 || sample < 0) {
-            throw new IllegalArgumentException("--faults 0 to 2, --slice from 1, --sample from 0");
+        if (faults < 0 || faults > 2 || slice < 1 || sample < 0 || sample > SAMPLE_MAX) {
+            throw new IllegalArgumentException(
+                    "--faults 0 to 2, --slice from 1, --sample 0 to " + SAMPLE_MAX);
         }
     }
 

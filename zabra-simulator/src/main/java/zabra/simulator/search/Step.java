@@ -8,6 +8,9 @@ import zabra.simulator.client.SimulatedClient.Xids;
 sealed interface Step {
     int SESSION_MILLIS = 20 * Setting.TICK_MILLIS;
 
+    /** Servers grant no less, and a client that asks for much less never waits for their answer. */
+    int SESSION_MILLIS_MIN = 2 * Setting.TICK_MILLIS;
+
     /** A step that a client takes. */
     sealed interface OfClient extends Step {
         String client();
@@ -77,15 +80,7 @@ sealed interface Step {
         @Override
         public String toString() {
             String what = Words.of(fault) + (server == null ? "" : " " + server);
-            return before == null
-                    ? what
-                    : "%s before %s%s from %s to %s"
-                            .formatted(
-                                    what,
-                                    before.kind(),
-                                    count == 1 ? "" : " " + count,
-                                    before.from(),
-                                    before.to());
+            return before == null ? what : what + " before " + before.text(count);
         }
     }
 
@@ -99,8 +94,8 @@ sealed interface Step {
      */
     static Step parse(String line) {
         Matcher m;
-        if ((m = match("(c[1-9]) connect (s[1-4])(?: ([1-9]\\d{0,5}))?", line)) != null) {
-            return new Connect(m.group(1), m.group(2), number(m.group(3), SESSION_MILLIS));
+        if ((m = match("(c[1-9]) connect\\b ?(.*)", line)) != null) {
+            return connect(m.group(1), m.group(2));
         } else if ((m = match("(c[1-9]) leave", line)) != null) {
             return new Leave(m.group(1));
         } else if ((m = match("(c[1-9]) xids (\\S+)", line)) != null) {
@@ -108,13 +103,23 @@ sealed interface Step {
         } else if ((m = match("(c[1-9]) ([a-z-]+) ?([^ &]*)( &)?", line)) != null) {
             Request request = Words.parse(Request.values(), m.group(2));
             if (!request.accepts(m.group(3))) {
-                throw new IllegalArgumentException("the argument is missing or wrong");
+                throw new IllegalArgumentException(m.group(2) + " takes " + request.expected());
             }
             return new Send(m.group(1), request, m.group(3), m.group(4) == null);
         } else if ((m = match("wait (\\d{1,6})", line)) != null) {
             return new Wait(Integer.parseInt(m.group(1)));
         }
         return line.equals("heal") ? new Heal() : strike(line);
+    }
+
+    private static Connect connect(String client, String rest) {
+        Matcher m = match("(s[1-4])(?: (\\d{1,6}))?", rest);
+        if (m == null || number(m.group(2), SESSION_MILLIS) < SESSION_MILLIS_MIN) {
+            throw new IllegalArgumentException(
+                    "connect takes a server, s1 to s4, and may take a timeout of %d to 999999 ms"
+                            .formatted(SESSION_MILLIS_MIN));
+        }
+        return new Connect(client, m.group(1), number(m.group(2), SESSION_MILLIS));
     }
 
     private static Strike strike(String line) {
@@ -125,7 +130,9 @@ sealed interface Step {
                         line);
         if (m == null) {
             throw new IllegalArgumentException(
-                    "a step looks like c1 connect s1, c1 set /a, wait 100, kill s1 or heal");
+                    "a step looks like c1 connect s1, c1 set /a, wait 100, heal, kill s1 or kill s3"
+                        + " before ACK from s1 to s3. Clients are c1 to c9, servers s1 to s4, and"
+                        + " numbers have up to six digits");
         }
         Fault fault = Words.parse(Fault.values(), m.group(1));
         Packet before = m.group(3) == null ? null : new Packet(m.group(3), m.group(5), m.group(6));

@@ -21,6 +21,12 @@ final class ScheduleTest {
     }
 
     @Test
+    void aPastedScheduleMayHaveIndentsAndCarriageReturns() {
+        assertThat(Schedule.parse("\r\n  c1 set /zookeepers\r\n\tstop  s3 \r\n"))
+                .hasToString("c1 set /zookeepers; stop s3");
+    }
+
+    @Test
     void everyVariationCanBeReadAgain() {
         for (int seed = 0; seed < 100; seed++) {
             Schedule drawn = Variation.of(Script.ALL.get(seed % Script.ALL.size()), new Dice(seed));
@@ -30,9 +36,14 @@ final class ScheduleTest {
 
     @ParameterizedTest
     @CsvSource({
-        "c1 set, the argument is missing",
+        "c1 set, set takes a path",
+        "c1 delete /zookeeper, outside /zookeeper",
+        "c1 members s5, members takes servers",
+        "c1 close /a, close takes no argument",
         "c1 sit /a, sit is none of [create",
-        "c1 connect s5, connect is none of",
+        "c1 connect s5, connect takes a server",
+        "c1 connect s1 1, a timeout of 1000 to",
+        "kill s7, servers s1 to s4",
         "kill, name a server",
         "reset-all s1, takes no server",
         "hold, name a packet",
