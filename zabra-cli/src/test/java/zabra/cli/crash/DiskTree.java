@@ -262,7 +262,8 @@ final class DiskTree {
 
         @Override
         public long nextLong() {
-            throw new UnsupportedOperationException("the disk has asked a new question");
+            throw new UnsupportedOperationException(
+                    "SimulatedDisk.crash calls nextLong, which this class does not control");
         }
     }
 

@@ -20,7 +20,7 @@ import zabra.protocol.txn.Txn;
  */
 final class WatchesFireFirst implements Check {
     private static final String FIRST = "a watch fires before the new state is seen";
-    private static final String MISSED = "a watch set anew tells what was missed";
+    private static final String MISSED = "a restored watch reports missed changes";
 
     /** The zxid of the events that setWatches causes. */
     private static final long REPLAYED = -1;

@@ -18,7 +18,7 @@ import zabra.simulator.world.World;
  *
  * <p>The time only counts while the healthy servers stay the same, no path is cut, and no server is
  * slow. A slow server makes progress, so nothing bounds the work that waits for it. For the same
- * reason it begins anew with each reply to an earlier request, which a tenant's limit may delay.
+ * reason the time restarts with each reply to an earlier request, which a tenant's limit may delay.
  */
 public final class WritesGoOn implements Check {
     /** Also for those who let clients try until they have written. */

@@ -6,8 +6,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * What happened, line by line, and a hash of all of it: two runs of one seed have the same. The
- * last lines are kept for whoever must explain a failure. A line is formatted only if it is read.
+ * What happened, line by line, and a hash of all of it: two runs of one seed have the same. It
+ * keeps the last lines for the report of a failure. A line is formatted only if it is read.
  */
 public final class Trace {
     private static final int TAIL = 400;
