@@ -254,7 +254,7 @@ final class Link implements Network.Receiver {
     private void pinged(ReplyHeader header, JuteReader in) {
         requireEmpty(OpCode.PING, header, in);
         // While a request waits for a limit, the server sends replies without a ping or a zxid.
-        if (header.zxid() != 0) {
+        if (header.zxid() != 0 || outstanding.isEmpty()) {
             heard(header);
         }
         if (outstanding.isEmpty() && !pings.isEmpty()) {
