@@ -44,6 +44,11 @@ class PlantedEnsembleBugsTest {
         Tampering longLeases =
                 new TamperedLinks() {
                     @Override
+                    public MachineOptions options(MachineOptions drawn) {
+                        return drawn.withLeases();
+                    }
+
+                    @Override
                     void receiving(Tampered link, List<QuorumMessage> messages) {
                         QuorumMessage minute = new QuorumMessage.Lease(-60_000);
                         link.hear(

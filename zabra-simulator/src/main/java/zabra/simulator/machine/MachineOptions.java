@@ -152,6 +152,11 @@ public record MachineOptions(
         return with(upgrading, failoverMillis);
     }
 
+    /** For servers whose sessions all depend on leases: global ones, with the fast failover. */
+    public MachineOptions withLeases() {
+        return with(MemberOptions.DEFAULT, failoverMillis > 0 ? failoverMillis : 500);
+    }
+
     /** For a server that offers no heartbeats, like an older release. */
     public MachineOptions withoutFailover() {
         return with(clients, 0);
