@@ -10,12 +10,14 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import zabra.peer.ensemble.MemberOptions;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.quorum.LearnerInfo;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.simulator.check.Operation;
 import zabra.simulator.client.ScriptedClient;
 import zabra.simulator.machine.Machine;
+import zabra.simulator.machine.MachineOptions.WriterLimits;
 import zabra.storage.ReplacedData;
 
 /**
@@ -53,9 +55,11 @@ final class PauseScenariosTest {
         }
     }
 
-    @Test
-    void aLeaderWithoutALeaseSitsOutAShortHangOfItsDisk() {
-        ensemble = new ScriptedEnsemble(seed);
+    @ParameterizedTest
+    @ValueSource(longs = {500, Long.MAX_VALUE})
+    void aLeaderWithoutALeaseSitsOutAShortHangOfItsDisk(long queuedBytesMax) {
+        WriterLimits writer = new WriterLimits(WriterLimits.REAL.syncBytesMax(), queuedBytesMax);
+        ensemble = new ScriptedEnsemble(seed, MemberOptions.DEFAULT, false, writer);
         ensemble.rewrite(PauseScenariosTest::withoutHeartbeatsOfServerOne);
         ensemble.serving().machines().forEach(Machine::calm);
         leader = ensemble.leader();
