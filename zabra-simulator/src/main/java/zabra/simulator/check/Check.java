@@ -73,6 +73,9 @@ public interface Check {
     /** A leader has no room for a write that a learner has forwarded, and refuses it. */
     default void forwardedRefused() {}
 
+    /** The tree of a server has reached its memory limit. */
+    default void treeFull() {}
+
     /** A client sends a request. */
     default void invoked(Operation operation) {}
 

@@ -313,6 +313,10 @@ public final class Checks {
         all.forEach(check -> check.applied(server, zxid, tree));
     }
 
+    public void treeFull() {
+        all.forEach(Check::treeFull);
+    }
+
     public void forwardedRefused() {
         all.forEach(Check::forwardedRefused);
     }

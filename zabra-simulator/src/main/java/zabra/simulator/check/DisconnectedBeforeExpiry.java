@@ -1,5 +1,7 @@
 package zabra.simulator.check;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -9,9 +11,22 @@ import zabra.protocol.Zxid;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.protocol.txn.Txn;
 
-/** A client knows that it is disconnected before its session expires. Locks rely on this. */
+/**
+ * A client knows that it is disconnected before its session expires. Locks rely on this.
+ *
+ * <p>The last ConnectRequest that reaches the leader sets the timeout, as in ZooKeeper. So nothing
+ * is promised if the client has asked for a shorter one on a connection that it gave up, and the
+ * last move in the history has a shorter one than the client was told.
+ */
 final class DisconnectedBeforeExpiry implements Check {
-    private final Map<Long, Session> sessions = new TreeMap<>();
+    /** The connection on which each session has last heard from a server. */
+    private final Map<Long, Connection> connections = new TreeMap<>();
+
+    /** All connections with which a client has tried to return to each session. */
+    private final Map<Long, List<Connection>> returns = new TreeMap<>();
+
+    /** The timeout of each session in the history. */
+    private final Map<Long, Integer> timeouts = new TreeMap<>();
 
     /** Sessions that their clients have closed. Their xid may be 0, as in an expiry. */
     private final Set<Long> closed = new TreeSet<>();
@@ -24,20 +39,40 @@ final class DisconnectedBeforeExpiry implements Check {
     }
 
     @Override
+    public void connecting(Connection connection) {
+        if (!connection.isFirst()) {
+            returns.computeIfAbsent(connection.session().id(), _ -> new ArrayList<>())
+                    .add(connection);
+        }
+    }
+
+    @Override
     public void heard(Connection connection, long zxid) {
-        sessions.put(connection.session().id(), connection.session());
+        connections.put(connection.session().id(), connection);
+    }
+
+    private boolean wasShortenedLate(Connection connection) {
+        long id = connection.session().id();
+        int told = connection.timeoutMillis();
+        return timeouts.getOrDefault(id, told) < told
+                && returns.getOrDefault(id, List.of()).stream()
+                        .anyMatch(other -> !other.isAccepted() && other.askedMillis() < told);
     }
 
     @Override
     public void delivered(long zxid, LoggedTxn txn) {
-        if (txn.txn() instanceof Txn.CloseSession
+        if (txn.txn() instanceof Txn.CreateSession(int timeoutMillis)) {
+            timeouts.put(txn.sessionId(), timeoutMillis);
+        } else if (txn.txn() instanceof Txn.CloseSession
                 && txn.cxid() == 0
                 && !closed.contains(txn.sessionId())) {
-            Session session = sessions.remove(txn.sessionId());
-            if (session != null && session.seemsConnected()) {
+            Connection connection = connections.remove(txn.sessionId());
+            if (connection != null
+                    && connection.session().seemsConnected()
+                    && !wasShortenedLate(connection)) {
                 throw new Violation(
                         "a client is disconnected before its session expires",
-                        session + " expired at " + Zxid.toString(zxid));
+                        connection.session() + " expired at " + Zxid.toString(zxid));
             }
         }
     }

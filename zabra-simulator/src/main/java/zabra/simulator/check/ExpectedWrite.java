@@ -31,7 +31,7 @@ final class ExpectedWrite {
         this.txn = txn;
         this.effect = new Effect(model, txn.zxid(), txn.timeMillis());
         RequestBody request = operation.request();
-        this.answer = request.op == OpCode.MULTI ? multi(request.parts) : write(request);
+        this.answer = request.op == OpCode.MULTI ? multi(request.parts) : write(request, txn.txn());
         failed |= !answer.isOk();
     }
 
@@ -60,8 +60,12 @@ final class ExpectedWrite {
         List<Object> fields = new ArrayList<>();
         for (int i = 0; i < parts.size(); i++) {
             RequestBody part = parts.get(i);
-            ErrorCode ofSession = errorOfSession(i, part);
-            Answer result = ofSession == null ? write(part) : Answer.of(ofSession);
+            Txn logged =
+                    txn.txn() instanceof Txn.Multi(List<Txn> all) && i < all.size()
+                            ? all.get(i)
+                            : null;
+            ErrorCode ofSession = errorOfSession(part, logged);
+            Answer result = ofSession == null ? write(part, logged) : Answer.of(ofSession);
             if (!result.isOk()) {
                 failed = true;
                 return failedMulti(parts.size(), i, result.error());
@@ -74,10 +78,8 @@ final class ExpectedWrite {
     }
 
     /** The model does not know when a session begins to close, so it believes the transaction. */
-    private ErrorCode errorOfSession(int index, RequestBody part) {
-        if (txn.txn() instanceof Txn.Multi(List<Txn> parts)
-                && index < parts.size()
-                && parts.get(index) instanceof Txn.Failed(int code)) {
+    private ErrorCode errorOfSession(RequestBody part, Txn logged) {
+        if (logged instanceof Txn.Failed(int code)) {
             ErrorCode error = ErrorCode.of(code);
             boolean needsUpgrade =
                     part.isEphemeral() && !model.isGlobal(txn.sessionId(), txn.zxid());
@@ -107,7 +109,27 @@ final class ExpectedWrite {
                 || create.op == OpCode.CREATE_TTL;
     }
 
-    private Answer write(RequestBody request) {
+    /** Whether a full tree may refuse this request. */
+    private boolean mayGrow(RequestBody request) {
+        return switch (request.op) {
+            case DELETE, CHECK, CHECK_NOT_EXISTS, REMOVE_RECURSIVE -> false;
+            case SET_DATA -> {
+                Znode znode = effect.find(request.path);
+                yield znode.exists()
+                        && request.data != null
+                        && request.data.length() > znode.stat().dataLength();
+            }
+            default -> true;
+        };
+    }
+
+    private Answer write(RequestBody request, Txn logged) {
+        if (model.treeWasFull()
+                && logged instanceof Txn.Failed(int code)
+                && code == ErrorCode.SYSTEMERROR.code()
+                && mayGrow(request)) {
+            return Answer.of(ErrorCode.SYSTEMERROR);
+        }
         return switch (request.op) {
             case CREATE, CREATE2, CREATE_CONTAINER, CREATE_TTL -> create(request);
             case DELETE -> delete(request);

@@ -30,6 +30,8 @@ public final class Model implements Check {
     /** The zxid that created each global session. */
     private final Map<Long, Long> sessions = new LinkedHashMap<>();
 
+    private boolean treeWasFull;
+
     /** A set of names at each zxid. It is fastest for recent ones. */
     private static final class NameHistory {
         private record Change(long zxid, String name) {}
@@ -69,6 +71,16 @@ public final class Model implements Check {
     private void addFixed(String path, int childCount) {
         Stat stat = new Stat(0, 0, 0, 0, 0, -childCount, 0, 0, 0, childCount, 0);
         put(path, 0, new Znode(Slice.of(new byte[0]), Acl.OPEN, stat, 0));
+    }
+
+    @Override
+    public void treeFull() {
+        treeWasFull = true;
+    }
+
+    /** Whether a leader may have refused to let the tree grow. The model counts no bytes. */
+    boolean treeWasFull() {
+        return treeWasFull;
     }
 
     @Override

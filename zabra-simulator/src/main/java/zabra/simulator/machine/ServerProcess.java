@@ -316,6 +316,13 @@ final class ServerProcess {
             }
 
             @Override
+            public void storeFull(boolean full, long bytes, long bytesMax) {
+                if (full) {
+                    checks.treeFull();
+                }
+            }
+
+            @Override
             public void leaderRefused(long leader, String why) {
                 took(RareBranch.LEADER_REFUSED);
             }

@@ -3,6 +3,7 @@ package zabra.simulator.search;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import zabra.protocol.ErrorCode;
 import zabra.simulator.check.Operation;
 import zabra.simulator.check.Violation;
 import zabra.simulator.client.ScriptedClient;
@@ -77,7 +78,7 @@ final class Clients {
         long deadline = ensemble.world().time().nowMillis() + SERVED_WITHIN_MILLIS;
         for (String name : clients.keySet()) {
             Step.Send write = new Step.Send(name, Request.SEQUENTIAL, "/healed-", true);
-            for (Operation sent = send(write); sent == null || !sent.isOk(); sent = send(write)) {
+            for (Operation sent = send(write); !isServed(sent); sent = send(write)) {
                 if (!applies.getAsBoolean()) {
                     return;
                 } else if (ensemble.world().time().nowMillis() > deadline) {
@@ -85,5 +86,10 @@ final class Clients {
                 }
             }
         }
+    }
+
+    /** A full tree refuses the write. The model checks that it was full. */
+    private static boolean isServed(Operation write) {
+        return write != null && (write.isOk() || write.error() == ErrorCode.SYSTEMERROR.code());
     }
 }

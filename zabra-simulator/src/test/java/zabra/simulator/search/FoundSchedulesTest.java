@@ -4,11 +4,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 
-/** Schedules with which the search has found a defect. */
+/** Schedules with which the search has found a defect, in a server or in a rule. */
 final class FoundSchedulesTest {
     @Test
     void aReplacedLeaderRefusesNoLivingSession() {
-        Schedule schedule = Schedule.parse("cut-off s3; c1 connect s2; c1 connect s3");
-        assertThat(Replay.run(schedule, null).violation()).isNull();
+        assertHolds("cut-off s3; c1 connect s2; c1 connect s3");
+    }
+
+    @Test
+    void aLateConnectRequestSetsItsTimeout() {
+        assertHolds(
+                "with haste; c1 connect s1; c1 watch /a; c1 connect s1 1000;"
+                        + " slow before REVALIDATE from s1 to s3; c1 connect s2; reset s2");
+    }
+
+    @Test
+    void aFullTreeRefusesMoreData() {
+        assertHolds(
+                "with little-memory; c1 connect s1; c1 create /a; c1 fill /a; c1 create /e;"
+                        + " c1 fill /e; c1 multi /a");
+    }
+
+    private static void assertHolds(String schedule) {
+        assertThat(Replay.run(Schedule.parse(schedule), null).violation()).isNull();
     }
 }
