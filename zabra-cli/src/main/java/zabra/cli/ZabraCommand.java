@@ -5,8 +5,10 @@ import static picocli.CommandLine.Model.UsageMessageSpec.SECTION_KEY_COMMAND_LIS
 
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -68,6 +70,8 @@ import zabra.cli.terminal.Subcommand;
         })
 final class ZabraCommand implements Runnable {
     private static final Set<String> TAKES_DATA = Set.of("create", "set", "shell");
+    private static final Pattern CHOICES =
+            Pattern.compile("expected one of \\[([\\w, -]+)] \\(case-\\w+\\)");
 
     /** A heading of the help, and the commands below it. */
     private record Task(String heading, List<Class<? extends Subcommand>> commands) {}
@@ -179,7 +183,7 @@ final class ZabraCommand implements Runnable {
     private static int explain(ParameterException wrong, String[] args) {
         CommandLine command = wrong.getCommandLine();
         PrintWriter err = command.getErr();
-        String message = withoutSecrets(wrong.getMessage(), args);
+        String message = withoutSecrets(withoutJavaNames(wrong.getMessage()), args);
         err.println(message);
         Optional<String> later =
                 Stream.of(args).filter(command.getSubcommands()::containsKey).findFirst();
@@ -195,6 +199,20 @@ final class ZabraCommand implements Runnable {
         }
         printJsonIfAsked(command, message, args);
         return command.getCommandSpec().exitCodeOnInvalidInput();
+    }
+
+    /** The parser names Java's types, and lists the constants of an enum. */
+    private static String withoutJavaNames(String message) {
+        return CHOICES.matcher(message)
+                .replaceFirst(
+                        found -> "expected one of " + found.group(1).toLowerCase(Locale.ROOT) + ",")
+                .replaceFirst(
+                        "' is not (an int|a long)$", "' is not a whole number, or is too large")
+                .replaceFirst("' is not a (double|float)$", "' is not a number")
+                .replaceFirst("' is not a boolean$", "' is neither true nor false")
+                .replaceFirst(
+                        "(?s)cannot convert ('.*') to \\w+ \\(java\\..*",
+                        "$1 is not a valid value");
     }
 
     /** The parser repeats the words that it cannot place, and scripts write errors to logs. */

@@ -9,6 +9,8 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.exc.StreamConstraintsException;
+import tools.jackson.core.exc.UnexpectedEndOfInputException;
 import tools.jackson.core.json.JsonFactory;
 
 /** Reads a small JSON document. */
@@ -32,8 +34,19 @@ public final class JsonReader {
             }
             throw new IOException("invalid JSON: expected exactly one value");
         } catch (JacksonException e) {
-            throw new IOException("invalid JSON: " + e.getOriginalMessage(), e);
+            throw new IOException("invalid JSON: " + reason(e, text), e);
         }
+    }
+
+    /** The library's own messages name its classes and settings, and may quote a secret. */
+    private static String reason(JacksonException failure, String text) {
+        if (failure instanceof StreamConstraintsException || failure.getLocation() == null) {
+            return "a value is too long, or nested too deeply";
+        }
+        long offset = failure.getLocation().getCharOffset();
+        return failure instanceof UnexpectedEndOfInputException || offset >= text.length()
+                ? "the text ends early"
+                : "unexpected text near character " + (offset + 1);
     }
 
     private static Object value(JsonParser in) {

@@ -2,14 +2,9 @@ package zabra.cli.terminal;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.UnknownHostException;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.FileSystemException;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.NotDirectoryException;
 import zabra.client.ClientException;
 import zabra.json.JsonObject;
+import zabra.storage.FailureText;
 import zabra.storage.StorageException;
 
 /**
@@ -33,11 +28,11 @@ public record Failure(String error, String path, String message) {
     public static Failure of(Throwable thrown) {
         return switch (thrown) {
             case UncheckedIOException e -> of(e.getCause());
-            case ClientException e -> new Failure(e.code().name(), e.path(), e.getMessage());
+            case ClientException e -> new Failure(e.code().name(), e.path(), FailureText.of(e));
             case IOException e when e.getCause() instanceof ClientException cause ->
                     new Failure(cause.code().name(), cause.path(), text(e));
             case IOException e -> failed(text(e));
-            case StorageException e -> failed(e.getMessage());
+            case StorageException e -> failed(FailureText.of(e));
             default -> new Failure("INTERNAL", null, thrown.toString());
         };
     }
@@ -52,24 +47,6 @@ public record Failure(String error, String path, String message) {
 
     /** What went wrong with a file or a connection, in words. */
     public static String text(IOException failure) {
-        return switch (failure) {
-            case FileSystemException e -> e.getFile() + ": " + reason(e);
-            case UnknownHostException e -> "unknown host " + e.getMessage();
-            default -> failure.getMessage() == null ? failure.toString() : failure.getMessage();
-        };
-    }
-
-    /** Some exceptions of the file system say it by their class alone. */
-    private static String reason(FileSystemException failure) {
-        if (failure.getReason() != null) {
-            return failure.getReason();
-        }
-        return switch (failure) {
-            case AccessDeniedException _ -> "permission denied";
-            case NoSuchFileException _ -> "no such file or directory";
-            case NotDirectoryException _ -> "not a directory";
-            case FileAlreadyExistsException _ -> "exists, and is no directory";
-            default -> failure.getClass().getSimpleName();
-        };
+        return FailureText.of(failure);
     }
 }
