@@ -5,6 +5,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Optional;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -15,6 +16,8 @@ import zabra.cli.terminal.Subcommand;
 import zabra.cli.terminal.TerminalWriter;
 import zabra.json.JsonObject;
 import zabra.tools.history.Moment;
+import zabra.tools.history.PastTree;
+import zabra.tools.history.SortedTree;
 import zabra.tools.subtree.Export;
 
 /** Writes a subtree as text. */
@@ -49,7 +52,10 @@ public final class ExportCommand extends Subcommand {
             description = "Write a new file instead of standard output.")
     private Path output;
 
-    @Option(names = "--resume", description = "Continue an interrupted export to --output.")
+    @Option(
+            names = "--resume",
+            description =
+                    "Continue an interrupted export to --output. With --from, it keeps its moment.")
     private boolean resume;
 
     @ArgGroup(exclusive = false)
@@ -77,6 +83,9 @@ public final class ExportCommand extends Subcommand {
         if (source != null && connection.isLocal()) {
             throw report.usage("give either --from or --local");
         }
+        if (output != null) {
+            Export.checkNew(output);
+        }
         try (SourceOptions _ = source) {
             Export.Summary summary =
                     source == null
@@ -87,11 +96,7 @@ public final class ExportCommand extends Subcommand {
                                                     connection.describe(),
                                                     path,
                                                     report::progress)))
-                            : write(
-                                    Export.ofPast(
-                                            source.treeAt(at == null ? Moment.END : at, report),
-                                            path,
-                                            report::progress));
+                            : write(Export.ofPast(tree(), path, report::progress));
             report.summary(
                     new JsonObject()
                             .put("znodes", summary.znodes())
@@ -99,6 +104,19 @@ public final class ExportCommand extends Subcommand {
                     text(summary));
             return 0;
         }
+    }
+
+    /** The end and "10m" have moved since an interrupted export began, so its own moment counts. */
+    private PastTree<SortedTree> tree() throws IOException {
+        Moment moment = at == null ? Moment.END : at;
+        boolean moves = moment.equals(Moment.END) || moment.kind() == Moment.Kind.TIME_AGO;
+        Optional<Moment> begun = resume && moves ? Export.interruptedAt(output) : Optional.empty();
+        if (begun.isPresent()) {
+            report.note(
+                    "Continuing %s at its moment %s. To begin again, delete that file."
+                            .formatted(Export.partial(output), begun.get()));
+        }
+        return source.treeAt(begun.orElse(moment), report);
     }
 
     private String text(Export.Summary summary) {

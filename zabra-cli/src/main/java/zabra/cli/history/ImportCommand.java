@@ -48,7 +48,10 @@ public final class ImportCommand extends Subcommand {
     protected int run() throws IOException, InterruptedException {
         boolean piped = file.toString().equals("-");
         if (!piped && Files.isRegularFile(file)) {
-            return run(file);
+            return run(file, file.toString());
+        }
+        if (!piped && Files.isDirectory(file)) {
+            throw new IOException(file + " is a directory. Name the file of an export");
         }
         // The export is read twice.
         Path copy = Files.createTempFile("zabra-import", ".jsonl");
@@ -60,13 +63,13 @@ public final class ImportCommand extends Subcommand {
                 Files.copy(file, out);
             }
         }
-        return run(copy);
+        return run(copy, piped ? "standard input" : file.toString());
     }
 
-    private int run(Path export) throws IOException, InterruptedException {
+    private int run(Path export, String name) throws IOException, InterruptedException {
         String servers = connection.describe();
         return connection.run(client -> {
-            Import work = new Import(client, export, target, merge.rules(), report::progress);
+            Import work = new Import(client, export, name, target, merge.rules(), report::progress);
             Plan plan = merge.plan(work, servers, report);
             work.notes().forEach(report::say);
             return merge.apply(work, plan, new JsonObject().put("notes", work.notes()), report);

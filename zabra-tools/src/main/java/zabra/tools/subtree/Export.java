@@ -9,12 +9,17 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
+import java.util.zip.CheckedInputStream;
 import zabra.client.ZabraClient;
 import zabra.json.JsonObject;
 import zabra.json.JsonReader;
 import zabra.storage.DurableFiles;
+import zabra.storage.FileSystemDisk;
+import zabra.tools.history.Moment;
 import zabra.tools.history.PastTree;
 import zabra.tools.history.SortedTree;
 
@@ -85,12 +90,9 @@ public final class Export {
      * @param resume whether to continue a partial file
      */
     public Summary write(Path file, boolean resume) throws IOException, InterruptedException {
-        Path partial = Path.of(file + ".partial");
-        if (Files.exists(file)) {
-            throw new IOException(file + " exists already");
-        }
+        Path partial = partial(file);
+        checkNew(file);
         if (!Files.exists(partial)) {
-
             DurableFiles.replacePrivately(partial, _ -> {});
         } else if (!resume) {
             throw new IOException(partial + " exists. Continue it with --resume, or delete it");
@@ -100,7 +102,6 @@ public final class Export {
             long kept = channel.size() == 0 ? 0 : reread(partial);
             channel.truncate(kept).position(kept);
             summary = write(new BufferedOutputStream(Channels.newOutputStream(channel), 1 << 16));
-
         } finally {
             if (Files.size(partial) == 0) {
                 Files.delete(partial);
@@ -113,14 +114,50 @@ public final class Export {
         return summary;
     }
 
+    /** Fails unless the file can be a new one. */
+    public static void checkNew(Path file) throws IOException {
+        if (Files.isDirectory(file)) {
+            throw new IOException(file + " is a directory. Name a new file");
+        }
+        if (Files.exists(file)) {
+            throw new IOException(file + " exists already");
+        }
+        Path directory = file.toAbsolutePath().getParent();
+        FileSystemDisk.checkReachable(directory);
+        if (!Files.isDirectory(directory)) {
+            throw new IOException(file + ": there is no directory " + directory);
+        }
+    }
+
+    /** Where an export to this file is written until it is complete. */
+    public static Path partial(Path file) {
+        return Path.of(file + ".partial");
+    }
+
+    /** The moment of an interrupted export from files; empty if there is no such export. */
+    public static Optional<Moment> interruptedAt(Path file) throws IOException {
+        Path partial = partial(file);
+        if (!Files.exists(partial) || Files.size(partial) == 0) {
+            return Optional.empty();
+        }
+        try (ExportReader reader = new ExportReader(partial)) {
+            return reader.header().get("moment") instanceof Map<?, ?> point
+                    ? Optional.of(new Moment(Moment.Kind.ZXID, NodeJson.zxid(point, "zxid")))
+                    : Optional.empty();
+        } catch (IllegalArgumentException e) {
+            throw changed(partial, e);
+        }
+    }
+
     /** Takes over the complete lines of a partial file, and returns their length. */
     private long reread(Path partial) throws IOException {
         long length = 0;
-        long size = Files.size(partial);
         try (ExportReader reader = new ExportReader(partial)) {
-            if (!reader.header().equals(JsonReader.read(header().toString()))) {
+            Map<?, ?> wanted = (Map<?, ?>) JsonReader.read(header().toString());
+            if (!reader.header().equals(wanted)) {
                 throw new IOException(
-                        partial + " is of another subtree, ensemble or moment. Delete it");
+                        "%s is of %s, and not of %s. Repeat the first command, or delete the file"
+                                .formatted(partial, subject(reader.header()), subject(wanted)));
             }
             // The last line may lack its line break, so it is written again.
             Node node = readable(reader);
@@ -131,10 +168,35 @@ public final class Export {
                 node = next;
             }
         }
-        if (length > size) {
-            throw new IOException(partial + " was changed. Delete it");
+        // The reader also accepts what an editor has saved, but that cannot be continued.
+        if (checksum(partial, length) != checksum.getValue()) {
+            throw changed(partial, null);
         }
         return length;
+    }
+
+    private static String subject(Map<?, ?> header) {
+        return header.get("root")
+                + (header.get("moment") instanceof Map<?, ?> point
+                        ? " at "
+                                + point.get("zxid")
+                                + (point.get("time") == null ? "" : " (" + point.get("time") + ")")
+                        : " on " + header.get("servers"));
+    }
+
+    private static long checksum(Path file, long length) throws IOException {
+        try (CheckedInputStream in =
+                new CheckedInputStream(Files.newInputStream(file), new CRC32C())) {
+            byte[] buffer = new byte[1 << 16];
+            for (long left = length; left > 0; left -= buffer.length) {
+                in.readNBytes(buffer, 0, (int) Math.min(left, buffer.length));
+            }
+            return in.getChecksum().getValue();
+        }
+    }
+
+    private static IOException changed(Path partial, Exception cause) {
+        return new IOException(partial + " was changed. Delete it", cause);
     }
 
     private static Node readable(ExportReader reader) {

@@ -1,17 +1,15 @@
 package zabra.tools.subtree;
 
-import java.io.BufferedReader;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Objects;
 import java.util.zip.CRC32C;
 import zabra.json.JsonReader;
 import zabra.protocol.Paths;
+import zabra.tools.text.EditedLines;
 import zabra.tools.text.TreeOrder;
 
 /**
@@ -22,23 +20,31 @@ final class ExportReader implements Nodes, Closeable {
     static final String FORMAT = "zabra-export";
     static final int VERSION = 1;
 
-    private final Path file;
-    private final BufferedReader in;
+    private static final String NO_EXPORT = "this is not an export";
+    private static final String EDITED = "\"crc32c\":\"edited\"";
+
+    private final String name;
+    private final EditedLines in;
     private final CRC32C checksum = new CRC32C();
     private final Map<?, ?> header;
     private final String root;
     private String previous;
-    private long line;
+    private long znodes;
     private boolean instant;
 
     ExportReader(Path file) throws IOException {
-        this.file = file;
-        in = Files.newBufferedReader(file);
+        this(file, file.toString());
+    }
+
+    /** {@code name} stands for the file in messages. */
+    ExportReader(Path file, String name) throws IOException {
+        this.name = name;
+        in = EditedLines.open(file);
         try {
-            header = readLine();
+            header = readLine(NO_EXPORT + ", which has one JSON object on each line");
             if (!FORMAT.equals(header.get("format"))
                     || !(header.get("root") instanceof String path)) {
-                throw invalid("this is not an export");
+                throw invalid(NO_EXPORT);
             }
             if (!Objects.equals(header.get("version"), VERSION)) {
                 throw invalid(
@@ -69,7 +75,7 @@ final class ExportReader implements Nodes, Closeable {
     @Override
     public Node next() throws IOException {
         long before = checksum.getValue();
-        Map<?, ?> json = readLine();
+        Map<?, ?> json = readLine("the export is cut or damaged");
         try {
             if (json.containsKey("end")) {
                 checkEnd(json, before);
@@ -77,6 +83,7 @@ final class ExportReader implements Nodes, Closeable {
             }
             Node node = NodeJson.read(json);
             checkPath(node.path());
+            znodes++;
             return node;
         } catch (IllegalArgumentException e) {
             throw invalid(e.getMessage());
@@ -99,43 +106,49 @@ final class ExportReader implements Nodes, Closeable {
     }
 
     private void checkEnd(Map<?, ?> json, long expected) throws IOException {
-        if (previous == null || NodeJson.number(json, "znodes") != line - 2) {
-            throw invalid("the number of znodes is wrong");
+        if (znodes == 0) {
+            throw invalid("the export has no znode");
         }
-        if (!"edited".equals(json.get("crc32c")) && NodeJson.number(json, "crc32c") != expected) {
-            throw invalid("the checksum is wrong");
+        boolean edited = "edited".equals(json.get("crc32c"));
+        long stated = NodeJson.number(json, "znodes", 0, Long.MAX_VALUE);
+        if (stated != znodes) {
+            throw invalid(
+                    ("the number of znodes is wrong: this line says %s, but the export has %s. If"
+                                    + " you have added or deleted lines, write \"znodes\":%s%s")
+                            .formatted(stated, znodes, znodes, edited ? "" : " and " + EDITED));
         }
-        if (in.readLine() != null) {
+        if (!edited && !(json.get("crc32c") instanceof Number sum && sum.longValue() == expected)) {
+            throw invalid("the checksum is wrong. If you have edited the export, write " + EDITED);
+        }
+        if (in.peek() != EditedLines.END) {
             throw invalid("text follows the last line");
         }
         instant = Boolean.TRUE.equals(json.get("instant"));
     }
 
-    private Map<?, ?> readLine() throws IOException {
-        line++;
-        Object json;
-        String text;
-        try {
-            text = in.readLine();
-            json = text == null ? null : JsonReader.read(text);
-        } catch (CharacterCodingException e) {
-            throw invalid("the text is not UTF-8");
-        } catch (IOException e) {
-            throw invalid(
-                    (line == 1 ? "this is not an export: " : "the export is cut or damaged: ")
-                            + e.getMessage());
+    /** The checksum covers the line as it was written, whatever an editor has made of its ends. */
+    private Map<?, ?> readLine(String otherwise) throws IOException {
+        int first = in.peek();
+        if (first == EditedLines.END) {
+            throw new IOException(
+                    name + (header == null ? " is empty" : ": the end of the export is missing"));
         }
-        if (!(json instanceof Map<?, ?> fields)) {
-            throw invalid(
-                    text == null ? "the end of the export is missing" : "expected a JSON object");
+        // A file of another kind may be one line that does not fit into the heap.
+        if (first != '{') {
+            throw invalid(otherwise);
         }
+        String text = in.next().orElseThrow(() -> invalid(in.wrongEncoding()));
         checksum.update(text.getBytes(StandardCharsets.UTF_8));
         checksum.update('\n');
-        return fields;
+        try {
+            return (Map<?, ?>) JsonReader.read(text);
+        } catch (IOException e) {
+            throw invalid(otherwise + ": " + e.getMessage());
+        }
     }
 
     private IOException invalid(String what) {
-        return new IOException(file + ": line " + line + ": " + what);
+        return new IOException(name + ": line " + in.number() + ": " + what);
     }
 
     @Override

@@ -15,6 +15,7 @@ import zabra.protocol.Paths;
 public final class Import implements Merge {
     private final ZabraClient client;
     private final Path file;
+    private final String name;
     private final String target;
     private final MergeRules rules;
     private final Consumer<String> progress;
@@ -28,7 +29,19 @@ public final class Import implements Merge {
             String target,
             MergeRules rules,
             Consumer<String> progress) {
+        this(client, file, file.toString(), target, rules, progress);
+    }
+
+    /** The same for a temporary copy. Messages call it {@code name}. */
+    public Import(
+            ZabraClient client,
+            Path file,
+            String name,
+            String target,
+            MergeRules rules,
+            Consumer<String> progress) {
         this.client = client;
+        this.name = name;
         this.file = file;
         this.target = target;
         this.rules = rules;
@@ -37,7 +50,7 @@ public final class Import implements Merge {
 
     @Override
     public void plan(Plan plan) throws IOException, InterruptedException {
-        try (ExportReader reader = new ExportReader(file)) {
+        try (ExportReader reader = new ExportReader(file, name)) {
             steps(reader, shown.record(plan), progress);
             if (!reader.isInstant()) {
                 notes.add(
@@ -59,7 +72,7 @@ public final class Import implements Merge {
 
     @Override
     public void apply() throws IOException, InterruptedException {
-        try (ExportReader reader = new ExportReader(file)) {
+        try (ExportReader reader = new ExportReader(file, name)) {
             StepWriter writer = new StepWriter(client, progress);
             steps(reader, shown.guard(writer), _ -> {});
             writer.finish();

@@ -5,6 +5,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 import zabra.json.JsonObject;
 import zabra.protocol.Acl;
 import zabra.protocol.EphemeralOwner;
@@ -16,6 +17,9 @@ import zabra.tools.text.AclLetters;
 
 /** Converts a znode to and from its line in an export. */
 final class NodeJson {
+    private static final String KINDS = "persistent, ephemeral, container or ttl";
+    private static final String ACL = "a list such as [\"world:anyone:cdrwa\"]";
+
     private NodeJson() {}
 
     static JsonObject write(Node node) {
@@ -39,13 +43,16 @@ final class NodeJson {
 
     /** Fails with an {@link IllegalArgumentException} if a field is missing or invalid. */
     static Node read(Map<?, ?> json) {
-        Node.Kind kind = Node.Kind.valueOf(text(json, "kind").toUpperCase(Locale.ROOT));
+        Node.Kind kind =
+                parsed(
+                        json,
+                        "kind",
+                        name -> Node.Kind.valueOf(name.toUpperCase(Locale.ROOT)),
+                        KINDS);
         long ttl =
-                kind == Node.Kind.TTL
-                        ? EphemeralOwner.ttlMillis(EphemeralOwner.ofTtl(number(json, "ttl")))
-                        : 0;
+                kind == Node.Kind.TTL ? number(json, "ttl", 1, EphemeralOwner.TTL_MAX_MILLIS) : 0;
         if (!(json.get("acl") instanceof List<?> acl) || acl.isEmpty()) {
-            throw invalid("acl");
+            throw invalid("acl", ACL);
         }
         return new Node(
                 text(json, "path"),
@@ -53,12 +60,12 @@ final class NodeJson {
                 acl.stream().map(entry -> acl(String.valueOf(entry))).toList(),
                 kind,
                 ttl,
-                (int) number(json, "sequence"),
+                integer(json, "sequence"),
                 new Node.Revision(
                         zxid(json, "mzxid"),
                         zxid(json, "pzxid"),
-                        (int) number(json, "version"),
-                        (int) number(json, "aversion")));
+                        integer(json, "version"),
+                        integer(json, "aversion")));
     }
 
     private static Slice data(Map<?, ?> json) {
@@ -66,7 +73,8 @@ final class NodeJson {
             throw new IllegalArgumentException("expected either data or base64");
         }
         if (json.containsKey("base64")) {
-            return Slice.of(Base64.getDecoder().decode(text(json, "base64")));
+            return Slice.of(
+                    parsed(json, "base64", Base64.getDecoder()::decode, "Base64 in quotes"));
         }
         return json.get("data") == null
                 ? null
@@ -77,13 +85,13 @@ final class NodeJson {
         int first = text.indexOf(':');
         int last = text.lastIndexOf(':');
         if (first == last) {
-            throw invalid("acl");
+            throw invalid("acl", ACL);
         }
         int permissions = 0;
         for (int i = last + 1; i < text.length(); i++) {
             int bit = AclLetters.bit(text.charAt(i));
             if (bit == 0) {
-                throw invalid("acl");
+                throw invalid("acl", ACL);
             }
             permissions |= bit;
         }
@@ -91,25 +99,48 @@ final class NodeJson {
                 permissions, new Id(text.substring(0, first), text.substring(first + 1, last)));
     }
 
+    /** Half a surrogate pair has no bytes in UTF-8, and would become a question mark. */
     static String text(Map<?, ?> json, String field) {
-        if (json.get(field) instanceof String text) {
+        if (json.get(field) instanceof String text
+                && text.codePoints().noneMatch(c -> Character.getType(c) == Character.SURROGATE)) {
             return text;
         }
-        throw invalid(field);
+        throw invalid(field, "text in quotes");
     }
 
-    static long number(Map<?, ?> json, String field) {
-        if (json.get(field) instanceof Number number) {
-            return number.longValue();
+    static long number(Map<?, ?> json, String field, long least, long most) {
+        Object value = json.get(field);
+        if (value instanceof Integer || value instanceof Long) {
+            long number = ((Number) value).longValue();
+            if (number >= least && number <= most) {
+                return number;
+            }
         }
-        throw invalid(field);
+        throw invalid(field, "a whole number from " + least + " to " + most);
     }
 
-    private static long zxid(Map<?, ?> json, String field) {
-        return Long.parseUnsignedLong(text(json, field).replace("0x", ""), 16);
+    private static int integer(Map<?, ?> json, String field) {
+        return (int) number(json, field, Integer.MIN_VALUE, Integer.MAX_VALUE);
     }
 
-    private static IllegalArgumentException invalid(String field) {
-        return new IllegalArgumentException("the field " + field + " is missing or invalid");
+    static long zxid(Map<?, ?> json, String field) {
+        return parsed(
+                json,
+                field,
+                text -> Long.parseUnsignedLong(text.replace("0x", ""), 16),
+                "a zxid such as \"0x2a\"");
+    }
+
+    private static <T> T parsed(
+            Map<?, ?> json, String field, Function<String, T> parser, String expected) {
+        try {
+            return parser.apply(text(json, field));
+        } catch (IllegalArgumentException _) {
+            throw invalid(field, expected);
+        }
+    }
+
+    private static IllegalArgumentException invalid(String field, String expected) {
+        return new IllegalArgumentException("the field " + field + " must be " + expected);
     }
 }

@@ -1,21 +1,30 @@
 package zabra.tools.subtree;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16BE;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_32BE;
+import static java.nio.charset.StandardCharsets.UTF_32LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import zabra.client.CreateMode;
 import zabra.client.ZabraClient;
 import zabra.protocol.Acl;
@@ -138,6 +147,86 @@ final class ExportTest {
                     .isThrownBy(() -> read(edited.replace("/app/a-", path).getBytes(UTF_8)))
                     .withMessageContaining("line 5");
         }
+    }
+
+    @Test
+    void whatAnEditorHasSavedReadsLikeTheExport() throws IOException {
+        List<Node> expected = read(whole);
+        for (int seed = 0; seed < 200; seed++) {
+            Random random = new Random(seed * 7919L);
+            String end = List.of("\n", "\r\n", "\r").get(random.nextInt(3));
+            StringBuilder text = new StringBuilder(random.nextBoolean() ? "\ufeff" : "");
+            for (String line : new String(whole, UTF_8).lines().toList()) {
+                text.append((" ".repeat(random.nextInt(2)) + end).repeat(random.nextInt(3)))
+                        .append("\t".repeat(random.nextInt(2)))
+                        .append(line)
+                        .append(" ".repeat(random.nextInt(2)))
+                        .append(end);
+            }
+            String saved = text.toString().stripTrailing() + end.repeat(random.nextInt(3));
+            Charset charset =
+                    List.of(UTF_8, UTF_16LE, UTF_16BE, UTF_32LE, UTF_32BE).get(random.nextInt(5));
+            assertThat(read(saved.getBytes(charset))).as("seed %d", seed).isEqualTo(expected);
+            long line = saved.substring(0, saved.indexOf("/app/a-")).lines().count();
+            assertThatIOException()
+                    .as("seed %d", seed)
+                    .isThrownBy(() -> read(saved.replace("/app/a-", "/else").getBytes(charset)))
+                    .withMessageContaining(": line " + line + ": ");
+        }
+    }
+
+    @Test
+    void anotherEncodingIsRefusedInItsLine() {
+        assertThatIOException()
+                .isThrownBy(() -> read(new String(whole, UTF_8).getBytes(ISO_8859_1)))
+                .withMessageEndingWith("line 2: the text is not UTF-8. Save the file as UTF-8");
+    }
+
+    @Test
+    void theAdviceForADeletedLineWorks() throws IOException {
+        String less = new String(whole, UTF_8).replaceFirst(".*/app/a/binary.*\n", "");
+        assertThatIOException()
+                .isThrownBy(() -> read(less.getBytes(UTF_8)))
+                .withMessageEndingWith("write \"znodes\":3 and \"crc32c\":\"edited\"");
+        String mended =
+                less.replace("\"znodes\":4", "\"znodes\":3")
+                        .replaceFirst("\"crc32c\":\\d+", "\"crc32c\":\"edited\"");
+        assertThat(read(mended.getBytes(UTF_8))).hasSize(3);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    "persistent" | "lasting" | kind must be persistent, ephemeral, container or ttl
+                    "persistent" | "ttl","ttl":0 | ttl must be a whole number from 1 to 1099511627775
+                    "base64":" | "base64":"? | base64 must be Base64 in quotes
+                    "mzxid":" | "mzxid":"z | mzxid must be a zxid such as "0x2a"
+                    "data":null | "data":7 | data must be text in quotes
+                    "data":null | "data":"\\ud800" | data must be text in quotes
+                    "version":0 | "version":0.5 | version must be a whole number from -2147483648 to 2147483647
+                    :cdrwa | :all | acl must be a list such as ["world:anyone:cdrwa"]
+                    "aversion":0} | "aversion":0 | invalid JSON: the text ends early
+                    {"path" | {path | invalid JSON: unexpected text near character 2
+                    """)
+    void aWrongEditIsExplained(String right, String wrong, String message) {
+        assertThatIOException()
+                .isThrownBy(
+                        () -> read(new String(whole, UTF_8).replace(right, wrong).getBytes(UTF_8)))
+                .withMessageEndingWith(message);
+    }
+
+    @Test
+    void aPartialFileThatAnEditorHasSavedIsNotContinued() throws IOException {
+        Path file = home.resolve("export");
+        String saved = new String(whole, UTF_8).replace("\n", "\r\n");
+        Path partial = Files.writeString(Export.partial(file), saved);
+        assertThatIOException()
+                .isThrownBy(
+                        () -> Export.ofEnsemble(client, "here", "/app", _ -> {}).write(file, true))
+                .withMessageContaining("was changed");
+        assertThat(partial).hasBinaryContent(saved.getBytes(UTF_8));
     }
 
     @Test
