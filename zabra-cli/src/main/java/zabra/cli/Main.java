@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine;
+import zabra.cli.history.MomentConverter;
 import zabra.cli.launcher.ForegroundServer;
 import zabra.cli.terminal.StandardOutput;
 import zabra.cli.terminal.TerminalWriter;
@@ -72,7 +73,9 @@ public final class Main {
                 return new CommandLine.RunLast().execute(parsed);
             });
         }
-        return commandLine.execute(args);
+        CommandLine command = args.length == 0 ? null : commandLine.getSubcommands().get(args[0]);
+        return commandLine.execute(
+                command == null ? args : MomentConverter.joinWords(command.getCommandSpec(), args));
     }
 
     /** Neither an option nor a file of arguments. */

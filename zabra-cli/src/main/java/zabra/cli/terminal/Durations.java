@@ -43,7 +43,9 @@ public abstract class Durations implements ITypeConverter<Duration> {
         }
         if (duration.isEmpty()) {
             throw new TypeConversionException(
-                    "'" + text + "' is not a duration. Use ms, s, m, h or d, as in 500ms or 1h30m");
+                    "'"
+                            + text
+                            + "' is not a duration. Use ms, s, m, h, d or w, as in 500ms or 1h30m");
         }
         if (duration.get().abs().compareTo(LONGEST) > 0) {
             throw tooLong(text);

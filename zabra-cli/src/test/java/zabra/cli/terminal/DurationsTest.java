@@ -70,9 +70,19 @@ final class DurationsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "s", "5 s", "5S", "1h30", "-5s", "5w", "NaN", "1e9999", "1.2.3s"})
+    @CsvSource({"1min, PT1M", "5 s, PT5S", "1w, P7D", "2 weeks, P14D", "1 hour 30 mins, PT1H30M"})
+    void unitsMayBeWords(String text, Duration expected) {
+        assertThat(seconds.convert(text)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "", "s", "5 s ", "5S", "1h30", "-5s", "1M", "1mo", "1y", "NaN", "1e9999", "1.2.3s"
+            })
     void otherTextIsRefused(String text) {
         assertThatThrownBy(() -> seconds.convert(text))
-                .hasMessageStartingWith("'" + text + "' is not a duration. Use ms, s, m, h or d");
+                .hasMessageStartingWith(
+                        "'" + text + "' is not a duration. Use ms, s, m, h, d or w");
     }
 }

@@ -1,20 +1,10 @@
 package zabra.tools.history;
 
-import java.time.DateTimeException;
-import java.time.Duration;
-import java.time.Instant;
-import java.time.LocalDateTime;
-import java.time.LocalTime;
-import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
-import java.util.List;
-import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import zabra.protocol.Zxid;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.tools.text.Dates;
-import zabra.tools.text.Periods;
+import zabra.tools.text.Zones;
 
 /**
  * A moment as a user names it.
@@ -34,12 +24,10 @@ public record Moment(Kind kind, long value) {
     /** The last transaction that the files have. */
     public static final Moment END = new Moment(Kind.END, Long.MAX_VALUE);
 
-    /** The forms that {@link #parse} accepts. */
+    /** The main forms that {@link #parse} accepts. */
     public static final String FORMS =
-            "10m (ago), 14:05, '2026-03-01 14:05:30', 2026-03-01T13:05:30Z, a zxid such as 0x2a,"
-                    + " before:0x2a, or end";
-
-    private static final Pattern ZXID = Pattern.compile("(before:)?0x(\\p{XDigit}{1,16})");
+            "10m (ago), 14:05, '2026-03-01 14:05:30', 2026-03-01T13:05:30Z, a line of a log, a zxid"
+                    + " such as 0x2a, before:0x2a, or end";
 
     /**
      * Reads a moment. A time without a zone is in the zone of {@code now}.
@@ -47,52 +35,12 @@ public record Moment(Kind kind, long value) {
      * @throws IllegalArgumentException if the text is invalid or ambiguous
      */
     public static Moment parse(String text, ZonedDateTime now) {
-        if (text.equals("end")) {
-            return END;
-        }
-        Optional<Duration> ago = Periods.parse(text.replaceFirst(" ago$", ""));
-        if (ago.isPresent()) {
-            return new Moment(Kind.TIME_AGO, now.toInstant().minus(ago.get()).toEpochMilli());
-        }
-        try {
-            Matcher zxid = ZXID.matcher(text);
-            if (zxid.matches()) {
-                return new Moment(
-                        zxid.group(1) == null ? Kind.ZXID : Kind.BEFORE_ZXID,
-                        Long.parseLong(zxid.group(2), 16));
-            }
-            return new Moment(Kind.TIME, instant(text.replaceFirst(" ", "T"), now).toEpochMilli());
-        } catch (DateTimeException | NumberFormatException | ArithmeticException e) {
-            throw new IllegalArgumentException("'" + text + "' is not a moment. Use " + FORMS, e);
-        }
+        return parse(text, now, "");
     }
 
-    private static Instant instant(String text, ZonedDateTime now) {
-        if (text.matches(".*T.*[Z+-].*")) {
-            return ZonedDateTime.parse(text).toInstant();
-        }
-        LocalDateTime local;
-        if (text.contains("T")) {
-            local = LocalDateTime.parse(text);
-        } else {
-            LocalTime time = LocalTime.parse(text.indexOf(':') == 1 ? "0" + text : text);
-            local =
-                    now.toLocalDate()
-                            .minusDays(time.isAfter(now.toLocalTime()) ? 1 : 0)
-                            .atTime(time);
-        }
-        List<ZoneOffset> offsets = now.getZone().getRules().getValidOffsets(local);
-        if (offsets.size() != 1) {
-            throw new IllegalArgumentException(
-                    "the clocks of "
-                            + now.getZone()
-                            + " changed at "
-                            + local
-                            + ". Add the offset, as in "
-                            + local
-                            + now.getOffset());
-        }
-        return local.toInstant(offsets.getFirst());
+    /** The same in a process whose variable TZ has the value {@code tz}. */
+    public static Moment parse(String text, ZonedDateTime now, String tz) {
+        return new MomentReader(now.toInstant(), new Zones(now.getZone(), tz)).read(text);
     }
 
     /** Whether the transaction had happened at this moment. */

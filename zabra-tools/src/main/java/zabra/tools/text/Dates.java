@@ -21,7 +21,11 @@ public final class Dates {
     private final DateTimeFormatter format;
 
     public Dates(DateTimeFormatter format) {
-        this.format = format.withZone(ZoneId.systemDefault());
+        this(format, ZoneId.systemDefault());
+    }
+
+    Dates(DateTimeFormatter format, ZoneId zone) {
+        this.format = format.withZone(zone);
     }
 
     /** With plain spaces, at which scripts split lines. */

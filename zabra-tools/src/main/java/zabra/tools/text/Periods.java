@@ -5,9 +5,10 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Reads lengths of time, such as {@code 500ms}, {@code 1.5s}, {@code 1h30m} or {@code 7d}. */
+/** Reads lengths of time, such as {@code 500ms}, {@code 1.5s}, {@code 1h30m} or {@code 2 weeks}. */
 public final class Periods {
-    private static final Pattern PART = Pattern.compile("(\\d++(?:\\.\\d++)?)(ms|[smhd])");
+    private static final Pattern PART =
+            Pattern.compile("(\\d++(?:\\.\\d++)?) ?([a-z]++)(?: (?=\\d))?");
     private static final Pattern NUMBER =
             Pattern.compile("[+-]?(?:\\d++\\.?\\d*+|\\.\\d++)(?:[eE][+-]?\\d{1,3})?");
 
@@ -22,7 +23,8 @@ public final class Periods {
      * @throws IllegalArgumentException if the period is too long
      */
     public static Optional<Duration> parse(String text) {
-        if (!PART.matcher(text).replaceAll("").isEmpty()) {
+        if (!PART.matcher(text).replaceAll("").isEmpty()
+                || PART.matcher(text).results().anyMatch(part -> unit(part.group(2)) == null)) {
             return Optional.empty();
         }
         return PART.matcher(text)
@@ -39,13 +41,16 @@ public final class Periods {
                 : parse(text);
     }
 
+    /** Null for an unknown name. Months and years have no fixed length. */
     private static Duration unit(String name) {
         return switch (name) {
-            case "ms" -> Duration.ofMillis(1);
-            case "s" -> Duration.ofSeconds(1);
-            case "m" -> Duration.ofMinutes(1);
-            case "h" -> Duration.ofHours(1);
-            default -> Duration.ofDays(1);
+            case "ms", "msec", "millisecond", "milliseconds" -> Duration.ofMillis(1);
+            case "s", "sec", "secs", "second", "seconds" -> Duration.ofSeconds(1);
+            case "m", "min", "mins", "minute", "minutes" -> Duration.ofMinutes(1);
+            case "h", "hr", "hrs", "hour", "hours" -> Duration.ofHours(1);
+            case "d", "day", "days" -> Duration.ofDays(1);
+            case "w", "week", "weeks" -> Duration.ofDays(7);
+            default -> null;
         };
     }
 

@@ -34,7 +34,6 @@ final class MomentTest {
                 "10",
                 "10x",
                 "25:00",
-                "2026-03-01",
                 "0xffffffffffffffff",
                 "2025-10-26 02:30",
                 "2025-03-30 02:30"
