@@ -24,6 +24,21 @@ record DirectoryStore(Path root, int pageNames) implements ObjectStore {
     }
 
     @Override
+    public void scanSizes(String prefix, Visitor<Entry> visitor) throws IOException {
+        scan(
+                prefix,
+                key -> {
+                    long bytes;
+                    try {
+                        bytes = Files.size(root.resolve(key));
+                    } catch (NoSuchFileException e) {
+                        return;
+                    }
+                    visitor.visit(new Entry(key, bytes));
+                });
+    }
+
+    @Override
     public void scan(String prefix, Visitor<String> visitor) throws IOException {
         if (Files.notExists(root)) {
             throw new IOException(root + ": no such directory. Create or mount it");

@@ -25,11 +25,19 @@ public interface ObjectStore {
         void visit(T entry) throws IOException;
     }
 
+    /** An object in a listing, and its length. */
+    record Entry(String key, long bytes) {}
+
     /**
-     * Visits the keys that begin with the prefix, those of each series in ascending order. It holds
-     * only one page of them at a time. The visitor may delete the object.
+     * Visits the objects whose keys begin with the prefix, those of each series in ascending order.
+     * It holds only one page of them at a time. The visitor may use and change the store.
      */
-    void scan(String prefix, Visitor<String> visitor) throws IOException;
+    void scanSizes(String prefix, Visitor<Entry> visitor) throws IOException;
+
+    /** The same with only the keys. */
+    default void scan(String prefix, Visitor<String> visitor) throws IOException {
+        scanSizes(prefix, entry -> visitor.visit(entry.key()));
+    }
 
     /** The same keys, for a prefix that has few. */
     default List<String> list(String prefix) throws IOException {
@@ -47,9 +55,10 @@ public interface ObjectStore {
 
     boolean exists(String key) throws IOException;
 
+    /** Fails with a {@link java.nio.file.NoSuchFileException} if the object is absent. */
     byte[] get(String key) throws IOException;
 
-    /** A power cut may bring the object back until {@link #sync}. */
+    /** An absent object is no error. A power cut may bring the object back until {@link #sync}. */
     void delete(String key) throws IOException;
 
     /** Makes all that a listing of the series shows durable, even if a killed process did it. */

@@ -87,18 +87,18 @@ final class S3Store implements ObjectStore {
     }
 
     @Override
-    public void scan(String prefix, Visitor<String> visitor) throws IOException {
+    public void scanSizes(String prefix, Visitor<Entry> visitor) throws IOException {
         Optional<String> token = Optional.empty();
         do {
             Page page = page(prefix, token);
-            for (String key : page.keys()) {
-                visitor.visit(key);
+            for (Entry entry : page.entries()) {
+                visitor.visit(entry);
             }
             token = page.next();
         } while (token.isPresent());
     }
 
-    private record Page(List<String> keys, Optional<String> next) {}
+    private record Page(List<Entry> entries, Optional<String> next) {}
 
     private Page page(String prefix, Optional<String> token) throws IOException {
         return call(
@@ -115,7 +115,11 @@ final class S3Store implements ObjectStore {
                                     .responseAsXml();
                     return new Page(
                             page.childrenWithName("Contents").stream()
-                                    .map(object -> object.content("Key").substring(folder.length()))
+                                    .map(object ->
+                                            new Entry(
+                                                    object.content("Key")
+                                                            .substring(folder.length()),
+                                                    Long.parseLong(object.content("Size"))))
                                     .toList(),
                             page.content("IsTruncated").equals("true")
                                     ? Optional.of(page.content("NextContinuationToken"))

@@ -22,17 +22,20 @@ final class LongSeriesTest {
         private int deleted;
 
         @Override
-        public void scan(String prefix, Visitor<String> visitor) throws IOException {
+        public void scanSizes(String prefix, Visitor<Entry> visitor) throws IOException {
             if ((SERIES + "/v1_log").startsWith(prefix)) {
                 for (long zxid = 0; zxid < PIECES; zxid++) {
-                    visitor.visit(new Piece(SERIES, Piece.LOG, zxid, zxid + 1, zxid, 0).key());
+                    visitor.visit(
+                            new Entry(
+                                    new Piece(SERIES, Piece.LOG, zxid, zxid + 1, zxid, 0).key(),
+                                    1));
                 }
             }
             for (int zxid = PIECES - 2; zxid < PIECES; zxid++) {
                 String file = "snapshot." + Integer.toHexString(zxid);
                 String key = new Piece(SERIES, file, 0, 1, zxid, 0).key();
                 if (key.startsWith(prefix)) {
-                    visitor.visit(key);
+                    visitor.visit(new Entry(key, 1));
                 }
             }
         }

@@ -14,8 +14,8 @@ record SmallStore(ObjectStore store, int objectsMax) implements ObjectStore {
     }
 
     @Override
-    public void scan(String prefix, Visitor<String> visitor) throws IOException {
-        store.scan(prefix, visitor);
+    public void scanSizes(String prefix, Visitor<Entry> visitor) throws IOException {
+        store.scanSizes(prefix, visitor);
     }
 
     @Override
