@@ -24,10 +24,11 @@ final class AuditedWritesTest {
     private final PeerHarness.Client client = harness.connect();
 
     private List<String> audited(OpCode op, Consumer<JuteWriter> body) {
-        harness.audited = new ArrayList<>();
+        List<String> entries = new ArrayList<>();
+        harness.audit = entries::add;
         client.request(1, op, body);
         harness.sync();
-        return harness.audited;
+        return entries;
     }
 
     private static Part create(String path, int flags) {

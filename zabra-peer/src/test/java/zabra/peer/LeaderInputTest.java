@@ -8,7 +8,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import zabra.consensus.zab.Role;
 import zabra.peer.ensemble.EnsembleInbox;
-import zabra.peer.ensemble.PeerLink;
 import zabra.peer.limits.MemoryKind;
 import zabra.peer.limits.MemoryLimits;
 import zabra.protocol.JuteWriter;
@@ -20,7 +19,6 @@ import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.PeerState;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.quorum.QuorumMessage.Proposal;
-import zabra.protocol.snapshot.StateImage;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.protocol.txn.Txn;
 
@@ -35,20 +33,20 @@ final class LeaderInputTest {
                                     new MemoryLimits(
                                             2 << 20, WORKING_BYTES, 64 << 20, 1_000, 0, 1_000)));
     private final PeerHarness follower = leader.follower;
-    private final EnsembleInbox inbox = follower.peer.ensemble();
-    private final CountingLink link = new CountingLink();
+    private final EnsembleInbox inbox = leader.inbox;
+    private final FakeLink link = new FakeLink();
     private long zxid = Zxid.of(1, 1);
+    private int sent;
 
     private void send(QuorumMessage message) {
-        link.unprocessed++;
+        sent++;
         inbox.messages(link, List.of(message));
         follower.run();
     }
 
     /** The follower then writes the state of its leader to disk. */
     private void beginToJoin() {
-        inbox.vote(2, Notification.of(PeerState.FOLLOWING, 3, 0, 1, 1, ""));
-        inbox.vote(3, Notification.of(PeerState.LEADING, 3, 0, 1, 1, ""));
+        leader.elect(1);
         inbox.dialed(3, link);
         send(new QuorumMessage.LeaderInfo(1, LearnerInfo.PROTOCOL_VERSION, false));
         leader.settle();
@@ -68,11 +66,11 @@ final class LeaderInputTest {
     void aJoiningLearnerStopsReadingWhileItKeepsMuchAndWaitsForItsDisk() {
         beginToJoin();
         propose(WORKING_BYTES / 8);
-        assertThat(link.unprocessed).isZero();
+        assertThat(link.processed).isEqualTo(sent);
         propose(WORKING_BYTES / 4);
-        assertThat(link.unprocessed).isOne();
+        assertThat(link.processed).isEqualTo(sent - 1);
         leader.settle();
-        assertThat(link.unprocessed).isZero();
+        assertThat(link.processed).isEqualTo(sent);
     }
 
     @Test
@@ -96,34 +94,5 @@ final class LeaderInputTest {
             follower.pass(50);
         }
         assertThat(follower.peer.view().role() == Role.FOLLOWING).isEqualTo(!reads);
-    }
-
-    private static final class CountingLink implements PeerLink {
-        int unprocessed;
-        boolean closed;
-
-        @Override
-        public void processed() {
-            unprocessed--;
-        }
-
-        @Override
-        public void close() {
-            closed = true;
-        }
-
-        @Override
-        public void send(QuorumMessage message) {}
-
-        @Override
-        public void sendHistory(long after, long upTo) {}
-
-        @Override
-        public void sendSnapshot(StateImage image) {}
-
-        @Override
-        public String remoteAddress() {
-            return "server 3";
-        }
     }
 }

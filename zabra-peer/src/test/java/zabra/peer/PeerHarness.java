@@ -25,7 +25,6 @@ import zabra.protocol.Acl;
 import zabra.protocol.ConnectRequest;
 import zabra.protocol.ConnectResponse;
 import zabra.protocol.ErrorCode;
-import zabra.protocol.Id;
 import zabra.protocol.JuteReader;
 import zabra.protocol.JuteWriter;
 import zabra.protocol.MultiHeader;
@@ -37,7 +36,6 @@ import zabra.tree.TreeOptions;
 import zabra.tree.acl.Acls;
 import zabra.tree.acl.DigestAuthProvider;
 import zabra.tree.acl.IpAuthProvider;
-import zabra.tree.prepare.AskedChange;
 import zabra.tree.prepare.PrepareOptions;
 
 /** A whole peer on the test's thread: time, disk and sockets are the test's. */
@@ -64,6 +62,10 @@ public final class PeerHarness {
     final Peer peer;
     final Lane lane;
     long millis = 1_000_000;
+
+    /** So much time passes whenever the peer reads its clock. */
+    long millisPerReading;
+
     private boolean laneWoken;
 
     private record Timed(long millis, Runnable task) {}
@@ -72,8 +74,8 @@ public final class PeerHarness {
 
     boolean auditBehind;
 
-    /** The entries of the audit log, in words; null while none is kept. */
-    List<String> audited;
+    /** Gets the entries of the audit log, in words; null while none is kept. */
+    Consumer<String> audit;
 
     PeerHarness() {
         this(PeerOptions.defaults(2000));
@@ -105,6 +107,7 @@ public final class PeerHarness {
 
                     @Override
                     public long monotonicMillis() {
+                        millis += millisPerReading;
                         return millis;
                     }
                 };
@@ -147,25 +150,14 @@ public final class PeerHarness {
         lane = peer.newLane(() -> laneWoken = true, this::schedule);
     }
 
-    private final class Trail implements AuditTrail {
+    private final class Trail extends FakeAuditTrail {
+        Trail() {
+            super(entry -> audit.accept(entry));
+        }
+
         @Override
         public boolean isKept() {
-            return audited != null;
-        }
-
-        @Override
-        public void changed(
-                long sessionId,
-                List<Id> identities,
-                String address,
-                AskedChange change,
-                boolean done) {
-            audited.add(change.operation() + " " + change.path() + (done ? "" : " failed"));
-        }
-
-        @Override
-        public void expired(long sessionId, String path) {
-            audited.add("expired " + path);
+            return audit != null;
         }
 
         @Override

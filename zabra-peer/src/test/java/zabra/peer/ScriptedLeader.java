@@ -32,7 +32,6 @@ import zabra.protocol.quorum.QuorumMessage.Proposal;
 import zabra.protocol.quorum.QuorumMessage.Revalidate;
 import zabra.protocol.quorum.QuorumMessage.Snap;
 import zabra.protocol.quorum.QuorumMessage.UpToDate;
-import zabra.protocol.snapshot.StateImage;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.protocol.txn.Txn;
 import zabra.tree.DataTree;
@@ -40,11 +39,19 @@ import zabra.tree.TreeListener;
 import zabra.tree.TreeOptions;
 import zabra.tree.ZnodeView;
 
-/** A test plays server 3, the leader of a whole peer, and sends it one message after another. */
+/**
+ * A test plays server 3, the leader of a whole peer, and sends it one message after another. It
+ * also sends the votes of the other servers.
+ */
 final class ScriptedLeader implements EnsemblePort {
     static final long STRANGER = 0x77;
+    private static final String THREE = "server.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2\nversion=0";
 
     final PeerHarness follower;
+    final EnsembleInbox inbox;
+
+    /** The votes that the follower has sent, and whom it has dialed, in words. */
+    final List<String> asked = new ArrayList<>();
 
     /** What the follower has forwarded, and its clients that have returned. */
     final List<QuorumMessage> received = new ArrayList<>();
@@ -55,8 +62,10 @@ final class ScriptedLeader implements EnsemblePort {
     /** The last transaction that was proposed. */
     long zxid;
 
-    private final EnsembleInbox inbox;
-    private PeerLink link;
+    /** The connection of the last offer. */
+    FakeLink link;
+
+    private final int voters;
     private long epoch;
 
     ScriptedLeader(PeerOptions peerOptions) {
@@ -64,21 +73,34 @@ final class ScriptedLeader implements EnsemblePort {
     }
 
     ScriptedLeader(PeerOptions peerOptions, ZabState onDisk) {
-        Membership members =
-                Membership.parse("server.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2\nversion=0");
-        ZabOptions options = ZabOptions.of(1, members, Members.TICK, 10, 5).withFailover(500);
-        follower =
-                new PeerHarness(
-                        peerOptions, 1, new Ensemble(options, onDisk, this, MemberOptions.DEFAULT));
+        this(peerOptions, onDisk, options(THREE), MemberOptions.DEFAULT);
+    }
+
+    ScriptedLeader(
+            PeerOptions peerOptions, ZabState onDisk, ZabOptions options, MemberOptions clients) {
+        voters = options.membership().voters().size();
+        follower = new PeerHarness(peerOptions, 1, new Ensemble(options, onDisk, this, clients));
         inbox = follower.peer.ensemble();
         follower.run();
     }
 
+    /** Those of server 1, with the fast failover. */
+    static ZabOptions options(String members) {
+        return ZabOptions.of(1, Membership.parse(members), Members.TICK, 10, 5).withFailover(500);
+    }
+
+    /** A majority from server 2 on says that server 3 leads. The follower does not run. */
+    void elect(long nextEpoch) {
+        epoch = nextEpoch;
+        for (long voter = 2; voter <= 2 + voters / 2; voter++) {
+            PeerState state = voter == 3 ? PeerState.LEADING : PeerState.FOLLOWING;
+            inbox.vote(voter, Notification.of(state, 3, 0, 1, epoch, "").withKeeper());
+        }
+    }
+
     /** Is elected, and has the follower's promise for that epoch. */
     void offer(long nextEpoch, boolean zabra) {
-        epoch = nextEpoch;
-        inbox.vote(2, Notification.of(PeerState.FOLLOWING, 3, 0, 1, epoch, ""));
-        inbox.vote(3, Notification.of(PeerState.LEADING, 3, 0, 1, epoch, ""));
+        elect(nextEpoch);
         link = new Connection();
         inbox.dialed(3, link);
         says(new LeaderInfo(epoch, LearnerInfo.PROTOCOL_VERSION, zabra));
@@ -130,6 +152,14 @@ final class ScriptedLeader implements EnsemblePort {
         }
     }
 
+    /** Time passes in steps that the follower does not take for a pause. */
+    void pass(long millis) {
+        for (long passed = 0; passed < millis; passed += 100) {
+            follower.millis += 100;
+            settle();
+        }
+    }
+
     /** A tree without znodes that ends where the files do. */
     private static DataTree reloaded(DurableStep step) {
         return step instanceof DurableStep.Truncate(long to, boolean reload, _) && reload
@@ -149,11 +179,15 @@ final class ScriptedLeader implements EnsemblePort {
         return new Txn.Create(OpCode.CREATE, path, null, Acl.OPEN, false, -1);
     }
 
-    void propose(LoggedTxn txn) {
+    Proposal proposal(LoggedTxn txn) {
         JuteWriter out = new JuteWriter();
         txn.write(out);
         zxid = txn.zxid();
-        says(new Proposal(zxid, out.toByteArray()));
+        return new Proposal(zxid, out.toByteArray());
+    }
+
+    void propose(LoggedTxn txn) {
+        says(proposal(txn));
     }
 
     void propose(long sessionId, int xid, Txn txn) {
@@ -165,13 +199,19 @@ final class ScriptedLeader implements EnsemblePort {
         says(new Commit(zxid));
     }
 
-    /** A client of the follower with a new session. */
-    PeerHarness.Client connect() {
+    /** A client of the follower asks for a new session, and the leader commits it. */
+    PeerHarness.Client ask() {
         PeerHarness.Client client = follower.new Client();
         client.connect(0, new byte[16]);
         settle();
         client.sessionId = ((QuorumMessage.Request) received.removeLast()).sessionId();
         commit(client.sessionId, 0, new Txn.CreateSession(30_000));
+        return client;
+    }
+
+    /** A client of the follower with a new session. */
+    PeerHarness.Client connect() {
+        PeerHarness.Client client = ask();
         client.password = ConnectResponse.read(client.frames().getFirst()).password();
         return client;
     }
@@ -181,46 +221,33 @@ final class ScriptedLeader implements EnsemblePort {
     }
 
     @Override
-    public void sendVote(long sid, Notification notification) {}
-
-    @Override
-    public void dialVoters() {}
-
-    @Override
-    public void dialLeader(long sid) {}
-
-    @Override
-    public void locate(PeerLink learner, long lastZxid) {
-        throw new IllegalStateException("the peer does not lead");
+    public void sendVote(long sid, Notification notification) {
+        asked.add(notification.state() + " to " + sid);
     }
+
+    @Override
+    public void dialVoters() {
+        asked.add("dial voters");
+    }
+
+    @Override
+    public void dialLeader(long sid) {
+        asked.add("dial " + sid);
+    }
+
+    @Override
+    public void locate(PeerLink learner, long lastZxid) {}
 
     @Override
     public void flush() {}
 
-    private final class Connection implements PeerLink {
+    private final class Connection extends FakeLink {
         @Override
         public void send(QuorumMessage message) {
+            super.send(message);
             if (message instanceof QuorumMessage.Request || message instanceof Revalidate) {
                 received.add(message);
             }
-        }
-
-        @Override
-        public void sendHistory(long after, long upTo) {
-            throw new IllegalStateException("the peer does not lead");
-        }
-
-        @Override
-        public void sendSnapshot(StateImage image) {
-            throw new IllegalStateException("the peer does not lead");
-        }
-
-        @Override
-        public void close() {}
-
-        @Override
-        public String remoteAddress() {
-            return "server 3";
         }
     }
 }

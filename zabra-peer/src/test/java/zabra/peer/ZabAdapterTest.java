@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static zabra.peer.ScriptedLeader.STRANGER;
 import static zabra.peer.ScriptedLeader.creation;
 import static zabra.peer.ScriptedLeader.state;
-import static zabra.peer.ScriptedVoters.FIVE;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -17,8 +16,10 @@ import zabra.consensus.election.Election;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.quorum.Memberships;
 import zabra.consensus.zab.Role;
+import zabra.consensus.zab.ZabOptions;
 import zabra.consensus.zab.ZabState;
 import zabra.peer.durable.DurableStep;
+import zabra.peer.ensemble.Ensemble;
 import zabra.peer.ensemble.MemberOptions;
 import zabra.peer.ensemble.MemberView;
 import zabra.peer.exchange.Extensions;
@@ -35,15 +36,20 @@ import zabra.protocol.Zxid;
 import zabra.protocol.quorum.LearnerInfo;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.PeerState;
+import zabra.protocol.quorum.QuorumMessage;
+import zabra.protocol.quorum.QuorumMessage.Ack;
 import zabra.protocol.quorum.QuorumMessage.AckEpoch;
 import zabra.protocol.quorum.QuorumMessage.Commit;
 import zabra.protocol.quorum.QuorumMessage.CommitAndActivate;
 import zabra.protocol.quorum.QuorumMessage.Diff;
 import zabra.protocol.quorum.QuorumMessage.FollowerInfo;
+import zabra.protocol.quorum.QuorumMessage.Heartbeats;
+import zabra.protocol.quorum.QuorumMessage.NewLeader;
 import zabra.protocol.quorum.QuorumMessage.Ping;
 import zabra.protocol.quorum.QuorumMessage.PingReply;
 import zabra.protocol.quorum.QuorumMessage.Request;
 import zabra.protocol.quorum.QuorumMessage.Snap;
+import zabra.protocol.quorum.QuorumMessage.UpToDate;
 import zabra.protocol.quorum.SessionTouch;
 import zabra.protocol.snapshot.StateImage;
 import zabra.protocol.txn.LoggedTxn;
@@ -58,20 +64,53 @@ import zabra.tree.prepare.PrepareOptions;
 final class ZabAdapterTest {
     private static final PeerOptions DEFAULTS = PeerOptions.defaults(Members.TICK);
     private static final ZabState EMPTY = new ZabState(0, 0, 0, 0);
+    private static final String FIVE =
+            "server.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2\nserver.4=d:1:2\nserver.5=e:1:2\n";
+
+    /** Server 5 never votes. */
+    private static final ZabOptions OF_FIVE =
+            ScriptedLeader.options(FIVE + "version=1").withReconfiguration();
+
+    private static final MemberOptions READ_ONLY_ALLOWED = new MemberOptions(false, false, true);
     private static final Membership SIX =
             Membership.parse(FIVE + "server.6=f:1:2\nversion=100000001");
 
-    private ScriptedVoters voters;
+    private ScriptedLeader leader;
     private Peer peer;
 
     private void start(PeerOptions options, ZabState onDisk) {
-        voters = new ScriptedVoters(options, onDisk);
-        peer = voters.harness.peer;
+        leader = new ScriptedLeader(options, onDisk, OF_FIVE, READ_ONLY_ALLOWED);
+        peer = leader.follower.peer;
     }
 
     private void follow(PeerOptions options) {
         start(options, EMPTY);
-        voters.lead(1);
+        leader.lead(1, true);
+    }
+
+    /** The servers 2 and 4 elect the peer, and join it in that epoch. */
+    private void electThePeer(int epoch) {
+        long last = peer.tree().lastZxid();
+        leader.inbox.reachable(3, false);
+        leader.inbox.reachable(5, false);
+        Notification vote = Notification.of(PeerState.LOOKING, 1, last, 9, epoch - 1, "");
+        leader.inbox.vote(2, vote);
+        leader.inbox.vote(4, vote);
+        List<FakeLink> links = List.of(accept(2, epoch - 1), accept(4, epoch - 1));
+        links.forEach(link -> receive(link, new AckEpoch(last, epoch - 1)));
+        links.forEach(link -> receive(link, new Ack(Zxid.of(epoch, 0))));
+    }
+
+    private FakeLink accept(long sid, long acceptedEpoch) {
+        FakeLink link = new FakeLink();
+        leader.inbox.accepted(link);
+        receive(link, new FollowerInfo(acceptedEpoch, LearnerInfo.withRanges(sid, 0)));
+        return link;
+    }
+
+    private void receive(FakeLink link, QuorumMessage message) {
+        leader.inbox.messages(link, List.of(message));
+        leader.settle();
     }
 
     private static PeerOptions working(long bytes) {
@@ -89,31 +128,31 @@ final class ZabAdapterTest {
     @Test
     void silentVotersAndALeaderThatCannotBeReachedAreDialedAgain() {
         start(DEFAULTS, EMPTY);
-        voters.pass(200);
-        assertThat(voters.asked).contains("dial voters");
-        voters.elect(1);
-        voters.settle();
-        voters.asked.clear();
-        voters.inbox.dialFailed(3);
-        voters.pass(200);
-        assertThat(voters.asked).contains("dial 3");
+        leader.pass(200);
+        assertThat(leader.asked).contains("dial voters");
+        leader.elect(1);
+        leader.settle();
+        leader.asked.clear();
+        leader.inbox.dialFailed(3);
+        leader.pass(200);
+        assertThat(leader.asked).contains("dial 3");
     }
 
     @Test
     void anElectionDoesNotWaitForUnreachableVoters() {
         start(DEFAULTS, EMPTY);
-        voters.followThePeer();
+        electThePeer(1);
         assertThat(peer.replica().mode()).isEqualTo(ServingMode.PRIMARY);
     }
 
     @Test
     void aSnapshotThatMakesProgressMayTakeLongerThanInitLimit() {
         start(DEFAULTS, EMPTY);
-        voters.offer(1);
-        voters.says(new Snap(Zxid.of(1, 1)));
+        leader.offer(1, true);
+        leader.says(new Snap(Zxid.of(1, 1)));
         for (int i = 0; i < 60; i++) {
-            voters.pass(400);
-            voters.inbox.progress(voters.link);
+            leader.pass(400);
+            leader.inbox.progress(leader.link);
         }
         assertThat(peer.view().role()).isEqualTo(Role.FOLLOWING);
     }
@@ -121,37 +160,38 @@ final class ZabAdapterTest {
     @Test
     void aVoterThatWasNeverHeardIsAskedAboutKeepersWrites() {
         follow(keeper());
-        assertThat(voters.asked).contains("FOLLOWING to 5");
-        voters.inbox.vote(5, Notification.of(PeerState.FOLLOWING, 3, 0, 1, 1, "").withKeeper());
-        voters.settle();
+        assertThat(leader.asked).contains("FOLLOWING to 5");
+        leader.inbox.vote(5, Notification.of(PeerState.FOLLOWING, 3, 0, 1, 1, "").withKeeper());
+        leader.settle();
         assertThat(peer.extensions().hasKeeperOnAllVoters()).isTrue();
 
         addSixth();
         assertThat(peer.extensions().hasKeeperOnAllVoters()).isFalse();
-        assertThat(voters.asked).contains("FOLLOWING to 6");
+        assertThat(leader.asked).contains("FOLLOWING to 6");
     }
 
     private void addSixth() {
         Slice text = Slice.of(SIX.text().getBytes(StandardCharsets.UTF_8));
         Txn change = new Txn.SetData(OpCode.RECONFIG, "/zookeeper/config", text, -1);
-        voters.says(voters.proposal(new LoggedTxn(STRANGER, 1, SIX.version(), 0, change)));
-        voters.says(new CommitAndActivate(SIX.version(), 3));
+        leader.propose(new LoggedTxn(STRANGER, 1, SIX.version(), 0, change));
+        leader.says(new CommitAndActivate(SIX.version(), 3));
     }
 
     @Test
     void keepersWritesAreForwarded() {
         follow(keeper());
-        voters.connect()
+        leader.connect()
                 .request(1, OpCode.REMOVE_RECURSIVE, out -> out.writeString("/a").writeInt(9));
-        voters.settle();
-        assertThat(voters.last(Request.class).opCode()).isEqualTo(OpCode.REMOVE_RECURSIVE.code());
+        leader.settle();
+        assertThat(leader.link.last(Request.class).opCode())
+                .isEqualTo(OpCode.REMOVE_RECURSIVE.code());
     }
 
     @Test
     void aChangeOfTheMembersIsAppliedAlsoWhileOtherTransactionsWait() {
         follow(DEFAULTS);
-        voters.harness.auditBehind = true;
-        voters.pass(100);
+        leader.follower.auditBehind = true;
+        leader.pass(100);
         addSixth();
         assertThat(peer.tree().lastZxid()).isEqualTo(SIX.version());
     }
@@ -159,49 +199,49 @@ final class ZabAdapterTest {
     @Test
     void heldClientsAreDisconnectedWhenOtherMembersAreInForce() {
         follow(DEFAULTS);
-        PeerHarness.Client client = voters.connect();
-        voters.end();
+        PeerHarness.Client client = leader.connect();
+        leader.end();
         assertThat(client.transport.aborted).isFalse();
-        voters.inbox.vote(2, knowsSix());
-        voters.settle();
+        leader.inbox.vote(2, knowsSix());
+        leader.settle();
         assertThat(client.transport.aborted).isTrue();
     }
 
     @Test
     void theMembersInASnapshotCountAsProposed() {
         start(DEFAULTS, EMPTY);
-        voters.offer(1);
+        leader.offer(1, true);
         DataTree state = state(Zxid.of(1, 2), creation("/a"));
         state.describeEnsemble(SIX.text(), SIX.version(), 0);
-        voters.sendState(state);
+        leader.sendState(state);
         Membership five = Membership.parse(FIVE + "version=1");
-        assertThat(voters.steps)
+        assertThat(leader.steps)
                 .contains(new DurableStep.Belongs(new Memberships(five, Optional.of(SIX))));
     }
 
     @Test
     void aRequestThatIsStillOnItsWayIsNotOverwrittenWhenThisServerLeads() {
         follow(DEFAULTS);
-        voters.connect().create(1, "/a", "data");
-        voters.settle();
-        byte[] forwarded = voters.last(Request.class).body().bytes().array();
+        leader.connect().create(1, "/a", "data");
+        leader.settle();
+        byte[] forwarded = leader.link.last(Request.class).body().bytes().array();
         byte[] before = forwarded.clone();
-        voters.end();
-        voters.followThePeer();
-        assertThat(voters.harness.journal.latest.zxid()).isEqualTo(Zxid.of(2, 1));
+        leader.end();
+        electThePeer(2);
+        assertThat(leader.follower.journal.latest.zxid()).isEqualTo(Zxid.of(2, 1));
         assertThat(forwarded).isEqualTo(before);
     }
 
     @Test
     void theNextLeaderLearnsOfEachSessionThatStillHasItsConnection() {
         follow(DEFAULTS);
-        PeerHarness.Client held = voters.connect();
-        voters.connect().connection.onClosed();
-        voters.settle();
-        voters.says(new Ping(voters.zxid));
-        voters.end();
-        voters.lead(2);
-        assertThat(voters.last(PingReply.class).touches())
+        PeerHarness.Client held = leader.connect();
+        leader.connect().connection.onClosed();
+        leader.settle();
+        leader.says(new Ping(leader.zxid));
+        leader.end();
+        leader.lead(2, true);
+        assertThat(leader.link.last(PingReply.class).touches())
                 .extracting(SessionTouch::sessionId)
                 .containsExactly(held.sessionId);
     }
@@ -209,28 +249,30 @@ final class ZabAdapterTest {
     @Test
     void aClientMayWaitForTheFirstLease() {
         start(DEFAULTS, EMPTY);
-        voters.offer(1);
-        voters.says(new Diff(0));
-        voters.establish();
-        PeerHarness.Client client = voters.ask();
-        voters.pass(200);
+        leader.offer(1, true);
+        leader.says(new Diff(0), new NewLeader(1, null));
+        leader.zxid = Zxid.of(1, 0);
+        leader.says(new Heartbeats(100), new UpToDate());
+        PeerHarness.Client client = leader.ask();
+        leader.pass(200);
         assertThat(client.transport.aborted).isFalse();
     }
 
     @Test
     void heldClientsAreDisconnectedIfTheMissedTransactionsDoNotFit() {
         follow(working(1 << 20));
-        PeerHarness.Client client = voters.connect();
-        voters.end();
-        voters.offer(2);
-        voters.says(new Diff(voters.zxid + 10));
+        PeerHarness.Client client = leader.connect();
+        leader.end();
+        leader.offer(2, true);
+        leader.says(new Diff(leader.zxid + 10));
         for (int i = 1; i <= 10; i++) {
-            voters.commit(
+            leader.commit(
                     STRANGER,
+                    0,
                     new Txn.SetData(OpCode.SET_DATA, "/", Slice.of(new byte[100_000]), i));
             assertThat(client.transport.aborted && i == 1).isFalse();
         }
-        assertThat(voters.harness.warnings)
+        assertThat(leader.follower.warnings)
                 .containsExactly("disconnected: this server has missed too many transactions");
     }
 
@@ -242,12 +284,12 @@ final class ZabAdapterTest {
         DataTree leaders = new DataTree(TreeOptions.DEFAULT);
         leaders.apply(logged, TreeListener.NONE);
         leaders.apply(next, TreeListener.NONE);
-        voters.says(voters.proposal(logged));
-        voters.end();
-        voters.offer(2);
-        voters.says(
+        leader.propose(logged);
+        leader.end();
+        leader.offer(2, true);
+        leader.says(
                 new Diff(next.zxid()),
-                voters.proposal(
+                leader.proposal(
                         new LoggedTxn(
                                 STRANGER, 2, next.zxid(), 0, next.txn(), true, leaders.digest())));
         assertThat(peer.view().role()).isEqualTo(Role.FOLLOWING);
@@ -256,34 +298,34 @@ final class ZabAdapterTest {
     @Test
     void readersHaveNoServerWhileTheTreeIsUnloaded() {
         start(working(2), EMPTY);
-        voters.offer(1);
-        voters.sendState(state(Zxid.of(1, 1), creation("/a")));
-        voters.end();
-        voters.pass(Members.TICK - 100);
-        voters.offer(2);
-        voters.pass(100);
+        leader.offer(1, true);
+        leader.sendState(state(Zxid.of(1, 1), creation("/a")));
+        leader.end();
+        leader.pass(Members.TICK - 100);
+        leader.offer(2, true);
+        leader.pass(100);
         assertThat(peer.isReadOnly()).isTrue();
-        voters.says(new Snap(Zxid.of(2, 1)));
+        leader.says(new Snap(Zxid.of(2, 1)));
         assertThat(peer.isReadOnly()).isFalse();
 
-        voters.end();
-        voters.pass(Members.TICK);
+        leader.end();
+        leader.pass(Members.TICK);
         assertThat(peer.isReadOnly()).isTrue();
     }
 
     @Test
     void whatIsCommittedIsAppliedBeforeTheTreeIsUnloaded() {
         follow(working(2));
-        voters.commit(STRANGER, creation("/a"));
-        voters.says(voters.proposal(new LoggedTxn(STRANGER, 1, Zxid.of(1, 2), 0, creation("/b"))));
-        voters.inbox.messages(voters.link, List.of(new Commit(voters.zxid)));
+        leader.commit(STRANGER, 0, creation("/a"));
+        leader.propose(new LoggedTxn(STRANGER, 1, Zxid.of(1, 2), 0, creation("/b")));
+        leader.inbox.messages(leader.link, List.of(new Commit(leader.zxid)));
         List<Long> applied = new ArrayList<>();
         peer.replica()
                 .execute(() -> {
                     peer.replica().member().expectState();
                     applied.add(peer.tree().lastZxid());
                 });
-        voters.settle();
+        leader.settle();
         assertThat(peer.tree().isUnloaded()).isTrue();
         assertThat(applied).containsExactly(Zxid.of(1, 2));
     }
@@ -291,12 +333,12 @@ final class ZabAdapterTest {
     @Test
     void aTreeIsUnloadedBeforeAShorterOneIsLoadedIfTwoDoNotFit() {
         start(working(2), EMPTY);
-        voters.offer(1);
-        voters.says(new Diff(Zxid.of(1, 2)));
-        voters.zxid = Zxid.of(1, 0);
-        voters.commit(STRANGER, creation("/a"));
-        voters.end();
-        voters.offer(2);
+        leader.offer(1, true);
+        leader.says(new Diff(Zxid.of(1, 2)));
+        leader.zxid = Zxid.of(1, 0);
+        leader.commit(STRANGER, 0, creation("/a"));
+        leader.end();
+        leader.offer(2, true);
         peer.replica().member().truncate(0, false);
         assertThat(peer.tree().isUnloaded()).isTrue();
     }
@@ -304,46 +346,46 @@ final class ZabAdapterTest {
     @Test
     void aServerWithoutDataServesReadersOnceItHasACopy() {
         start(DEFAULTS, new ZabState(-1, 0, 0, 0, true));
-        voters.pass(2 * Members.TICK);
+        leader.pass(2 * Members.TICK);
         assertThat(peer.isReadOnly()).isFalse();
-        voters.offer(1);
-        voters.sendState(state(Zxid.of(1, 1), creation("/a")));
-        voters.establish();
-        voters.end();
-        voters.pass(2 * Members.TICK);
+        leader.offer(1, true);
+        leader.sendState(state(Zxid.of(1, 1), creation("/a")));
+        leader.establish(true);
+        leader.end();
+        leader.pass(2 * Members.TICK);
         assertThat(peer.isReadOnly()).isTrue();
     }
 
     @Test
     void aFollowerWithASlowDiskAppliesWhatIsCommittedAndDisconnectsItsClients() {
         follow(DEFAULTS);
-        PeerHarness.Client client = voters.connect();
-        voters.harness.auditBehind = true;
-        voters.pass(100);
-        voters.commit(STRANGER, creation("/a"));
+        PeerHarness.Client client = leader.connect();
+        leader.follower.auditBehind = true;
+        leader.pass(100);
+        leader.commit(STRANGER, 0, creation("/a"));
         peer.replica().member().diskTooSlow("it hangs");
-        assertThat(peer.tree().lastZxid()).isEqualTo(voters.zxid);
-        voters.settle();
+        assertThat(peer.tree().lastZxid()).isEqualTo(leader.zxid);
+        leader.settle();
         assertThat(client.transport.aborted).isTrue();
-        assertThat(voters.harness.warnings).isEmpty();
+        assertThat(leader.follower.warnings).isEmpty();
     }
 
     @Test
     void aLeaderReportsItsSlowDisk() {
         start(DEFAULTS, EMPTY);
-        voters.followThePeer();
+        electThePeer(1);
         peer.replica().member().diskTooSlow("it hangs");
-        assertThat(voters.harness.warnings).containsExactly("disk too slow");
+        assertThat(leader.follower.warnings).containsExactly("disk too slow");
     }
 
     @Test
     void aLeaderThatStopsTakesNoMoreRequestsAndThenDisconnectsItsClients() {
         Members members = Members.three(MemberOptions.DEFAULT);
-        Members.One leader = members.leader();
-        PeerHarness.Client client = members.connect(leader);
-        CompletableFuture<Void> left = leader.harness.peer.leave();
+        Peer stopping = members.leader().harness.peer;
+        PeerHarness.Client client = members.connect(members.leader());
+        CompletableFuture<Void> left = stopping.leave();
         members.settle();
-        assertThat(leader.harness.peer.replica().mode()).isEqualTo(ServingMode.LEAVING);
+        assertThat(stopping.replica().mode()).isEqualTo(ServingMode.LEAVING);
         members.pass(20);
         assertThat(left).isCompleted();
         assertThat(client.transport.aborted).isTrue();
@@ -352,26 +394,25 @@ final class ZabAdapterTest {
     @Test
     void aFollowerThatHasLeftHasNoClients() {
         follow(DEFAULTS);
-        PeerHarness.Client client = voters.connect();
+        PeerHarness.Client client = leader.connect();
         peer.replica().member().left();
-        voters.settle();
+        leader.settle();
         assertThat(client.transport.aborted).isTrue();
     }
 
     @Test
     void aSnapshotIsNotFollowedByItsOwnTransactions() {
         start(DEFAULTS, EMPTY);
-        voters.offer(1);
-        voters.sendState(state(Zxid.of(1, 5), creation("/a")));
-        voters.establish();
-        voters.end();
-        voters.followThePeer();
-        voters.link = voters.newLink();
-        voters.inbox.accepted(voters.link);
-        voters.says(new FollowerInfo(0, LearnerInfo.withRanges(5, 0)), new AckEpoch(0, 0));
-        voters.inbox.located(voters.link, -1);
-        voters.settle();
-        assertThat(voters.asked).contains("snapshot").doesNotContain("history");
+        leader.offer(1, true);
+        leader.sendState(state(Zxid.of(1, 5), creation("/a")));
+        leader.establish(true);
+        leader.end();
+        electThePeer(2);
+        FakeLink empty = accept(5, 0);
+        receive(empty, new AckEpoch(0, 0));
+        leader.inbox.located(empty, -1);
+        leader.settle();
+        assertThat(empty.transfers).containsExactly("snapshot");
     }
 
     @Test
@@ -386,7 +427,7 @@ final class ZabAdapterTest {
                         DEFAULTS,
                         PrepareOptions.DEFAULT,
                         1,
-                        ScriptedVoters.ensemble(EMPTY, voters),
+                        new Ensemble(OF_FIVE, EMPTY, leader, READ_ONLY_ALLOWED),
                         new PeerPorts(watcher, new FakeJournal(), watcher, new Random(1), watcher));
         watched.ensemble().vote(2, knowsSix());
         for (long voter = 2; voter <= 6; voter++) {

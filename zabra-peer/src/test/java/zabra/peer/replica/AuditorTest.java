@@ -5,46 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import zabra.peer.port.AuditTrail;
-import zabra.protocol.Id;
+import zabra.peer.FakeAuditTrail;
 import zabra.protocol.OpCode;
 import zabra.protocol.Slice;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.protocol.txn.Txn;
 import zabra.tree.DataTree;
 import zabra.tree.TreeOptions;
-import zabra.tree.prepare.AskedChange;
 
 final class AuditorTest {
     private final List<String> told = new ArrayList<>();
-    private final Auditor audit =
-            new Auditor(
-                    new AuditTrail() {
-                        @Override
-                        public boolean isKept() {
-                            return true;
-                        }
-
-                        @Override
-                        public void changed(
-                                long sessionId,
-                                List<Id> identities,
-                                String remoteAddress,
-                                AskedChange change,
-                                boolean done) {
-                            told.add(change.operation());
-                        }
-
-                        @Override
-                        public void expired(long sessionId, String path) {
-                            told.add("expired " + path);
-                        }
-
-                        @Override
-                        public void scaled() {
-                            told.add("scaled");
-                        }
-                    });
+    private final Auditor audit = new Auditor(new FakeAuditTrail(told::add));
 
     private void apply(long session, OpCode op) {
         Txn txn = new Txn.SetData(op, "/zookeeper/config", Slice.of(new byte[0]), 1);

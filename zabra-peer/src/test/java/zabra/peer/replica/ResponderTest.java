@@ -6,11 +6,11 @@ import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import zabra.peer.FakeAuditTrail;
 import zabra.peer.exchange.ClientRequest;
 import zabra.peer.exchange.OutputBatch;
 import zabra.peer.limits.MemoryKind;
 import zabra.peer.limits.MemoryLimits;
-import zabra.peer.port.AuditTrail;
 import zabra.peer.stats.ReplicaStats;
 import zabra.protocol.Acl;
 import zabra.protocol.ErrorCode;
@@ -20,7 +20,6 @@ import zabra.protocol.MultiHeader;
 import zabra.protocol.OpCode;
 import zabra.protocol.ReplyHeader;
 import zabra.protocol.txn.Txn;
-import zabra.tree.prepare.AskedChange;
 
 final class ResponderTest {
     private static final List<String> LONG_PATHS =
@@ -36,29 +35,12 @@ final class ResponderTest {
 
     private void start(MemoryLimits limits) {
         server = new BudgetFixture(limits);
-        AuditTrail trail =
-                new AuditTrail() {
-                    @Override
-                    public boolean isKept() {
-                        return true;
-                    }
-
-                    @Override
-                    public void changed(
-                            long sessionId,
-                            List<Id> identities,
-                            String remoteAddress,
-                            AskedChange change,
-                            boolean done) {
-                        audited.add(change.path() + (done ? "" : " failed"));
-                    }
-                };
         responder =
                 new Responder(
                         server.shared,
                         server.ports.events(),
                         new ReplicaStats(),
-                        new Auditor(trail),
+                        new Auditor(new FakeAuditTrail(audited::add)),
                         new SlowRequests(null, null));
         responder.addLane(server.lane);
     }
@@ -184,7 +166,7 @@ final class ResponderTest {
     void aRefusedWriteIsAudited() {
         responder.answerInOrder(delete().refused(ErrorCode.NOTREADONLY));
         assertThat(error()).isEqualTo(ErrorCode.NOTREADONLY);
-        assertThat(audited).containsExactly("/a failed");
+        assertThat(audited).containsExactly("delete /a failed");
     }
 
     @Test
