@@ -125,8 +125,8 @@ public final class MutationTests {
                     "--mutableCodePaths=" + String.join(",", code),
                     "--targetClasses=" + String.join(",", classes),
                     "--targetTests=" + pass.tests(),
-                    // They would count what PIT and the guard allocate.
-                    "--excludedTestClasses=*AllocationTest",
+                    // They count what PIT and the guard allocate, or they use real threads.
+                    "--excludedTestClasses=*AllocationTest,*.TreeLock*Test",
                     "--excludedGroups=slow,soak",
                     "--mutationEngine=" + SharedJvm.NAME,
                     "--reportDir=" + directory,
