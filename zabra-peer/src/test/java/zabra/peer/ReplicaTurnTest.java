@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import zabra.peer.ensemble.MemberOptions;
 import zabra.peer.exchange.ReplicaMessage;
@@ -35,6 +36,10 @@ final class ReplicaTurnTest {
     private void bringATask() {
         replica.enqueue(new ReplicaMessage.Task(() -> happened.add("done")));
         replica.help();
+    }
+
+    private static void watch(PeerHarness.Client client, String path) {
+        client.request(1, OpCode.EXISTS, out -> out.writeString(path).writeBoolean(true));
     }
 
     @Test
@@ -84,6 +89,46 @@ final class ReplicaTurnTest {
         PeerHarness member = new Members(3, MemberOptions.DEFAULT).start(1).harness;
         member.pass(70_000);
         assertThat(member.peer.replica().maySleep()).isGreaterThan(1);
+    }
+
+    @Test
+    void eachKindOfWorkAdvancesInEachTurnHoweverSlowTheOthersAre() {
+        String large = "x".repeat(200_000);
+        PeerHarness.Client writer = harness.connect();
+        List<PeerHarness.Client> watchers = Stream.generate(harness::connect).limit(3).toList();
+        for (PeerHarness.Client watcher : watchers) {
+            watch(watcher, "/" + large);
+            writer.setData(1, "/", large);
+        }
+        harness.run();
+        long applied = replica.lastZxid();
+        long logged = harness.journal.last();
+        replica.durable(logged);
+        for (PeerHarness.Client watcher : watchers) {
+            watcher.connection.onClosed();
+            writer.setData(2, "/", large);
+        }
+
+        harness.millisPerReading = 10;
+        for (int turn = 1; turn <= 3; turn++) {
+            replica.work();
+            assertThat(harness.journal.last()).isEqualTo(logged + turn);
+            assertThat(harness.peer.watches().count()).isEqualTo(3 - turn);
+            assertThat(replica.lastZxid()).isEqualTo(applied + turn);
+        }
+    }
+
+    @Test
+    void theTablesOfWatchesShrinkWhenMostWatchesAreGone() {
+        PeerHarness.Client client = harness.connect();
+        for (int i = 0; i < 20_000; i++) {
+            watch(client, "/a" + i);
+        }
+        client.connection.onClosed();
+        harness.run();
+        assertThat(ReachableArrays.totalLength(harness.peer.watches())).isGreaterThan(20_000);
+        harness.pass(100);
+        assertThat(ReachableArrays.totalLength(harness.peer.watches())).isLessThan(5_000);
     }
 
     @Test
