@@ -58,6 +58,10 @@ public final class FileSystemDisk implements Disk {
     /** An existing directory that need not be writable, such as one on a read-only mount. */
     public static FileSystemDisk forReading(Path directory) throws IOException {
         checkReachable(directory.resolve("."));
+        if (!Files.exists(directory)) {
+            throw new NoSuchFileException(
+                    directory.toAbsolutePath().toString(), null, "no such directory");
+        }
         return Files.isDirectory(directory) && Files.isReadable(directory)
                 ? new FileSystemDisk(directory)
                 : new FileSystemDisk(directory, false);

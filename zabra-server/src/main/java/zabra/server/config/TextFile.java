@@ -40,7 +40,11 @@ public record TextFile(String text, boolean hasMark) {
                     "it has only zero bytes, as a power cut may leave it; write it again");
         }
         if (text.indexOf('\0') >= 0) {
-            throw new IOException("it is saved as UTF-16; save it as UTF-8");
+            // UTF-16 begins with its mark, or with a letter that has a zero byte.
+            throw new IOException(
+                    text.matches("(?s)(\u00ff\u00fe|\u00fe\u00ff|.?\\x00).*")
+                            ? "it is saved as UTF-16; save it as UTF-8"
+                            : "it is not a text file");
         }
         boolean hasMark = text.startsWith(MARK);
         return new TextFile(hasMark ? text.substring(MARK.length()) : text, hasMark);

@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Objects;
 import java.util.zip.CRC32C;
 import zabra.json.JsonReader;
 import zabra.protocol.Paths;
@@ -46,11 +45,11 @@ final class ExportReader implements Nodes, Closeable {
                     || !(header.get("root") instanceof String path)) {
                 throw invalid(NO_EXPORT);
             }
-            if (!Objects.equals(header.get("version"), VERSION)) {
-                throw invalid(
-                        "this Zabra cannot read version "
-                                + header.get("version")
-                                + " of the format");
+            if (!(header.get("version") instanceof Integer version)) {
+                throw invalid("the field version must be a whole number");
+            }
+            if (version != VERSION) {
+                throw invalid("this Zabra cannot read version " + version + " of the format");
             }
             root = path;
         } catch (IOException e) {
