@@ -1,13 +1,13 @@
 package zabra.tools.backup;
 
 import java.io.IOException;
-import java.nio.file.FileSystemException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import zabra.protocol.Zxid;
+import zabra.storage.FailureText;
 import zabra.storage.StoredHistory;
 import zabra.tools.data.Ticker;
 
@@ -122,11 +122,7 @@ public final class BackupLoop {
             copy();
         } catch (IOException | RuntimeException e) {
             metrics.failed();
-            note =
-                    "The backup falls behind, and tries again: "
-                            + (e instanceof FileSystemException || e.getMessage() == null
-                                    ? e.toString()
-                                    : e.getMessage());
+            note = "The backup falls behind, and tries again: " + FailureText.of(e);
         }
         if (!note.equals(lastNote)) {
             notes.accept(note);

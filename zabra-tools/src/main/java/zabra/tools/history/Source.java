@@ -105,6 +105,8 @@ public final class Source implements Closeable {
             case BACKUP -> {
                 try (InputStream in = Files.newInputStream(path)) {
                     unpack(place, in);
+                } catch (StorageException e) {
+                    throw new StorageException(e.kind(), place + ": " + e.getMessage(), e);
                 }
             }
             case OTHER -> addServer(new DataLocation(path, log));
