@@ -2,6 +2,7 @@ package zabra.tools.data;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -15,6 +16,7 @@ import zabra.server.config.ServerConfig;
 import zabra.storage.DirectoryLock;
 import zabra.storage.FileSystemDisk;
 import zabra.storage.StoredHistory;
+import zabra.tools.text.EditedLines;
 
 /**
  * Finds a server's data directories from the arguments of a command.
@@ -133,7 +135,21 @@ public record DataLocation(Path place, Path log) {
     }
 
     private IOException invalid(ConfigException e) {
+        if (isExport()) {
+            return new IOException(place + " is an export. Only zabra import reads that", e);
+        }
         return new IOException(place + " is not a valid configuration: " + e.getMessage(), e);
+    }
+
+    private boolean isExport() {
+        if (!isConfigured()) {
+            return false;
+        }
+        try (EditedLines lines = EditedLines.open(place)) {
+            return lines.peek() == '{' && lines.next().orElse("").contains("\"zabra-export\"");
+        } catch (IOException unreadable) {
+            return false;
+        }
     }
 
     /** The snapshots and the log. */
@@ -156,6 +172,9 @@ public record DataLocation(Path place, Path log) {
 
     /** Refuses a directory without a log, because the log may be somewhere else. */
     private void checkNothingLogged(DataDirs dirs) throws IOException {
+        if (!Files.exists(place)) {
+            throw new NoSuchFileException(place.toString(), null, "no such file or directory");
+        }
         boolean noted = refuseOtherLog(dirs);
         if (!noted && !isLogGiven() && !SavedFiles.isSaved(dirs.data())) {
             throw new IOException(
