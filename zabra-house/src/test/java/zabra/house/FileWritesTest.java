@@ -64,7 +64,7 @@ final class FileWritesTest {
                     "zabra.testkit.IsolatedHost",
                     "zabra.testkit.ServerSlot",
                     "zabra.tools.aot.TrainingServer",
-                    "zabra.tools.history.UpdateSorter");
+                    "zabra.tools.history.SortedRuns");
 
     @Test
     void nothingElseRenamesFiles() {

@@ -328,7 +328,13 @@ public final class ConnectionOptions {
         return new Endpoints(List.of(), settings.connector(), credentials, target);
     }
 
-    private DataLocation location() {
+    /** Makes {@code --server} the only server, for a command that also reads the local files. */
+    public void forgetLocal() {
+        local = null;
+    }
+
+    /** The zoo.cfg or data directory of the local server. */
+    public DataLocation location() {
         if (localArgument != null && !isPlace(localArgument)) {
             throw usage("'" + localArgument + "' is no zoo.cfg and no data directory");
         }

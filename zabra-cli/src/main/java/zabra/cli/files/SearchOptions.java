@@ -6,20 +6,18 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.TypeConversionException;
 import zabra.cli.history.MomentConverter;
+import zabra.cli.history.PathConverter;
+import zabra.cli.history.SessionIdConverter;
 import zabra.cli.history.SourceOptions;
 import zabra.cli.terminal.Failure;
 import zabra.cli.terminal.Report;
-import zabra.protocol.Paths;
-import zabra.server.audit.SessionFile;
 import zabra.server.audit.SessionRecord;
 import zabra.tools.data.Ticker;
 import zabra.tools.history.Change;
+import zabra.tools.history.Clients;
 import zabra.tools.history.LogFilter;
 import zabra.tools.history.LogSearch;
 import zabra.tools.history.Moment;
@@ -32,6 +30,7 @@ final class SearchOptions {
     @Option(
             names = "--path",
             paramLabel = "PATH",
+            converter = PathConverter.class,
             description = "Only changes of this znode and below it. May be repeated.")
     private final List<String> paths = new ArrayList<>();
 
@@ -52,7 +51,7 @@ final class SearchOptions {
     @Option(
             names = "--session",
             paramLabel = "ID",
-            converter = SessionId.class,
+            converter = SessionIdConverter.class,
             description = "Only this session, such as 0x100007a3c2f0001. May be repeated.")
     private final Set<Long> sessions = new HashSet<>();
 
@@ -75,7 +74,12 @@ final class SearchOptions {
             description = "The dataLogDir, if the source is a dataDir.")
     private Path log;
 
-    private Map<Long, List<SessionRecord>> clients;
+    @Option(
+            names = "--summary",
+            description =
+                    "Print one line for each run of changes of znodes: those of one kind that a"
+                            + " session made without a pause of ten seconds.")
+    private boolean summary;
 
     boolean isUsed() {
         return !paths.isEmpty()
@@ -84,6 +88,7 @@ final class SearchOptions {
                 || !sessions.isEmpty()
                 || !kinds.isEmpty()
                 || follow
+                || summary
                 || log != null;
     }
 
@@ -95,10 +100,10 @@ final class SearchOptions {
 
     /** Returns the exit code. */
     int search(List<String> places, Report report) throws IOException, InterruptedException {
-        if (!paths.stream().allMatch(Paths::isValid)) {
-            throw report.usage("--path must be the path of a znode, such as /app");
+        if (follow && summary) {
+            throw report.usage("Give either --follow or --summary");
         }
-        Moment start = follow ? Moment.END : new Moment(Moment.Kind.ZXID, 0);
+        Moment start = follow ? Moment.END : LogFilter.BEGINNING;
         LogFilter filter =
                 new LogFilter(
                         paths,
@@ -113,11 +118,13 @@ final class SearchOptions {
             if (follow && source.directory().isEmpty()) {
                 throw report.usage("--follow needs a zoo.cfg or a data directory");
             }
+            Clients clients = new Clients(source, e -> report.warn(Failure.text(e)));
+            RunSummary runs = new RunSummary(summary, clients, report);
             LogSearch search =
                     new LogSearch(
                             source,
                             filter,
-                            change -> print(change, source, report),
+                            summary ? runs : runs.andThen(change -> print(change, clients, report)),
                             report::warn,
                             report::progress);
             boolean whole = search.search();
@@ -127,39 +134,16 @@ final class SearchOptions {
             Ticker ticker = Ticker.every(FOLLOW_PAUSE);
             while (follow && !report.out().checkError() && search.poll()) {
                 ticker.await();
-                clients = null;
+                clients.forget();
             }
+            runs.finish();
             report.note(search.summary());
             return whole ? 0 : 1;
         }
     }
 
-    private void print(Change change, Source source, Report report) {
-        if (clients == null) {
-            clients = Map.of();
-            try {
-                if (source.directory().isPresent()) {
-                    clients = SessionFile.read(source.directory().get());
-                }
-            } catch (IOException e) {
-                report.warn(Failure.text(e));
-            }
-        }
-        List<SessionRecord> known = clients.getOrDefault(change.txn().sessionId(), List.of());
+    private static void print(Change change, Clients clients, Report report) {
+        List<SessionRecord> known = clients.of(change.txn().sessionId());
         report.result(() -> change.json(known), () -> change.text(known));
-    }
-
-    /** Logs show a session id in hexadecimal, and the admin server in decimal. */
-    static final class SessionId implements ITypeConverter<Long> {
-        @Override
-        public Long convert(String text) {
-            try {
-                return text.startsWith("0x")
-                        ? Long.parseUnsignedLong(text.substring(2), 16)
-                        : Long.parseLong(text);
-            } catch (NumberFormatException e) {
-                throw new TypeConversionException("'" + text + "' is not a session id");
-            }
-        }
     }
 }

@@ -28,6 +28,16 @@ final class MergeOptions {
                             + " restored ones.")
     private boolean noSequences;
 
+    @Option(
+            names = "--sequences-max",
+            paramLabel = "N",
+            description =
+                    "Raise a parent's sequence number to the stored one if at most this many are"
+                            + " missing ("
+                            + MergeRules.SEQUENCES_MAX
+                            + "). Each costs a create and a delete.")
+    private long sequencesMax = MergeRules.SEQUENCES_MAX;
+
     @Option(names = "--dry-run", description = "Show the plan, and change nothing.")
     private boolean dryRun;
 
@@ -42,10 +52,13 @@ final class MergeOptions {
     private boolean verbose;
 
     MergeRules rules() {
-        return new MergeRules(overwrite, delete, !noSequences);
+        return new MergeRules(overwrite, delete, !noSequences, sequencesMax);
     }
 
     Plan plan(Merge merge, String servers, Report report) throws IOException, InterruptedException {
+        if (sequencesMax < 0) {
+            throw report.usage("--sequences-max must not be negative");
+        }
         Plan plan = new Plan(verbose ? Integer.MAX_VALUE : EXAMPLES);
         merge.plan(plan);
         report.say("Plan for " + servers + ":");
@@ -67,6 +80,15 @@ final class MergeOptions {
                 report.confirm();
             }
             merge.apply();
+        }
+        long lower = plan.count(Step.Action.KEEP_SEQUENCE);
+        if (lower > 0) {
+            report.warn(
+                    "new sequential children can get numbers that were given out before, below "
+                            + plan.paths(Step.Action.KEEP_SEQUENCE).getFirst()
+                            + (lower > 1 ? " and " + (lower - 1) + " more parents" : "")
+                            + ". To avoid that, run the command with a higher --sequences-max, and"
+                            + " with the right to create and delete children there");
         }
         long kept = plan.count(Step.Action.KEEP_CHANGED);
         report.result(

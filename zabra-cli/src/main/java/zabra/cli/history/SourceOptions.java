@@ -45,22 +45,43 @@ public final class SourceOptions implements Closeable {
         return Path.of(System.getProperty("java.io.tmpdir"));
     }
 
-    /** Builds the tree, and says which transaction the moment means. */
-    PastTree<SortedTree> treeAt(Moment moment, Report report) throws IOException {
-        try (Source source = Source.open(place, log, scratch())) {
-            PastTree<SortedTree> past =
-                    source.sortedTreeAt(
-                            moment,
-                            new Replay(unverified, report::progress, report::warn),
-                            room(source));
-            trees.add(past.tree());
-            report.note("The moment " + moment + " is " + past + ".");
-            return past;
+    boolean isGiven() {
+        return place != null;
+    }
+
+    /** Takes a server's files for the source. {@code dataLogDir} may be null. */
+    void useUnlessGiven(Path server, Path dataLogDir) {
+        if (place == null) {
+            place = server.toString();
+            log = log == null ? dataLogDir : log;
         }
     }
 
+    Source open() throws IOException {
+        return Source.open(place, log, scratch());
+    }
+
+    /** Builds the tree, and says which transaction the moment means. */
+    PastTree<SortedTree> treeAt(Moment moment, Report report) throws IOException {
+        try (Source source = open()) {
+            return treeAt(source, moment, report);
+        }
+    }
+
+    /** The same from a source that the caller has opened. */
+    PastTree<SortedTree> treeAt(Source source, Moment moment, Report report) throws IOException {
+        PastTree<SortedTree> past =
+                source.sortedTreeAt(
+                        moment,
+                        new Replay(unverified, report::progress, report::warn),
+                        room(source));
+        trees.add(past.tree());
+        report.note("The moment " + moment + " is " + past + ".");
+        return past;
+    }
+
     /** In a container, the dataDir may be the only place to write. */
-    private static Scratch room(Source source) {
+    static Scratch room(Source source) {
         return Scratch.in(
                 source.directory().filter(_ -> !Files.isWritable(scratch())).orElse(scratch()));
     }

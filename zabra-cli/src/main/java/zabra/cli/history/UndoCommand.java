@@ -1,64 +1,115 @@
 package zabra.cli.history;
 
 import java.io.IOException;
+import java.util.Optional;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import zabra.cli.client.ConnectionOptions;
 import zabra.cli.terminal.Subcommand;
+import zabra.client.ZabraClient;
 import zabra.json.JsonObject;
+import zabra.tools.history.Mistake;
 import zabra.tools.history.Moment;
 import zabra.tools.history.PastTree;
+import zabra.tools.history.SortedChanges;
 import zabra.tools.history.SortedTree;
+import zabra.tools.history.Source;
+import zabra.tools.subtree.Merge;
+import zabra.tools.subtree.TakeBack;
 import zabra.tools.subtree.Undo;
 
-/** Puts a subtree of a past moment back into a running ensemble. */
+/** Takes back a mistake in a running ensemble, or puts a subtree of a past moment back. */
 @Command(
         name = "undo",
         description = {
-            "Puts a past subtree back into a running ensemble.",
+            "Takes back a delete, or other changes, in a running ensemble.",
             "",
-            "It shows its plan and asks first. It only creates missing znodes, unless you give"
-                    + " --overwrite or --delete. It never creates or changes an ephemeral. If it is"
-                    + " interrupted, run it again."
+            "It finds the accident in the log, and brings back the znodes that it took. With"
+                    + " --session it takes back what one session changed. With --at it puts a past"
+                    + " subtree back. The zoo.cfg gives it the files, the server and the rights.",
+            "",
+            "It shows its plan and asks first. What other sessions have changed since stays, unless"
+                + " you give --overwrite or --delete. It never creates or changes an ephemeral. If"
+                + " it is interrupted, run it again."
         },
         footer = {
             "",
             "Examples:",
-            "  zabra log zoo.cfg --path /app --kind delete --since 1h",
-            "  zabra undo /app --from zoo.cfg --at before:0x300000a2c",
-            "  zabra undo /app --from zoo.cfg --at 10m --local zoo.cfg",
-            "  zabra undo /app/config --from backup.zip --at end --overwrite"
+            "  zabra undo /app zoo.cfg",
+            "  zabra undo /app zoo.cfg --session 0x100007a3c2f0001",
+            "  zabra undo /app zoo.cfg --server zk1:2181 --auth-file super.txt",
+            "  zabra undo /app/config zoo.cfg --at 10m --overwrite",
+            "  zabra undo /app zoo.cfg --from backup.zip --at end"
         })
 public final class UndoCommand extends Subcommand {
     @Mixin private SubtreeArgument subtree;
 
     @Option(
             names = "--at",
-            required = true,
             paramLabel = "MOMENT",
             converter = MomentConverter.class,
             description = "When the subtree was right: " + Moment.FORMS + ".")
     private Moment at;
 
-    @Mixin private SourceOptions source;
+    @Mixin private MistakeOptions choice;
+    @Mixin private UndoSource place;
     @Mixin private ConnectionOptions connection;
     @Mixin private MergeOptions merge;
 
     @Override
     protected int run() throws IOException, InterruptedException {
-        String servers = connection.describe();
-        String path = subtree.path();
-        try (SourceOptions _ = source) {
-            PastTree<SortedTree> past = source.treeAt(at, report);
-            return connection.run(client -> {
-                Undo undo = new Undo(client, past, path, merge.rules(), report::progress);
-                return merge.apply(
-                        undo,
-                        merge.plan(undo, servers, report),
-                        new JsonObject().put("moment", past.point().json()),
-                        report);
-            });
+        choice.check(at != null, report);
+        if (at == null && !choice.isSession() && merge.rules().delete()) {
+            throw report.usage("--delete needs --at or --session");
         }
+        try (SourceOptions source = place.find(connection, at != null, report)) {
+            return at == null ? takeBack(source) : putBack(source);
+        }
+    }
+
+    private int putBack(SourceOptions source) throws IOException, InterruptedException {
+        String servers = connection.describe();
+        PastTree<SortedTree> past = source.treeAt(at, report);
+        return merge(
+                servers,
+                client -> new Undo(client, past, subtree.path(), merge.rules(), report::progress),
+                new JsonObject().put("moment", past.point().json()));
+    }
+
+    private int takeBack(SourceOptions source) throws IOException, InterruptedException {
+        String servers = connection.describe();
+        String root = subtree.path();
+        try (Source files = source.open();
+                SortedChanges changes = new SortedChanges(root, SourceOptions.room(files))) {
+            Mistake mistake = choice.find(files, root, report);
+            PastTree<SortedTree> tree = source.treeAt(files, mistake.before(files), report);
+            Optional<String> gap =
+                    changes.load(files, mistake.selection().firstZxid(), report::progress);
+            if (gap.isPresent()) {
+                throw new IOException(
+                        "these files do not show all that has happened since: "
+                                + gap.get()
+                                + ". Use another server's files, or put the whole subtree back with"
+                                + " --at "
+                                + mistake.before(files));
+            }
+            TakeBack.Past past = new TakeBack.Past(root, mistake, tree.tree(), changes);
+            return merge(
+                    servers,
+                    client ->
+                            new TakeBack(
+                                    client, past, merge.rules(), report::progress, report::warn),
+                    choice.json(mistake).put("moment", tree.point().json()));
+        }
+    }
+
+    private int merge(String servers, Function<ZabraClient, Merge> work, JsonObject json)
+            throws IOException, InterruptedException {
+        return connection.run(client -> {
+            Merge undo = work.apply(client);
+            return merge.apply(undo, merge.plan(undo, servers, report), json, report);
+        });
     }
 }

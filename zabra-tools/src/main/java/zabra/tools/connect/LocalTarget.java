@@ -30,8 +30,10 @@ public final class LocalTarget {
     private static final int TIMEOUT_SECONDS = 10;
 
     private final Path socket;
+    private final Path dataDir;
 
-    private LocalTarget(Path socket) {
+    private LocalTarget(Path socket, Path dataDir) {
+        this.dataDir = dataDir;
         this.socket = socket;
     }
 
@@ -95,7 +97,7 @@ public final class LocalTarget {
             throws IOException, InterruptedException {
         for (Path socket : LocalAccess.places(temporary, dirs.data())) {
             if (isListening(socket)) {
-                return Optional.of(new LocalTarget(socket));
+                return Optional.of(new LocalTarget(socket, dirs.data()));
             }
         }
         return Optional.empty();
@@ -143,6 +145,11 @@ public final class LocalTarget {
         } catch (TimeoutException e) {
             throw new IOException("the server does not answer at " + socket, e);
         }
+    }
+
+    /** The absolute dataDir of the server. */
+    public Path dataDir() {
+        return dataDir;
     }
 
     /** Opens sessions at {@link #ADDRESS}. They need neither TLS nor a login. */

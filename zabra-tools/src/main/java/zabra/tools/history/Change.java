@@ -90,16 +90,16 @@ public record Change(LoggedTxn txn, Kind kind, String path, Txn part) {
                         + (kindName() + " " + path).strip()
                         + detail
                         + " by "
-                        + who(clients));
+                        + who(txn.sessionId(), clients));
     }
 
-    private String who(List<SessionRecord> clients) {
-        if (txn.sessionId() == 0) {
+    static String who(long id, List<SessionRecord> clients) {
+        if (id == 0) {
             return "the server";
         }
-        String session = "session " + Zxid.toString(txn.sessionId());
+        String session = "session " + Zxid.toString(id);
         if (clients.isEmpty()) {
-            return session + " of server " + server();
+            return session + " of server " + server(id);
         }
         return session
                 + " from "
@@ -116,8 +116,8 @@ public record Change(LoggedTxn txn, Kind kind, String path, Txn part) {
     }
 
     /** The first byte of a session id names the server that opened it. */
-    private long server() {
-        return txn.sessionId() >>> 56;
+    private static long server(long session) {
+        return session >>> 56;
     }
 
     private String kindName() {
@@ -128,7 +128,7 @@ public record Change(LoggedTxn txn, Kind kind, String path, Txn part) {
         JsonObject json = TxnText.fields(Point.of(txn).json().put("kind", kindName()), part);
         return json.put("transaction", TxnText.name(txn.txn().op()))
                 .put("session", Zxid.toString(txn.sessionId()))
-                .put("server", server())
+                .put("server", server(txn.sessionId()))
                 .put("clients", clients.stream().map(SessionRecord::json).toList());
     }
 }

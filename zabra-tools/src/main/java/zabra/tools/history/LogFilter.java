@@ -17,6 +17,9 @@ public record LogFilter(
         Moment until,
         Set<Long> sessions,
         Set<Change.Kind> kinds) {
+    /** The moment before all transactions. */
+    public static final Moment BEGINNING = new Moment(Moment.Kind.ZXID, 0);
+
     boolean matches(Change change) {
         return (kinds.isEmpty() || kinds.contains(change.kind()))
                 && (sessions.isEmpty() || sessions.contains(change.txn().sessionId()))

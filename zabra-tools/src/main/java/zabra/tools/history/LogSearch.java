@@ -1,9 +1,6 @@
 package zabra.tools.history;
 
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import zabra.protocol.Zxid;
 import zabra.protocol.txn.LoggedTxn;
@@ -24,7 +21,6 @@ public final class LogSearch {
     private LogCursor.Bookmark bookmark;
     private long reached = -1;
     private long matches;
-    private boolean damaged;
     private boolean finished;
     private boolean following;
     private boolean warnedOfEphemerals;
@@ -44,37 +40,9 @@ public final class LogSearch {
 
     /** Searches what the files have now. Returns false if damage has hidden a part of it. */
     public boolean search() throws IOException {
-        List<Map.Entry<Long, History>> starts = new ArrayList<>();
-        for (History history : source.histories()) {
-            if (!history.files().logs().isEmpty()) {
-                starts.add(Map.entry(history.startFor(filter.since()::isAfter), history));
-            }
-        }
-        starts.sort(Map.Entry.comparingByKey());
-        for (Map.Entry<Long, History> start : starts) {
-            if (finished) {
-                break;
-            }
-            if (last != null && start.getKey() > reached) {
-                warnings.accept(
-                        "the backup has no log between "
-                                + Zxid.toString(reached)
-                                + " and "
-                                + Zxid.toString(start.getKey()));
-            }
-            try {
-                start.getValue().walk(Math.max(reached, start.getKey()), this::visit, this::gap);
-            } catch (StorageException e) {
-                gap(e);
-                damaged = true;
-            }
-        }
-        return !damaged;
-    }
-
-    private void gap(StorageException gap) {
-        damaged |= gap.kind() != StorageException.Kind.MISSING;
-        warnings.accept(gap.getMessage());
+        return new LogWalk(this::visit, warnings, progress)
+                .warningOfLateBeginning(warnings)
+                .run(source, filter.since());
     }
 
     private boolean visit(LoggedTxn txn) {
@@ -83,9 +51,6 @@ public final class LogSearch {
             return false;
         }
         reached = txn.zxid();
-        if (reached % 100_000 == 0) {
-            progress.accept("Searching at " + Point.of(txn));
-        }
         if (first == null && !following && filter.since().isAfter(txn)) {
             return true;
         }
@@ -142,13 +107,7 @@ public final class LogSearch {
     /** Says what was searched, so that an empty result cannot mislead. */
     public String summary() throws IOException {
         return first == null
-                ? "The log has no transactions from "
-                        + filter.since()
-                        + " to "
-                        + filter.until()
-                        + ". "
-                        + source.histories().getFirst().range()
-                        + "."
+                ? nothingBetween(source, filter.since(), filter.until()) + "."
                 : "Searched "
                         + Point.of(first)
                         + " to "
@@ -156,5 +115,14 @@ public final class LogSearch {
                         + ". Changes found: "
                         + matches
                         + ".";
+    }
+
+    static String nothingBetween(Source source, Moment since, Moment until) throws IOException {
+        return "The log has no transactions from "
+                + since
+                + " to "
+                + until
+                + ". "
+                + source.histories().getFirst().range();
     }
 }

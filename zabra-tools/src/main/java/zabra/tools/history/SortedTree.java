@@ -35,7 +35,7 @@ public final class SortedTree implements Closeable {
 
     /** Reads the ancestors of a path, its znode, and its descendants, as far as they exist. */
     public Cursor read(String root) throws IOException {
-        UpdateSorter.Run all = updates.sorted();
+        SortedRuns.Run<ZnodeUpdate> all = updates.sorted();
         return new Cursor() {
             private String previous;
 

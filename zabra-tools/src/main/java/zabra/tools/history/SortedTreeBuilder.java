@@ -78,14 +78,7 @@ final class SortedTreeBuilder implements ReplayTarget<SortedTree> {
                             txn);
             case Txn.CreateContainer t ->
                     create(t, t.acl(), EphemeralOwner.CONTAINER, t.parentCversion(), txn);
-            case Txn.CreateTtl t ->
-                    create(
-                            t,
-                            t.acl(),
-                            EphemeralOwner.ofTtl(
-                                    Math.clamp(t.ttlMillis(), 1, EphemeralOwner.TTL_MAX_MILLIS)),
-                            t.parentCversion(),
-                            txn);
+            case Txn.CreateTtl t -> create(t, t.acl(), owner(t), t.parentCversion(), txn);
             case Txn.Delete t -> delete(t.path(), txn);
             case Txn.SetData t -> add(ZnodeUpdate.ofData(t, txn));
             case Txn.SetAcl t -> add(ZnodeUpdate.ofAcl(t, keyOf(t.acl())));
@@ -100,6 +93,11 @@ final class SortedTreeBuilder implements ReplayTarget<SortedTree> {
             case Txn.Multi t when !t.isFailed() -> t.parts().forEach(each -> apply(each, txn));
             case Txn.Multi _, Txn.Check _, Txn.Failed _, Txn.CreateSession _ -> {}
         }
+    }
+
+    static long owner(Txn.CreateTtl create) {
+        return EphemeralOwner.ofTtl(
+                Math.clamp(create.ttlMillis(), 1, EphemeralOwner.TTL_MAX_MILLIS));
     }
 
     private void create(

@@ -82,6 +82,7 @@ public final class Import implements Merge {
     private void steps(ExportReader reader, Step.Visitor visitor, Consumer<String> report)
             throws IOException, InterruptedException {
         String root = target == null ? reader.root() : target;
+        Rights rights = Rights.of(client);
         Nodes live = new LiveNodes(client, root, "");
         if (!root.equals(Paths.ROOT) && client.exists(Paths.parent(root)).await().isEmpty()) {
             throw new IOException(Paths.parent(root) + " does not exist. Create it first");
@@ -91,7 +92,7 @@ public final class Import implements Merge {
                     Node node = reader.next();
                     return node == null ? null : node.at(moved(node.path(), reader.root(), root));
                 };
-        Planner.plan(wanted.reporting("Checked", report), live, rules, visitor);
+        Planner.plan(wanted.reporting("Checked", report), live, rules, rights, visitor);
     }
 
     private static String moved(String path, String from, String to) throws IOException {

@@ -108,6 +108,10 @@ public record Node(
         return acl.equals(other.acl) || Set.copyOf(acl).equals(Set.copyOf(other.acl));
     }
 
+    Node with(Slice otherData, List<Acl> otherAcl, int otherSequence) {
+        return new Node(path, otherData, otherAcl, kind, ttlMillis, otherSequence, revision);
+    }
+
     Node at(String other) {
         return new Node(other, data, acl, kind, ttlMillis, sequence, revision);
     }

@@ -11,8 +11,10 @@ import zabra.tools.subtree.Step.Action;
 public final class Plan implements Step.Visitor {
     private final int examplesMax;
     private final Map<Action, Long> counts = new EnumMap<>(Action.class);
-    private final Map<Action, List<String>> examples = new EnumMap<>(Action.class);
+    private final Map<Action, List<Example>> examples = new EnumMap<>(Action.class);
     private long raised;
+
+    private record Example(String path, String detail) {}
 
     /** Lists this many znodes for each action. */
     public Plan(int examplesMax) {
@@ -21,10 +23,27 @@ public final class Plan implements Step.Visitor {
 
     @Override
     public void visit(Step step) {
-        raised += step.amount();
+        raised += step.action() == Action.RAISE_SEQUENCE ? step.amount() : 0;
         if (counts.merge(step.action(), 1L, Long::sum) <= examplesMax) {
-            examples.computeIfAbsent(step.action(), _ -> new ArrayList<>()).add(step.path());
+            examples.computeIfAbsent(step.action(), _ -> new ArrayList<>()).add(example(step));
         }
+    }
+
+    private static Example example(Step step) {
+        return new Example(
+                step.path(),
+                step.action() == Action.KEEP_SEQUENCE
+                        ? " (the next is "
+                                + step.amount()
+                                + ", and was "
+                                + Integer.toUnsignedString(step.wanted().sequence())
+                                + ")"
+                        : "");
+    }
+
+    /** The first znodes of an action. */
+    public List<String> paths(Action action) {
+        return examples.getOrDefault(action, List.of()).stream().map(Example::path).toList();
     }
 
     public long count(Action action) {
@@ -47,7 +66,8 @@ public final class Plan implements Step.Visitor {
                                             + raised
                                             + " times; see --no-sequences)"
                                     : ""));
-            examples.get(action).forEach(example -> lines.add("  " + example));
+            examples.get(action)
+                    .forEach(example -> lines.add("  " + example.path() + example.detail()));
             if (count > examplesMax) {
                 lines.add("  and " + (count - examplesMax) + " more (see --verbose)");
             }
@@ -60,9 +80,7 @@ public final class Plan implements Step.Visitor {
         for (Action action : Action.values()) {
             json.put(
                     action.key(),
-                    new JsonObject()
-                            .put("count", count(action))
-                            .put("paths", examples.getOrDefault(action, List.of())));
+                    new JsonObject().put("count", count(action)).put("paths", paths(action)));
         }
         return json;
     }

@@ -8,7 +8,7 @@ import java.util.Locale;
  *
  * @param wanted null if the znode should not exist
  * @param live null if it does not exist
- * @param amount how far the sequence number rises; 0 for other actions
+ * @param amount how far the sequence number rises, or the one that stays; 0 for other actions
  */
 public record Step(Action action, Node wanted, Node live, long amount) {
     /** What happens to the znode. */
@@ -18,8 +18,11 @@ public record Step(Action action, Node wanted, Node live, long amount) {
         SET_ACL("overwrite the ACL"),
         DELETE("delete"),
         RAISE_SEQUENCE("raise the sequence number"),
+        CLOSE_ACL("set a read-only ACL after the children"),
+        KEEP_SEQUENCE("give out sequence numbers again (see --sequences-max)"),
         KEEP_CHANGED("keep other data or ACL (see --overwrite)"),
         KEEP_ADDED("keep an added znode (see --delete)"),
+        KEEP_DELETED("leave deleted, because another session has deleted it or its parent since"),
         KEEP_EPHEMERAL("leave to a running session"),
         SKIP_EPHEMERAL("skip an ephemeral");
 
@@ -42,7 +45,7 @@ public record Step(Action action, Node wanted, Node live, long amount) {
         }
 
         boolean writes() {
-            return destroys() || this == CREATE || this == RAISE_SEQUENCE;
+            return destroys() || this == CREATE || this == RAISE_SEQUENCE || this == CLOSE_ACL;
         }
     }
 

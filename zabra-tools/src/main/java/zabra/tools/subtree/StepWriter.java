@@ -13,6 +13,7 @@ import zabra.client.Operation;
 import zabra.client.Reply;
 import zabra.client.ZabraClient;
 import zabra.protocol.Acl;
+import zabra.protocol.ErrorCode;
 import zabra.protocol.HeapBytes;
 import zabra.protocol.JuteWriter;
 import zabra.protocol.Paths;
@@ -29,6 +30,8 @@ final class StepWriter implements Step.Visitor {
 
     private static final int OPERATION_BYTES = 64;
 
+    private static final String SEQUENCE_CHILD = "zabra-sequence";
+
     private final ZabraClient client;
     private final Consumer<String> progress;
     private List<Operation> batch = new ArrayList<>();
@@ -36,10 +39,16 @@ final class StepWriter implements Step.Visitor {
     private Reply<?> reply;
     private long bytes;
     private long written;
+    private Consumer<String> skipped;
 
     StepWriter(ZabraClient client, Consumer<String> progress) {
         this.client = client;
         this.progress = progress;
+    }
+
+    /** Goes on if another client has just created a znode, and reports its path. */
+    void skipExisting(Consumer<String> paths) {
+        skipped = paths;
     }
 
     @Override
@@ -57,16 +66,17 @@ final class StepWriter implements Step.Visitor {
                             new Operation.SetData(
                                     path, wanted.bytes(), step.live().revision().version()));
             case DELETE -> add(0, new Operation.Delete(path, step.live().revision().version()));
-            case SET_ACL -> {
+            case SET_ACL, CLOSE_ACL -> {
                 // A multi cannot set an ACL.
                 finish();
                 sent = List.of(new Operation.Check(path, ZabraClient.ANY_VERSION));
-                reply = client.setAcl(path, wanted.acl(), step.live().revision().aversion());
+                int aversion = step.live() == null ? 0 : step.live().revision().aversion();
+                reply = client.setAcl(path, wanted.acl(), aversion);
             }
             case RAISE_SEQUENCE -> {
                 // Each create raises the number. No reader sees a child that the same multi
                 // deletes.
-                String child = Paths.child(path, "zabra-sequence");
+                String child = Paths.child(path, SEQUENCE_CHILD);
                 for (long i = 0; i < step.amount(); i++) {
                     add(
                             0,
@@ -74,7 +84,12 @@ final class StepWriter implements Step.Visitor {
                             new Operation.Delete(child, 0));
                 }
             }
-            case KEEP_CHANGED, KEEP_ADDED, KEEP_EPHEMERAL, SKIP_EPHEMERAL -> {}
+            case KEEP_SEQUENCE,
+                    KEEP_CHANGED,
+                    KEEP_ADDED,
+                    KEEP_DELETED,
+                    KEEP_EPHEMERAL,
+                    SKIP_EPHEMERAL -> {}
         }
     }
 
@@ -127,7 +142,7 @@ final class StepWriter implements Step.Visitor {
             return;
         }
         try {
-            reply.await();
+            awaitSkipping();
         } catch (ClientException e) {
             String path = sent.get(e instanceof MultiException multi ? multi.index() : 0).path();
             throw new IOException(
@@ -146,10 +161,30 @@ final class StepWriter implements Step.Visitor {
         progress.accept("Made " + written + " writes");
     }
 
+    private void awaitSkipping() throws InterruptedException {
+        while (true) {
+            try {
+                reply.await();
+                return;
+            } catch (MultiException e) {
+                String path = sent.get(e.index()).path();
+                if (skipped == null
+                        || e.code() != ErrorCode.NODEEXISTS
+                        || Paths.name(path).equals(SEQUENCE_CHILD)) {
+                    throw e;
+                }
+                skipped.accept(path);
+                sent.remove(e.index());
+                reply = client.multi(sent);
+            }
+        }
+    }
+
     private static String reason(ClientException e) {
         return switch (e.code()) {
             case NOAUTH ->
-                    "an ACL forbids the write. Use --auth-file with the owner or the super user";
+                    "an ACL forbids the write. Use --auth-file with the owner or the super user, or"
+                            + " --local";
             case NODEEXISTS, NONODE, BADVERSION, NOTEMPTY ->
                     "another client has changed the subtree";
             case UNIMPLEMENTED ->

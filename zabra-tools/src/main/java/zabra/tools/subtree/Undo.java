@@ -1,11 +1,8 @@
 package zabra.tools.subtree;
 
 import java.io.IOException;
-import java.util.Iterator;
-import java.util.List;
 import java.util.function.Consumer;
 import zabra.client.ZabraClient;
-import zabra.protocol.Stat;
 import zabra.tools.history.PastTree;
 import zabra.tools.history.SortedTree;
 
@@ -46,32 +43,13 @@ public final class Undo implements Merge {
 
     private void steps(Step.Visitor visitor) throws IOException, InterruptedException {
         PastNodes subtree = PastNodes.ofExisting(past, root);
-        Nodes wanted = subtree.reporting("Compared", progress);
-        Nodes live = new LiveNodes(client, root, "");
-        // Missing ancestors come back, too. The first one that exists may need a higher sequence
-        // number.
-        for (Node ancestor : subtree.ancestors()) {
-            String path = ancestor.path();
-            wanted = prepend(ancestor, wanted);
-            Stat stat = client.exists(path).await().orElse(null);
-            if (stat != null) {
-                live =
-                        prepend(
-                                Node.of(
-                                        path,
-                                        ancestor.data(),
-                                        ancestor.acl(),
-                                        stat,
-                                        stat.ephemeralOwner()),
-                                live);
-                break;
-            }
-        }
-        Planner.plan(wanted, live, rules, visitor);
-    }
-
-    private static Nodes prepend(Node first, Nodes rest) {
-        Iterator<Node> head = List.of(first).iterator();
-        return () -> head.hasNext() ? head.next() : rest.next();
+        Planner planner = new Planner(rules, Rights.of(client), visitor);
+        client.sync(root).await();
+        Ancestors.visit(client, subtree.ancestors(), planner::enter);
+        Nodes.join(
+                subtree.reporting("Compared", progress),
+                new LiveNodes(client, root, ""),
+                planner::enter);
+        planner.finish();
     }
 }

@@ -62,7 +62,9 @@ final class MergeModelTest {
                 }
             }
         }
-        assertThat(planned).containsExactlyInAnyOrder(Step.Action.values());
+        // These need a read-only ACL or an accident: see UndoCommandTest.
+        assertThat(EnumSet.complementOf(EnumSet.copyOf(planned)))
+                .containsExactly(Step.Action.CLOSE_ACL, Step.Action.KEEP_DELETED);
     }
 
     private final class Subtree {

@@ -1,0 +1,98 @@
+package zabra.cli;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import zabra.client.Reply;
+import zabra.client.ZabraClient;
+import zabra.client.Znode;
+import zabra.protocol.Acl;
+import zabra.server.ZabraServer;
+
+/** A server with a zoo.cfg, its sessions, and the commands of a test of undo. */
+final class UndoServer implements AutoCloseable {
+    /** What an undo must bring back of a znode. */
+    record Value(String data, List<Acl> acl, boolean ephemeral) {}
+
+    private final Path home;
+    private final ZabraServer server;
+    private final List<ZabraClient> clients = new ArrayList<>();
+    private final ZabraClient reader;
+
+    UndoServer(Path home) throws Exception {
+        this.home = home;
+        server =
+                TestServer.start(
+                        home.resolve("data"),
+                        "admin.enableServer=false",
+                        "keeper.extensions=true",
+                        "preAllocSize=64",
+                        "forceSync=no");
+        Files.writeString(home.resolve("zoo.cfg"), "dataDir=" + home.resolve("data"));
+        reader = connect();
+    }
+
+    /** Opens a session of the user ann. */
+    ZabraClient connect() throws InterruptedException {
+        ZabraClient client = ZabraClient.to(address()).connect();
+        clients.add(client);
+        client.addAuth("digest", "ann:secret".getBytes(UTF_8)).await();
+        return client;
+    }
+
+    String address() {
+        return "127.0.0.1:" + server.clientPort();
+    }
+
+    /** {@code ~} is the test's directory, and {@code LIVE} names the server. */
+    Run run(int code, String line) {
+        Run run =
+                Run.of(
+                        Stream.of(line.split(" ", -1))
+                                .map(word ->
+                                        word.replace("~", home.toString())
+                                                .replace("LIVE", "--server=" + address()))
+                                .toArray(String[]::new));
+        assertThat(run.code()).as("%s: %s", line, run).isEqualTo(code);
+        return run;
+    }
+
+    /** Returns null if the znode does not exist. */
+    Value value(String path) throws InterruptedException {
+        if (reader.exists(path).await().isEmpty()) {
+            return null;
+        }
+        Reply<Znode> reply = reader.get(path);
+        List<Acl> acl = reader.getAcl(path).await().acl();
+        Znode znode = reply.await();
+        return new Value(
+                znode.data() == null ? null : new String(znode.data(), UTF_8),
+                acl,
+                znode.stat().ephemeralOwner() != 0);
+    }
+
+    Map<String, Value> tree(String path) throws InterruptedException {
+        Map<String, Value> tree = new TreeMap<>();
+        Value value = value(path);
+        if (value != null) {
+            tree.put(path, value);
+            for (String name : reader.children(path).await().names()) {
+                tree.putAll(tree(path + "/" + name));
+            }
+        }
+        return tree;
+    }
+
+    @Override
+    public void close() {
+        clients.forEach(ZabraClient::close);
+        server.close();
+    }
+}

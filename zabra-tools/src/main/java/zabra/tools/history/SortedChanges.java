@@ -1,0 +1,167 @@
+package zabra.tools.history;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import zabra.protocol.Acl;
+import zabra.protocol.EphemeralOwner;
+import zabra.protocol.HeapBytes;
+import zabra.protocol.JuteReader;
+import zabra.protocol.JuteWriter;
+import zabra.protocol.Paths;
+import zabra.protocol.Slice;
+import zabra.protocol.txn.LoggedTxn;
+import zabra.protocol.txn.Txn;
+
+/**
+ * The changes of a subtree and of its ancestors, from one transaction to the end of the log. They
+ * may exceed the heap. They are read by path, and those of one path in their order. One thread.
+ */
+public final class SortedChanges implements Closeable {
+    /** The heap that the objects of one entry take, without path, data and ACL. */
+    private static final int OVERHEAD_BYTES = 200;
+
+    /** What happened to the znode. */
+    public enum Kind {
+        CREATE,
+        DELETE,
+        SET,
+        ACL,
+        NEW_CHILD
+    }
+
+    /**
+     * One change.
+     *
+     * @param data of a create or a set
+     * @param acl of a create, or the new one
+     * @param number the ephemeralOwner of a create, the new aversion, or the sequence number after
+     *     a new child, which is -1 if the log does not have it
+     */
+    public record Entry(
+            String path,
+            Kind kind,
+            long session,
+            long zxid,
+            Slice data,
+            List<Acl> acl,
+            long number) {
+        private void write(JuteWriter out) {
+            out.writeString(path).writeString(kind.name()).writeLong(session).writeLong(zxid);
+            Acl.writeList(out.writeSlice(data), acl);
+            out.writeLong(number);
+        }
+
+        private static Entry read(JuteReader in) {
+            return new Entry(
+                    in.readString(),
+                    Kind.valueOf(in.readString()),
+                    in.readLong(),
+                    in.readLong(),
+                    Slice.of(in.readBuffer()),
+                    Acl.readList(in),
+                    in.readLong());
+        }
+    }
+
+    /** Returns changes, and then null. */
+    public interface Cursor {
+        Entry next() throws IOException;
+    }
+
+    private final String root;
+    private final long heapBytesMax;
+    private final SortedRuns<Entry> runs;
+    private final List<Entry> recent = new ArrayList<>();
+    private long heapBytes;
+    private long reached;
+    private String gap;
+
+    public SortedChanges(String root, Scratch scratch) {
+        this.root = root;
+        heapBytesMax = scratch.heapBytes() / 2;
+        runs = new SortedRuns<>(scratch.directory(), Entry::path, Entry::write, Entry::read);
+    }
+
+    /** Reads the log from a transaction on. Returns why a part is missing, if one is. */
+    public Optional<String> load(Source source, long firstZxid, Consumer<String> progress)
+            throws IOException {
+        new LogWalk(
+                        txn -> {
+                            reached = txn.zxid();
+                            if (reached >= firstZxid) {
+                                Change.of(txn).forEach(this::add);
+                            }
+                            return true;
+                        },
+                        reason -> gap = gap == null && reached >= firstZxid ? reason : gap,
+                        progress)
+                .run(source, new Moment(Moment.Kind.ZXID, firstZxid));
+        return Optional.ofNullable(gap);
+    }
+
+    private void add(Change change) {
+        LoggedTxn txn = change.txn();
+        switch (change.part()) {
+            case Txn.Create t ->
+                    create(
+                            txn,
+                            t,
+                            t.acl(),
+                            t.ephemeral() ? txn.sessionId() : 0,
+                            t.parentCversion());
+            case Txn.CreateContainer t ->
+                    create(txn, t, t.acl(), EphemeralOwner.CONTAINER, t.parentCversion());
+            case Txn.CreateTtl t ->
+                    create(txn, t, t.acl(), SortedTreeBuilder.owner(t), t.parentCversion());
+            case Txn.Delete t -> add(txn, t.path(), Kind.DELETE, null, null, 0);
+            case Txn.SetData t -> add(txn, t.path(), Kind.SET, t.data(), null, 0);
+            case Txn.SetAcl t -> add(txn, t.path(), Kind.ACL, null, t.acl(), t.version());
+            default -> {}
+        }
+    }
+
+    private void create(
+            LoggedTxn txn, Txn.WithData create, List<Acl> acl, long owner, int sequence) {
+        add(txn, create.path(), Kind.CREATE, create.data(), acl, owner);
+        add(txn, Paths.parent(create.path()), Kind.NEW_CHILD, null, null, sequence);
+    }
+
+    private void add(
+            LoggedTxn txn, String path, Kind kind, Slice data, List<Acl> acl, long number) {
+        if (!Paths.isIn(path, root) && !Paths.isIn(root, path)) {
+            return;
+        }
+        recent.add(
+                new Entry(
+                        path,
+                        kind,
+                        txn.sessionId(),
+                        txn.zxid(),
+                        data == null ? null : Slice.of(data.toByteArray()),
+                        acl == null ? Acl.OPEN : acl,
+                        number));
+        heapBytes +=
+                OVERHEAD_BYTES
+                        + 2L * path.length()
+                        + (data == null ? 0 : data.length())
+                        + (acl == null ? 0 : HeapBytes.ofAcl(acl));
+        if (heapBytes > heapBytesMax) {
+            runs.spill(recent);
+            heapBytes = 0;
+        }
+    }
+
+    /** It may be called many times. */
+    public Cursor read() throws IOException {
+        return runs.merge(recent)::next;
+    }
+
+    @Override
+    public void close() throws IOException {
+        runs.close();
+    }
+}

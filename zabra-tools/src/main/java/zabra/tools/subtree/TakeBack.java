@@ -1,0 +1,142 @@
+package zabra.tools.subtree;
+
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.Objects;
+import java.util.SequencedMap;
+import java.util.function.Consumer;
+import zabra.client.ZabraClient;
+import zabra.protocol.Paths;
+import zabra.tools.history.Mistake;
+import zabra.tools.history.SortedChanges;
+import zabra.tools.history.SortedTree;
+import zabra.tools.text.TreeOrder;
+
+/**
+ * Takes back the changes of a mistake, and keeps those of other sessions. It reads three streams in
+ * tree order: the tree before the mistake, the changes since then, and the live subtree.
+ */
+public final class TakeBack implements Merge {
+    /**
+     * What the files say.
+     *
+     * @param tree directly before the mistake
+     * @param changes from the mistake on
+     */
+    public record Past(String root, Mistake mistake, SortedTree tree, SortedChanges changes) {}
+
+    private final ZabraClient client;
+    private final Past past;
+    private final MergeRules rules;
+    private final Consumer<String> progress;
+    private final Consumer<String> warnings;
+    private final ShownSteps shown = new ShownSteps();
+
+    public TakeBack(
+            ZabraClient client,
+            Past past,
+            MergeRules rules,
+            Consumer<String> progress,
+            Consumer<String> warnings) {
+        this.client = client;
+        this.past = past;
+        this.rules = rules;
+        this.progress = progress;
+        this.warnings = warnings;
+    }
+
+    @Override
+    public void plan(Plan plan) throws IOException, InterruptedException {
+        steps(shown.record(plan));
+    }
+
+    @Override
+    public void apply() throws IOException, InterruptedException {
+        StepWriter writer = new StepWriter(client, progress);
+        if (!rules.overwrite()) {
+            writer.skipExisting(path ->
+                    warnings.accept(
+                            path
+                                    + " stays as another client has just created it (see"
+                                    + " --overwrite)"));
+        }
+        steps(shown.guard(writer));
+        writer.finish();
+    }
+
+    private void steps(Step.Visitor visitor) throws IOException, InterruptedException {
+        Reversal reversal = new Reversal(past.mistake(), rules, Rights.of(client), visitor);
+        Histories histories = new Histories();
+        SequencedMap<String, ZnodeHistory> ancestors = new LinkedHashMap<>();
+        ZnodeHistory history = histories.next();
+        for (;
+                history != null && !Paths.isIn(history.path, past.root());
+                history = histories.next()) {
+            ancestors.putFirst(history.path, history);
+        }
+        client.sync(past.root()).await();
+        Ancestors.visit(
+                client,
+                ancestors.values().stream()
+                        .map(each -> each.lasting)
+                        .filter(Objects::nonNull)
+                        .toList(),
+                (known, live) -> reversal.enterAncestor(ancestors.get(known.path()), live));
+        Nodes liveNodes = new LiveNodes(client, past.root(), "");
+        Node live = liveNodes.next();
+        for (long count = 1; history != null || live != null; count++) {
+            int order =
+                    order(history == null ? null : history.path, live == null ? null : live.path());
+            reversal.enter(
+                    order <= 0 ? history : new ZnodeHistory(live.path(), null),
+                    order >= 0 ? live : null);
+            history = order <= 0 ? histories.next() : history;
+            live = order >= 0 ? liveNodes.next() : live;
+            if (count % 10_000 == 0) {
+                progress.accept("Compared " + count + " znodes");
+            }
+        }
+        reversal.finish();
+    }
+
+    /** Compares paths. Null is the end of a stream. */
+    private static int order(String one, String other) {
+        if (one == null || other == null) {
+            return one == null ? 1 : -1;
+        }
+        return TreeOrder.compare(one, other);
+    }
+
+    /** Joins the past tree with the changes. */
+    private final class Histories {
+        private final SortedTree.Cursor znodes = past.tree().read(past.root());
+        private final SortedChanges.Cursor changes = past.changes().read();
+        private SortedTree.Entry znode = znodes.next();
+        private SortedChanges.Entry change = changes.next();
+
+        Histories() throws IOException {}
+
+        ZnodeHistory next() throws IOException {
+            while (znode != null || change != null) {
+                ZnodeHistory history;
+                if (order(
+                                znode == null ? null : znode.path(),
+                                change == null ? null : change.path())
+                        <= 0) {
+                    history = new ZnodeHistory(znode.path(), Node.of(znode));
+                    znode = znodes.next();
+                } else {
+                    history = new ZnodeHistory(change.path(), null);
+                }
+                while (change != null && change.path().equals(history.path)) {
+                    history.apply(change, past.mistake().selection().includes(change));
+                    change = changes.next();
+                }
+                if (!Node.isSystem(history.path)) {
+                    return history;
+                }
+            }
+            return null;
+        }
+    }
+}

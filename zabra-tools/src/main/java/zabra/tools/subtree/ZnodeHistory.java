@@ -1,0 +1,165 @@
+package zabra.tools.subtree;
+
+import zabra.protocol.snapshot.ZnodeRecord;
+import zabra.tools.history.Habits;
+import zabra.tools.history.SortedChanges;
+import zabra.tools.history.SortedTree;
+
+/**
+ * Follows the changes of one path, and works out its znode as it would be without the mistake. The
+ * changes of the mistake are called its own here.
+ */
+final class ZnodeHistory {
+    final String path;
+
+    /** The znode at the end of the log; null if it is deleted. */
+    Node logged;
+
+    /** The last znode at this path that was not ephemeral; null without one. */
+    Node lasting;
+
+    /** Whether own changes still matter. They do not if another session has deleted the znode. */
+    boolean touched;
+
+    /** If touched: the znode before the first own change; null if that was its create. */
+    Node before;
+
+    /** The same with the later changes of other sessions. */
+    Node without;
+
+    /** Whether another session has deleted a znode that would otherwise be put back. */
+    boolean lost;
+
+    /** Whether the last delete was an own one. */
+    boolean ownDelete;
+
+    /** Whether own changes include the data. */
+    boolean dataTouched;
+
+    boolean aclTouched;
+
+    /** The last own write of the data, unless another session has written it since; else -1. */
+    private long ownMzxid = -1;
+
+    private long ownAversion = -1;
+
+    /** The highest sequence number that an own delete took with the znode; else 0. */
+    int takenSequence;
+
+    /** Whether another session has created the znode again with other data than it had. */
+    private boolean replaced;
+
+    /** Whether that is because a new parent has given out this sequential name again. */
+    private boolean nameReused;
+
+    private int sequence;
+
+    /** {@code start} is the znode before the mistake, or null. */
+    ZnodeHistory(String path, Node start) {
+        this.path = path;
+        replace(start);
+        sequence = start == null ? 0 : start.sequence();
+    }
+
+    void apply(SortedChanges.Entry change, boolean own) {
+        if (change.kind() == SortedChanges.Kind.NEW_CHILD) {
+            sequence = change.number() == -1 ? sequence + 1 : (int) change.number();
+            return;
+        }
+        if (own && !touched) {
+            touched = true;
+            before = change.kind() == SortedChanges.Kind.CREATE ? null : logged;
+            without = before;
+            dataTouched = false;
+            aclTouched = false;
+        }
+        switch (change.kind()) {
+            case CREATE -> create(change, own);
+            case DELETE -> delete(own);
+            default -> set(change, own);
+        }
+    }
+
+    private void create(SortedChanges.Entry change, boolean own) {
+        ZnodeRecord stat = new ZnodeRecord();
+        stat.ephemeralOwner = change.number();
+        replace(Node.of(new SortedTree.Entry(path, change.data(), change.acl(), stat)));
+        touched &= own || (without != null && !without.isEphemeral());
+        replaced = touched && without != null && !logged.hasDataOf(without);
+        nameReused = replaced && !own && Habits.isSequential(path);
+        sequence = 0;
+        if (!touched || without == null) {
+            takenSequence = 0;
+            ownDelete = false;
+        }
+        lost = false;
+        dataTouched |= own;
+        aclTouched |= own;
+        ownMzxid = own ? change.zxid() : -1;
+        ownAversion = own ? 0 : -1;
+    }
+
+    private void delete(boolean own) {
+        logged = null;
+        if (own) {
+            ownDelete = true;
+            takenSequence = Math.max(takenSequence, sequence);
+            dataTouched = true;
+            aclTouched = true;
+            touched = without != null;
+        } else if (!nameReused) {
+            lost = touched && without != null && !without.isEphemeral();
+            ownDelete = false;
+            touched = false;
+        }
+        replaced = false;
+        nameReused = false;
+    }
+
+    private void set(SortedChanges.Entry change, boolean own) {
+        if (logged == null) {
+            return;
+        }
+        replace(changed(logged, change));
+        if (change.kind() == SortedChanges.Kind.SET) {
+            dataTouched |= own;
+            ownMzxid = own ? change.zxid() : -1;
+        } else {
+            aclTouched |= own;
+            ownAversion = own ? change.number() : -1;
+        }
+        if (!own && without != null && !replaced) {
+            without = changed(without, change);
+        }
+    }
+
+    private static Node changed(Node node, SortedChanges.Entry change) {
+        return change.kind() == SortedChanges.Kind.SET
+                ? node.with(change.data(), node.acl(), 0)
+                : node.with(node.data(), change.acl(), 0);
+    }
+
+    private void replace(Node node) {
+        logged = node;
+        // An interrupted undo leaves a znode with more rights than it should keep.
+        if (node != null
+                && !node.isEphemeral()
+                && (lasting == null || !Rights.isStillOpen(node, lasting))) {
+            lasting = node;
+        }
+    }
+
+    /** Whether the live znode still has the data of an own change. */
+    boolean ownsData(Node live) {
+        return live.revision().mzxid() == ownMzxid;
+    }
+
+    boolean ownsAcl(Node live) {
+        return live.revision().aversion() == ownAversion;
+    }
+
+    /** The same znode with the sequence number that it had reached. */
+    Node counted(Node node) {
+        return node.with(node.data(), node.acl(), Math.max(sequence, takenSequence));
+    }
+}
