@@ -93,6 +93,14 @@ final class RecoveryPageTest extends ThreeServers {
         undoAndCopy();
     }
 
+    /** Types a block that ends with zabra undo. ZooKeeper has no local access. */
+    private String undo(String label) throws Exception {
+        String block = Shell.commands("recovery.md").get(label).stripTrailing();
+        return shell.type(
+                place(1),
+                variables + "exec <<<yes\n" + block + (zooKeeper ? " --server $SERVER" : ""));
+    }
+
     private void undoAndCopy() throws Exception {
         begin();
         try (ZabraClient client = client(1)) {
@@ -101,16 +109,18 @@ final class RecoveryPageTest extends ThreeServers {
                                     new Operation.Delete("/app/config", -1),
                                     new Operation.Delete("/app", -1)))
                     .await();
-            set("ZXID", find("(0x\\w+) delete", type(1, "find")));
-            assertThat(
-                            shell.type(
-                                    place(1),
-                                    variables + "! " + Shell.commands("recovery.md").get("undo")))
-                    .contains("nothing was changed");
+            String refused = variables + "! " + Shell.commands("recovery.md").get("undo");
+            assertThat(shell.type(place(1), refused))
+                    .contains(zooKeeper ? "ZooKeeper, or is stopped, add" : "nothing was changed");
             assertThat(client.exists("/app").await()).isEmpty();
-            type(1, "undo");
-            client.set("/app/config", "bad".getBytes(UTF_8), -1).await();
-            assertThat(type(1, "change")).contains("data 'good' -> 'bad'", "\"data\":\"good\"");
+            assertThat(undo("undo")).contains("deleted 2 znodes");
+            try (ZabraClient script = client(1)) {
+                script.set("/app/config", "bad".getBytes(UTF_8), -1).await();
+            }
+            set("SESSION", find("session (\\w+) .* set data", type(1, "find")));
+            undo("session");
+            client.set("/app/config", "worse".getBytes(UTF_8), 2).await();
+            assertThat(undo("change")).contains("data 'good' -> 'worse'", "\"data\":\"good\"");
             type(1, "copy");
             client.sync("/").await();
             assertThat(client.get("/copy/config").await().data()).asString(UTF_8).isEqualTo("good");
