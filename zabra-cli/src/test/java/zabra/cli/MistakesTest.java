@@ -22,6 +22,7 @@ import java.util.zip.GZIPOutputStream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,7 @@ import zabra.tools.data.BackupTool;
 import zabra.tools.data.DataLocation;
 
 /** The recovery commands with ordinary mistakes. Each message names the mistake, and no Java. */
+@Tag("slow")
 final class MistakesTest {
     private static final Pattern JAVA =
             Pattern.compile(
@@ -154,7 +156,8 @@ final class MistakesTest {
     @ValueSource(
             strings = {
                 "undo /app --from FILE --at end LIVE --dry-run",
-                "log FILE --path /app",
+                "undo /app FILE --dry-run",
+                "log FILE --path /app/",
                 "diff /app --from FILE --since 0x2",
                 "export /app --from FILE",
                 "restore ~/target.cfg --replace --from FILE --until end --dry-run"
