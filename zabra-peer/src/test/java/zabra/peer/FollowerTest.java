@@ -24,12 +24,14 @@ import zabra.protocol.quorum.QuorumMessage.Commit;
 import zabra.protocol.quorum.QuorumMessage.Diff;
 import zabra.protocol.quorum.QuorumMessage.NewLeader;
 import zabra.protocol.quorum.QuorumMessage.Ping;
+import zabra.protocol.quorum.QuorumMessage.PingReply;
 import zabra.protocol.quorum.QuorumMessage.Revalidate;
 import zabra.protocol.quorum.QuorumMessage.Revalidated;
 import zabra.protocol.quorum.QuorumMessage.Snap;
 import zabra.protocol.quorum.QuorumMessage.Sync;
 import zabra.protocol.quorum.QuorumMessage.Trunc;
 import zabra.protocol.quorum.QuorumMessage.UpToDate;
+import zabra.protocol.quorum.SessionTouch;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.protocol.txn.Txn;
 import zabra.tree.session.SessionPassword;
@@ -114,6 +116,17 @@ final class FollowerTest {
         assertThat(leader.received).singleElement().isInstanceOf(Revalidate.class);
         leader.says(new Sync());
         assertThat(unknownToLeader().transport.aborted).isFalse();
+    }
+
+    @Test
+    void theLeaderLearnsOfTheLastRequestOfAClosedConnection() {
+        PeerHarness.Client client = connect(true);
+        leader.says(new Ping(leader.zxid));
+        client.getData(1, "/", false);
+        client.connection.onClosed();
+        leader.says(new Ping(leader.zxid));
+        assertThat(leader.link.last(PingReply.class).touches())
+                .containsExactly(new SessionTouch(client.sessionId, 30_000));
     }
 
     @Test

@@ -29,6 +29,9 @@ final class LocalOnlySessionsTest {
     @Test
     void itsCloseIsAnsweredAfterAWriteThatWaitsForTheNextLeader() {
         members.leader().harness.peer.resign();
+        while (!follower.harness.peer.isHolding()) {
+            members.step();
+        }
         client.create(1, "/a", "");
         client.request(2, OpCode.CLOSE_SESSION, _ -> {});
         members.settle();

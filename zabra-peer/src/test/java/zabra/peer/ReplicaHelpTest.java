@@ -25,6 +25,7 @@ class ReplicaHelpTest {
     private static final class Host implements ReplicaHost {
         private boolean mayHelp = true;
         private int wakeUps;
+        private int helps;
         private Throwable bug;
 
         @Override
@@ -35,6 +36,11 @@ class ReplicaHelpTest {
         @Override
         public boolean mayHelp() {
             return mayHelp;
+        }
+
+        @Override
+        public void helped() {
+            helps++;
         }
 
         @Override
@@ -66,6 +72,7 @@ class ReplicaHelpTest {
         enqueue(2);
         assertThat(done).containsExactly(0, 1);
         assertThat(host.wakeUps).isZero();
+        assertThat(host.helps).isOne();
         assertThat(replica.awake()).as("the turn is given back").isTrue();
     }
 

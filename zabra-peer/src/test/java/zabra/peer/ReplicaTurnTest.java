@@ -53,6 +53,14 @@ final class ReplicaTurnTest {
     }
 
     @Test
+    void aTaskWakesTheThreadThatSleeps() {
+        runByAHostThatAllowsHelp();
+        replica.maySleep();
+        replica.execute(() -> happened.add("done"));
+        assertThat(happened).containsExactly("woken");
+    }
+
+    @Test
     void nobodyHelpsUnlessTheHostAllowsIt() {
         replica.runBy(() -> happened.add("woken"));
         replica.maySleep();
