@@ -244,7 +244,7 @@ final class ServerProcess {
                         true, false, true, true, reconfig, PrepareOptions.TXN_BYTES_MAX_DEFAULT),
                 (int) machine.place().sid(),
                 ensemble,
-                new PeerPorts(processor, journal, saving, dice, events()));
+                new PeerPorts(processor, journal, saving, dice, new Events()));
     }
 
     private SimulatedTransport accept(Socket socket) {
@@ -294,80 +294,76 @@ final class ServerProcess {
                 });
     }
 
-    private PeerEvents events() {
-        return new PeerEvents() {
-            @Override
-            public void memberChanged(MemberView view, String why) {
-                if (!view.serving()) {
-                    machine.trace(view.leader() < 0 ? "looks: " + why : "elects " + view.leader());
-                }
+    private final class Events implements PeerEvents {
+        @Override
+        public void memberChanged(MemberView view, String why) {
+            if (!view.serving()) {
+                machine.trace(view.leader() < 0 ? "looks: " + why : "elects " + view.leader());
             }
+        }
 
-            @Override
-            public void took(RareBranch branch) {
-                checks.took(branch);
-            }
+        @Override
+        public void took(RareBranch branch) {
+            checks.took(branch);
+        }
 
-            @Override
-            public void limitReached(Limit limit, String remoteAddress) {
-                if (limit == Limit.FORWARDED) {
-                    checks.forwardedRefused();
-                }
+        @Override
+        public void limitReached(Limit limit, String remoteAddress) {
+            if (limit == Limit.FORWARDED) {
+                checks.forwardedRefused();
             }
+        }
 
-            @Override
-            public void storeFull(boolean full, long bytes, long bytesMax) {
-                if (full) {
-                    checks.treeFull();
-                }
+        @Override
+        public void storeFull(boolean full, long bytes, long bytesMax) {
+            if (full) {
+                checks.treeFull();
             }
+        }
 
-            @Override
-            public void leaderRefused(long leader, String why) {
-                took(RareBranch.LEADER_REFUSED);
-            }
+        @Override
+        public void leaderRefused(long leader, String why) {
+            took(RareBranch.LEADER_REFUSED);
+        }
 
-            @Override
-            public void diskTooSlow(String why) {
-                took(RareBranch.DISK_TOO_SLOW);
-            }
+        @Override
+        public void diskTooSlow(String why) {
+            took(RareBranch.DISK_TOO_SLOW);
+        }
 
-            @Override
-            public void waited(Wait wait, long millis, long totalMillis) {
-                if (wait == Wait.LOG) {
-                    took(RareBranch.DISK_BEHIND);
-                }
+        @Override
+        public void waited(Wait wait, long millis, long totalMillis) {
+            if (wait == Wait.LOG) {
+                took(RareBranch.DISK_BEHIND);
             }
+        }
 
-            @Override
-            public void snapshotGivenUp(String learner) {
-                machine.trace("gives up a snapshot");
-            }
+        @Override
+        public void snapshotGivenUp(String learner) {
+            machine.trace("gives up a snapshot");
+        }
 
-            @Override
-            public void clientsDisconnected(String why) {
-                machine.trace("disconnects its clients: " + why);
-            }
+        @Override
+        public void clientsDisconnected(String why) {
+            machine.trace("disconnects its clients: " + why);
+        }
 
-            @Override
-            public void digestMismatch(long zxid, long expected, long actual) {
-                checks.digestDiffers(name, zxid, expected, actual);
-            }
+        @Override
+        public void digestMismatch(long zxid, long expected, long actual) {
+            checks.digestDiffers(name, zxid, expected, actual);
+        }
 
-            @Override
-            public void membershipChanged(Memberships now) {
-                machine.trace(
-                        "members "
-                                + now.current().voters()
-                                + now.proposed().map(Membership::voters));
-                membership.change(now);
-            }
+        @Override
+        public void membershipChanged(Memberships now) {
+            machine.trace(
+                    "members " + now.current().voters() + now.proposed().map(Membership::voters));
+            membership.change(now);
+        }
 
-            @Override
-            public void connectionFailed(String remoteAddress, Throwable cause) {
-                throw new Violation("no bug shows itself", name + " " + remoteAddress, cause);
-            }
-        };
+        @Override
+        public void connectionFailed(String remoteAddress, Throwable cause) {
+            throw new Violation("no bug shows itself", name + " " + remoteAddress, cause);
+        }
     }
 
     // ---- the journal
