@@ -34,6 +34,7 @@ import zabra.interop.server.Await;
 import zabra.interop.server.JavaCommand;
 import zabra.interop.server.ServerKind;
 import zabra.interop.server.ServerOptions;
+import zabra.interop.server.SharedClasses;
 
 /**
  * An operator replaces ZooKeeper by the built archive, runs the ensemble, and goes back, while an
@@ -104,6 +105,7 @@ final class LifeTest {
         }
         startLoad("before");
         awaitService();
+        makeAotCache();
         migrateTo(ServerKind.ZABRA);
         useCommands();
         changeMembers();
@@ -122,6 +124,17 @@ final class LifeTest {
                 "%s: %d writes acknowledged, each found on every server; %d were restored from the"
                         + " backup%n",
                 protection, first + second, backedUp.size());
+    }
+
+    /** Some forty JVMs start faster with the classes of a check, which include TLS and SASL. */
+    private void makeAotCache() throws Exception {
+        String flags = String.join(" ", SharedClasses.trainingFlags(aotCache()));
+        type(1, "JVMFLAGS=\"$JVMFLAGS " + flags + "\" zabra check --wait=90 zoo.cfg");
+        assertThat(aotCache()).exists();
+    }
+
+    private Path aotCache() {
+        return directory.resolve("check.aot");
     }
 
     /** One server at a time, the leader last. */
@@ -331,7 +344,8 @@ final class LifeTest {
         environment.put("PATH", installed.resolve("bin") + ":/usr/bin:/bin");
         environment.put("LANG", "C.UTF-8");
         environment.put("ZOOCFGDIR", site.home(id).toString());
-        environment.put("JVMFLAGS", "-XX:TieredStopAtLevel=1" + flags(site.properties(id)));
+        String cache = Files.exists(aotCache()) ? " -XX:AOTCache=" + aotCache() : "";
+        environment.put("JVMFLAGS", "-XX:TieredStopAtLevel=1" + cache + flags(site.properties(id)));
         environment.put("CLIENT_JVMFLAGS", flags(site.clientProperties(id)));
         environment.put("ALL", site.connectString(members));
         return shell;

@@ -11,6 +11,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import zabra.interop.server.JavaCommand;
+import zabra.interop.server.ServerKind;
 
 /**
  * Types what a page of the manual tells its readers to type. The commands that it calls are on this
@@ -34,8 +35,7 @@ public final class Shell {
     public Shell(Path home, Map<String, String> properties) throws IOException {
         this.home = home;
         commands = Files.createDirectories(home.resolve("bin"));
-        String java = java(properties);
-        install("zabra", "exec " + java + " zabra.cli.Main \"$@\"");
+        install("zabra", "exec " + java(properties) + " zabra.cli.Main \"$@\"");
         install(
                 "zkServer.sh",
                 """
@@ -43,8 +43,7 @@ public final class Shell {
                 [[ $2 == */* ]] || exit 1
                 case $1 in
                 start)
-                    nohup JAVA org.apache.zookeeper.server.quorum.QuorumPeerMain "$2" \\
-                        >>zookeeper.log 2>&1 </dev/null &
+                    nohup SERVER "$2" >>zookeeper.log 2>&1 </dev/null &
                     echo $! >zookeeper.pid
                     ;;
                 stop)
@@ -53,7 +52,7 @@ public final class Shell {
                     ;;
                 esac\
                 """
-                        .replace("JAVA", java));
+                        .replace("SERVER", java(ServerKind.REFERENCE.mainClass(), properties)));
     }
 
     /** Adds a command, or replaces one. */
@@ -65,7 +64,11 @@ public final class Shell {
 
     /** A command line that runs the main class behind it. */
     static String java(Map<String, String> properties) {
-        return JavaCommand.of("", properties, 200, List.of()).stream()
+        return java("", properties);
+    }
+
+    private static String java(String mainClass, Map<String, String> properties) {
+        return JavaCommand.of(mainClass, properties, 200, List.of()).stream()
                 .filter(word -> !word.isEmpty())
                 .map(word -> "'" + word + "'")
                 .collect(Collectors.joining(" "));

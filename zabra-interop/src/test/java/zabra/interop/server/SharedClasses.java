@@ -1,8 +1,13 @@
 package zabra.interop.server;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -12,15 +17,19 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import zabra.interop.wire.RawClient;
+import zabra.interop.wire.Request;
+import zabra.protocol.OpCode;
 
 /**
- * An archive of the classes that a server loads. These tests start hundreds of processes, and each
- * needs a third less CPU time to start with it. Thread-safe.
+ * An AOT cache of the classes that a server loads. These tests start hundreds of processes, and
+ * each needs half the CPU time to start with it. Thread-safe.
  */
-final class SharedClasses {
+public final class SharedClasses {
     private static final Path DIRECTORY = Path.of("target", "shared-classes").toAbsolutePath();
     private static final Duration START_PATIENCE = Duration.ofSeconds(60);
-    private static final int END_SECONDS = 60;
+    private static final int END_SECONDS = 300;
+    private static final int SESSION_MILLIS = 30_000;
 
     private static final Map<ServerKind, List<String>> FLAGS = new EnumMap<>(ServerKind.class);
 
@@ -31,9 +40,20 @@ final class SharedClasses {
         return FLAGS.computeIfAbsent(kind, _ -> find(kind, classPath));
     }
 
+    /** Make a JVM write a cache at its end: only of classes, as {@code zabra aot} does. */
+    public static List<String> trainingFlags(Path cache) {
+        return List.of(
+                "-XX:AOTCacheOutput=" + cache,
+                "-XX:+IgnoreUnrecognizedVMOptions",
+                "-XX:+UnlockDiagnosticVMOptions",
+                "-XX:-AOTRecordTraining",
+                "-XX:-AOTAdapterCaching",
+                "-XX:-AOTStubCaching");
+    }
+
     private static List<String> find(ServerKind kind, String classPath) {
         try {
-            StringBuilder jars = new StringBuilder();
+            StringBuilder jars = new StringBuilder(Runtime.version().toString());
             for (String entry : List.of(classPath.split(File.pathSeparator))) {
                 Path jar = Path.of(entry);
                 if (Files.isDirectory(jar)) {
@@ -45,11 +65,15 @@ final class SharedClasses {
             }
             Path archive =
                     DIRECTORY.resolve(kind + "-" + Integer.toHexString(jars.toString().hashCode()));
-            if (!Files.exists(archive)) {
-                make(kind, classPath, archive);
+            // Another JVM of the tests may need it at the same time.
+            Path lock = Files.createDirectories(DIRECTORY).resolve(kind + ".lock");
+            try (FileChannel channel = FileChannel.open(lock, CREATE, WRITE);
+                    FileLock _ = channel.lock()) {
+                if (!Files.exists(archive)) {
+                    make(kind, classPath, archive);
+                }
             }
-            // --enable-native-access costs a part of what is gained, and a message.
-            return List.of("-XX:SharedArchiveFile=" + archive, "-Xlog:cds=off");
+            return List.of("-XX:AOTCache=" + archive, "-Xlog:aot*=off", "-Xlog:cds*=off");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -59,7 +83,7 @@ final class SharedClasses {
      * The Java machine writes the archive when a server ends: here one that is its own ensemble.
      */
     private static void make(ServerKind kind, String classPath, Path archive) throws IOException {
-        Path home = Files.createTempDirectory(Files.createDirectories(DIRECTORY), "training");
+        Path home = Files.createTempDirectory(DIRECTORY, "training");
         Path made = home.resolve("archive");
         Path log = home.resolve("log");
         List<Integer> ports = List.of(OwnPorts.next(), OwnPorts.next(), OwnPorts.next());
@@ -70,6 +94,8 @@ final class SharedClasses {
                         """
                         dataDir=%s
                         admin.enableServer=false
+                        4lw.commands.whitelist=*
+                        preAllocSize=256
                         standaloneEnabled=false
                         reconfigEnabled=true
                         initLimit=10
@@ -78,7 +104,7 @@ final class SharedClasses {
                         """
                                 .formatted(home, ports.get(0), ports.get(1), ports.get(2)));
         List<String> flags = new ArrayList<>(JavaCommand.LIGHT_FLAGS);
-        flags.add("-XX:ArchiveClassesAtExit=" + made);
+        flags.addAll(trainingFlags(made));
         Process server =
                 new ProcessBuilder(
                                 JavaCommand.of(
@@ -96,6 +122,7 @@ final class SharedClasses {
                     kind + " leads; log " + log,
                     START_PATIENCE,
                     () -> FourLetterWord.ask(ports.get(2), "srvr").contains("Mode: leader"));
+            use(ports.get(2));
             server.destroy();
             if (!server.waitFor(END_SECONDS, TimeUnit.SECONDS)) {
                 throw new AssertionError(kind + " does not end; log " + log);
@@ -106,7 +133,21 @@ final class SharedClasses {
         } finally {
             server.destroyForcibly();
         }
-        // Another JVM may have made it meanwhile.
         Files.move(made, archive, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** Makes the server load what almost every test needs. */
+    private static void use(int port) throws IOException {
+        try (RawClient client = RawClient.connect(port, SESSION_MILLIS)) {
+            client.succeed(Request.create("/znode", null, 0));
+            client.succeed(Request.read(OpCode.GET_DATA, "/znode", true));
+            client.succeed(Request.setData("/znode", new byte[1], -1));
+            client.succeed(Request.ofPath(OpCode.GET_ACL, "/znode"));
+            client.succeed(Request.read(OpCode.GET_CHILDREN, "/", false));
+            client.succeed(Request.ofPath(OpCode.SYNC, "/"));
+            client.succeed(Request.multi(OpCode.MULTI, List.of(Request.delete("/znode", -1))));
+            client.closeSession();
+        }
+        FourLetterWord.monitor(port);
     }
 }
