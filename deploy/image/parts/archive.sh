@@ -71,5 +71,5 @@ write_archive() {
     mkdir -p "$(dirname "$1")"
     mv "$work/archive.tar" "$1"
     printf '%s: %s for %s, %d bytes, %d compressed, sha256 %s\n' "$1" "${tags[*]}" "$arch" "$(stat -c %s "$1")" \
-        "$(gzip -9nc "$1" | wc -c)" "$(hash "$1")"
+        "$(gzip -nc "$1" | wc -c)" "$(hash "$1")"
 }
