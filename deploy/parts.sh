@@ -74,12 +74,19 @@ zabra_version() {
     printf '%s\n' "$version"
 }
 
-# build_jars VERSION: the server's jars into zabra-cli/target/dist/lib, and their list of parts into
-# zabra-cli/target/bom.json.
-build_jars() {
+# commit_properties: prints Maven's options that tell a server its commit, one in each line.
+commit_properties() {
     local commit built
     commit=$(git rev-parse HEAD 2>/dev/null || echo unknown)
     built=$(TZ=UTC git log -1 --format=%cd --date=format-local:'%Y-%m-%d %H:%M UTC' 2>/dev/null || echo '2026-01-01 00:00 UTC')
+    printf '%s\n' "-Dzabra.commit=$commit" "-Dzabra.built=$built"
+}
+
+# build_jars VERSION: the server's jars into zabra-cli/target/dist/lib, and their list of parts into
+# zabra-cli/target/bom.json.
+build_jars() {
+    local properties
+    mapfile -t properties < <(commit_properties)
     # Jars of other versions would be taken along.
     rm -rf zabra-cli/target/dist/lib
     # Jars have the modes of the files, which the umask of whoever cloned and built has made.
@@ -87,7 +94,7 @@ build_jars() {
     (
         umask 022
         mvn -B -ntp -q -Dstyle.color=never -Pimage -pl zabra-cli -am -Dmaven.test.skip=true -Dmaven.jar.forceCreation=true \
-            "-Drevision=$1" "-Dzabra.commit=$commit" "-Dzabra.built=$built" package
+            "-Drevision=$1" "${properties[@]}" package
     )
 }
 
@@ -96,8 +103,8 @@ java_runtime() {
     local jdk=$1 modules=$2 directory=$3
     shift 3
     # Debian's JDKs bring hundreds of megabytes for debuggers of the JVM itself.
-    "$jdk/bin/jlink" --add-modules "$modules" --output "$directory" --vm server --strip-java-debug-attributes \
-        --no-header-files --no-man-pages --exclude-files '**.debuginfo' "$@" || return
+    "$jdk/bin/jlink" -J-XX:TieredStopAtLevel=1 --add-modules "$modules" --output "$directory" --vm server \
+        --strip-java-debug-attributes --no-header-files --no-man-pages --exclude-files '**.debuginfo' "$@" || return
     if grep -qE '^JAVA_VERSION="25(\.0\.[0-2])?"' "$directory/release"; then
         echo "Use JDK 25.0.3 or newer. The G1 of this one can damage compressed snapshots (JDK-8377811)." >&2
         return 1

@@ -12,6 +12,10 @@
     <name>zabra-consensus</name>
     <description>What makes a transaction durable and committed, as a pure machine</description>
 
+    <properties>
+        <maven.test.skip>${computing.tests.skip}</maven.test.skip>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.zabra</groupId>

@@ -13,6 +13,7 @@
     <description>Whole servers and clients on virtual time, disk and network, in one thread, from one seed</description>
 
     <properties>
+        <maven.test.skip>${computing.tests.skip}</maven.test.skip>
         <!-- The simulations only compute. They use the full compiler, with the limits that bin/zabra gives it. -->
         <test.jvm.flags>-XX:+UseParallelGC -Xms512m -XX:FreqInlineSize=150 -XX:InlineSmallCode=1000</test.jvm.flags>
     </properties>

@@ -12,6 +12,10 @@
     <name>zabra-storage</name>
     <description>Transaction log, snapshots and epoch files over a small disk port</description>
 
+    <properties>
+        <maven.test.skip>${computing.tests.skip}</maven.test.skip>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.zabra</groupId>

@@ -12,6 +12,10 @@
     <name>zabra-tree</name>
     <description>The replicated state: znodes, sessions, watches, ACLs; request to txn, txn to result</description>
 
+    <properties>
+        <maven.test.skip>${computing.tests.skip}</maven.test.skip>
+    </properties>
+
     <dependencies>
         <dependency>
             <groupId>io.zabra</groupId>
