@@ -1,13 +1,16 @@
 # What both images have of Java: a small runtime, and the jars. Sourced by deploy/image/build.
 # shellcheck shell=bash
 
-# unused_classes: prints what the lean image leaves out of Java: the engines for XSLT and XPath, and the code of keytool.
-# That image runs only Zabra, which needs java.xml just to parse logback.xml. The parser loads a class of xsltc/trax.
-# One file of each package stays, because jlink refuses a module that lacks a package.
+# unused_classes: prints what the lean image leaves out of Java: the engines for XSLT and XPath, the code of keytool,
+# and the translations of Java's messages.
+# That image runs only Zabra, which needs java.xml just to parse logback.xml and the answers of S3.
+# The parser loads a class of xsltc/trax. One file of each package stays, because jlink refuses a module that lacks a package.
 unused_classes() {
-    "$jdk/bin/jimage" list "$jdk/lib/modules" | awk '/^Module:/ { module = $2 } /^ / { print "/" module "/" $1 }' |
-        grep -E -e '^/java.xml/com/sun/org/apache/(xalan|bcel|xpath|xml/internal/(dtm|serializer))/.*\.class$' \
-            -e '^/java.base/sun/security/tools/keytool/.*\.class$' | grep -v /xsltc/trax/ | sort |
+    local all=$work/resources
+    "$jdk/bin/jimage" list "$jdk/lib/modules" | awk '/^Module:/ { module = $2 } /^ / { print "/" module "/" $1 }' >"$all"
+    grep -E '^/java.(base|xml)/.*_(ca|cs|de|es|fr|it|ja|ko|pt_BR|sk|sv|zh_CN|zh_HK|zh_TW)\.(class|properties)$' "$all"
+    grep -E -e '^/java.xml/com/sun/org/apache/(xalan|bcel|xpath|xml/internal/(dtm|serializer))/.*\.class$' \
+        -e '^/java.base/sun/security/tools/keytool/.*\.class$' "$all" | grep -v /xsltc/trax/ | sort |
         awk '{ package = $0; sub("[^/]*$", "", package) } seen[package]++'
 }
 
@@ -39,6 +42,7 @@ sort_jars() {
     # Nothing need be unpacked at each start, on a root file system that cannot be written.
     native() { take_natives "$jdk" "$jar" "$1" "$2/native" "$2/lib"; }
     mkdir -p "$2/lib" "$2/native" "$3/lib"
+    cp -r "$1/s3" "$2/lib/"
     for jar in "$1"/*.jar; do
         name=${jar##*/}
         # BoringSSL would take the lean image over its limit of size.

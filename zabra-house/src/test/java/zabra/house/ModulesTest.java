@@ -119,7 +119,9 @@ final class ModulesTest {
                                     "zabra.server",
                                     "zabra.client",
                                     "zabra.bench",
-                                    "com.github.davidmoten.aws",
+                                    "software.amazon.awssdk",
+                                    "javax.xml.parsers",
+                                    "org.xml.sax",
                                     "javax.net.ssl")),
                     Map.entry(
                             "cli",

@@ -56,6 +56,8 @@ public final class LogConfigurator extends DefaultJoranConfigurator {
         Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
         root.setLevel(Level.toLevel(setting("zabra.log.level", "INFO")));
         context.getLogger("io.netty").setLevel(Level.WARN);
+        // Its lines would mix with a command's output, and can quote a secret.
+        context.getLogger("software.amazon").setLevel(Level.OFF);
         Logger start = context.getLogger(START_LOGGER);
         start.setAdditive(false);
         root.addAppender(console(consoleOnly));

@@ -64,6 +64,10 @@ final class SeaweedFs implements AutoCloseable {
                 "key",
                 "AWS_SECRET_ACCESS_KEY",
                 "secret",
+                "AWS_EC2_METADATA_DISABLED",
+                "true",
+                "AWS_ENDPOINT_URL_S3",
+                "",
                 "AWS_SESSION_TOKEN",
                 "");
     }

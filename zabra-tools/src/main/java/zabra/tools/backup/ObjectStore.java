@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import zabra.tools.s3.Retries;
 
 /** Holds named objects. An object appears completely or not at all. Thread-safe. */
 public interface ObjectStore {
@@ -15,8 +16,14 @@ public interface ObjectStore {
 
     /** Opens a directory, or {@code s3://BUCKET/PREFIX} with the settings in the environment. */
     static ObjectStore open(String place, Map<String, String> environment) throws IOException {
+        return open(place, environment, Retries.few());
+    }
+
+    /** The same, for a caller that chooses how long to wait for an S3 store that is away. */
+    static ObjectStore open(String place, Map<String, String> environment, Retries retries)
+            throws IOException {
         return isRemote(place)
-                ? new S3Store(place, environment)
+                ? new S3Store(place, environment, retries)
                 : new DirectoryStore(Path.of(place));
     }
 

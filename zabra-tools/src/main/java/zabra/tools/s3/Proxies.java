@@ -1,0 +1,136 @@
+package zabra.tools.s3;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.math.BigInteger;
+import java.net.Authenticator;
+import java.net.HttpURLConnection;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.PasswordAuthentication;
+import java.net.Proxy;
+import java.net.URL;
+import java.net.URLDecoder;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Chooses a proxy by {@code HTTPS_PROXY}, {@code HTTP_PROXY} and {@code NO_PROXY}. */
+final class Proxies {
+    private static final Pattern FORM =
+            Pattern.compile("(?i)(?:http://)?(?:([^:/]*)(?::(.*))?@)?([^@/]+)/?");
+    private static final String LOOPBACK = "localhost,127.0.0.0/8,::1,";
+    private static final String NOT_FOR_TUNNELS = "jdk.http.auth.tunneling.disabledSchemes";
+
+    private Proxies() {}
+
+    /**
+     * A proxy.
+     *
+     * @param login empty if it needs none
+     */
+    record Choice(Endpoint proxy, Optional<Login> login) {
+        HttpURLConnection open(URL url) throws IOException {
+            InetSocketAddress address =
+                    InetSocketAddress.createUnresolved(proxy.host(), proxy.port());
+            HttpURLConnection connection =
+                    (HttpURLConnection) url.openConnection(new Proxy(Proxy.Type.HTTP, address));
+            login.ifPresent(user -> user.addTo(connection));
+            return connection;
+        }
+    }
+
+    /** Empty if the variables name no proxy for this server. Java's properties then apply. */
+    static Optional<Choice> choose(Endpoint server, Variables variables) throws IOException {
+        String lower = server.scheme() + "_proxy";
+        Optional<String> name = variables.first(lower, lower.toUpperCase(Locale.ROOT));
+        String exceptions = LOOPBACK + variables.get("no_proxy", "NO_PROXY").orElse("");
+        if (name.isEmpty()
+                || Arrays.stream(exceptions.toLowerCase(Locale.ROOT).split("[,\\s]+", -1))
+                        .anyMatch(entry -> matches(entry, server))) {
+            return Optional.empty();
+        }
+        String expected = name.get() + " must have the form http://[USER:PASSWORD@]HOST:PORT";
+        Matcher parts = FORM.matcher(variables.get(name.get()).orElseThrow());
+        if (!parts.matches() || parts.group().matches("(?i)(?!http:)\\w+://.*")) {
+            throw new IOException(expected);
+        }
+        try {
+            Endpoint proxy = Endpoint.parse(name.get(), "http://" + parts.group(3));
+            if (parts.group(1) == null) {
+                return Optional.of(new Choice(proxy, Optional.empty()));
+            }
+            // Java sends no password for a tunnel unless this is set before its first request.
+            System.getProperties().putIfAbsent(NOT_FOR_TUNNELS, "");
+            String password = parts.group(2) == null ? "" : decode(parts.group(2));
+            Login login = new Login(decode(parts.group(1)), password);
+            return Optional.of(new Choice(proxy, Optional.of(login)));
+        } catch (IOException | IllegalArgumentException e) {
+            // The cause could show a part of the password.
+            throw new IOException(expected);
+        }
+    }
+
+    private static String decode(String text) {
+        return URLDecoder.decode(text.replace("+", "%2B"), UTF_8);
+    }
+
+    private static boolean matches(String entry, Endpoint server) {
+        String name =
+                entry.replaceFirst("^\\*?\\.", "").replaceFirst(":" + server.port() + "$", "");
+        if (entry.equals("*") || server.host().equals(name)) {
+            return true;
+        }
+        return server.isAddress()
+                ? contains(entry, server.host())
+                : !name.isEmpty() && server.host().endsWith("." + name);
+    }
+
+    /** Whether an address, or a range such as 10.0.0.0/8, contains the address. */
+    private static boolean contains(String range, String address) {
+        String[] parts = range.split("/", 2);
+        try {
+            byte[] network = InetAddress.ofLiteral(parts[0]).getAddress();
+            byte[] host = InetAddress.ofLiteral(address).getAddress();
+            int free = parts.length == 1 ? 0 : 8 * network.length - Integer.parseInt(parts[1]);
+            return network.length == host.length
+                    && new BigInteger(1, network).xor(new BigInteger(1, host)).bitLength() <= free;
+        } catch (IllegalArgumentException e) {
+            // The entry is a name.
+            return false;
+        }
+    }
+
+    /** Java reuses a connection only for the same instance. */
+    private static final class Login extends Authenticator {
+        private final String user;
+        private final String password;
+
+        Login(String user, String password) {
+            this.user = user;
+            this.password = password;
+        }
+
+        void addTo(HttpURLConnection connection) {
+            if (connection.getURL().getProtocol().equals("https")) {
+                connection.setAuthenticator(this);
+                return;
+            }
+            // Java does not repeat an upload when the proxy asks for the password.
+            byte[] both = (user + ":" + password).getBytes(UTF_8);
+            connection.setRequestProperty(
+                    "Proxy-Authorization", "Basic " + Base64.getEncoder().encodeToString(both));
+        }
+
+        @Override
+        protected PasswordAuthentication getPasswordAuthentication() {
+            return getRequestorType() == RequestorType.PROXY
+                    ? new PasswordAuthentication(user, password.toCharArray())
+                    : null;
+        }
+    }
+}

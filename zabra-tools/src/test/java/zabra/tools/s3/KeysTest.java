@@ -1,0 +1,199 @@
+package zabra.tools.s3;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import zabra.tools.s3.FakeS3.Reply;
+
+final class KeysTest extends WithFakeS3 {
+    private static final byte[] BYTES = {1};
+    private static final Key OF_ROLE = new Key("role", "role-secret", "role-token");
+    private static final String ROLE_JSON =
+            """
+            {"Version": 1, "AccessKeyId": "role", "SecretAccessKey": "role-secret",
+             "Token": "role-token", "SessionToken": "role-token", "Expiration": "2999-01-01T00:00:00Z"}
+            """;
+
+    private Path file(String variable, String content) throws IOException {
+        Path file = Files.writeString(home.resolve(variable), content);
+        environment.put(variable, file.toString());
+        return file;
+    }
+
+    @Test
+    void aMissingKeyFailsAtOnce() {
+        assertThatThrownBy(this::open).hasMessageStartingWith("S3 needs a key. Set AWS_ACCESS_KEY");
+        environment.put("AWS_ACCESS_KEY_ID", "id");
+        assertThatThrownBy(this::open).hasMessage("the key has no AWS_SECRET_ACCESS_KEY");
+        assertThat(s3.seen).isEmpty();
+        assertThat(pauses).isEmpty();
+    }
+
+    @Test
+    void followsAMountedSecretAndPrefersItToVariables() throws IOException {
+        setKey();
+        environment.put("ZABRA_S3_KEY_DIR", home.toString());
+        open().put("k", BYTES);
+
+        environment.put("AWS_SESSION_TOKEN", "of an older key");
+        Bucket bucket = null;
+        for (String id : new String[] {"one", "two"}) {
+            s3.key = new Key(id, id + "-secret", "");
+            Files.writeString(home.resolve("AWS_ACCESS_KEY_ID"), id + "\n");
+            Files.writeString(home.resolve("AWS_SECRET_ACCESS_KEY"), id + "-secret\n");
+            bucket = bucket == null ? open() : bucket;
+            bucket.put("k", BYTES);
+        }
+    }
+
+    @Test
+    void followsAProfileAndWaitsWhileItsFileIsWritten() throws IOException {
+        String profile = "[backup]\naws_access_key_id = %s\naws_secret_access_key = %s\n";
+        environment.put("AWS_PROFILE", "backup");
+        Path file = file("AWS_SHARED_CREDENTIALS_FILE", profile.formatted("id", "very-secret"));
+        Bucket bucket = open();
+        bucket.put("k", BYTES);
+
+        s3.key = new Key("di", "next-secret", "");
+        Files.writeString(file, profile.formatted("di", "next-secret"));
+        bucket.put("k", BYTES);
+
+        Files.writeString(file, "[backup]\nnext-secret");
+        assertThatThrownBy(() -> bucket.get("k"))
+                .hasMessageContaining("line 2")
+                .hasMessageNotContaining("next-secret");
+        assertThat(pauses).isNotEmpty();
+    }
+
+    @Test
+    void runsTheProcessOfAProfile() throws IOException {
+        s3.key = OF_ROLE;
+        Path output = Files.writeString(home.resolve("output"), ROLE_JSON);
+        file("AWS_CONFIG_FILE", "[default]\ncredential_process = cat '" + output + "'\n");
+        open().put("k", BYTES);
+
+        Files.writeString(output, "role-secret");
+        assertThatThrownBy(this::open)
+                .hasMessage(
+                        "credential_process of the profile default: it has failed, or has printed"
+                                + " no key");
+    }
+
+    @Test
+    void doesNotUseTheKeyOfAProfileInPlaceOfItsRole() throws IOException {
+        file(
+                "AWS_CONFIG_FILE",
+                "[default]\nrole_arn=r\naws_access_key_id=id\naws_secret_access_key=very-secret\n");
+        assertThatThrownBy(this::open).hasMessageContaining("has role_arn");
+    }
+
+    private void answerAsSts(String id) {
+        s3.fixed.put(
+                "/",
+                new Reply(
+                        200,
+                        """
+                        <AssumeRoleWithWebIdentityResponse><AssumeRoleWithWebIdentityResult>
+                        <Credentials><AccessKeyId>%s</AccessKeyId><Expiration>%s</Expiration>
+                        <SecretAccessKey>role-secret</SecretAccessKey>
+                        <SessionToken>role-token</SessionToken></Credentials>
+                        </AssumeRoleWithWebIdentityResult></AssumeRoleWithWebIdentityResponse>
+                        """
+                                .formatted(id, now.plus(Duration.ofHours(1)))));
+    }
+
+    @Test
+    void takesTheRoleOfAWebIdentity() throws IOException {
+        s3.key = OF_ROLE;
+        answerAsSts("role");
+        file(WebIdentity.TOKEN_FILE, "pod.token\n");
+        environment.put("AWS_ROLE_ARN", "arn:aws:iam::1:role/backup");
+        open().put("k", BYTES);
+        assertThat(FakeS3.form(s3.seen.getFirst().body()))
+                .containsEntry("Action", "AssumeRoleWithWebIdentity")
+                .containsEntry("RoleArn", "arn:aws:iam::1:role/backup")
+                .containsEntry("WebIdentityToken", "pod.token");
+
+        s3.fixed.put("/", Reply.error(400, "InvalidIdentityToken", "pod.token has expired"));
+        assertThatThrownBy(this::open)
+                .hasMessage("the role of the web identity: InvalidIdentityToken: *** has expired");
+    }
+
+    @Test
+    void renewsThatKeyWithTheNewTokenAndKeepsItWhileStsIsAway() throws IOException {
+        answerAsSts("first");
+        Path token = file(WebIdentity.TOKEN_FILE, "one");
+        WebIdentity role = new WebIdentity(new Variables(environment), "r", () -> now);
+        assertThat(role.get().id()).isEqualTo("first");
+        now = now.plus(Duration.ofMinutes(29));
+        answerAsSts("second");
+        Files.writeString(token, "two");
+        assertThat(role.get().id()).isEqualTo("first");
+        now = now.plus(Duration.ofMinutes(1));
+        assertThat(role.get().id()).isEqualTo("second");
+        assertThat(s3.seen.getLast().body()).endsWith("WebIdentityToken=two");
+
+        s3.fixed.put("/", new Reply(503, ""));
+        now = now.plus(Duration.ofMinutes(57));
+        assertThat(role.get().id()).isEqualTo("second");
+        now = now.plus(Duration.ofMinutes(1));
+        assertThatThrownBy(role::get).isInstanceOf(Outage.class);
+    }
+
+    /** The SDK takes these properties in place of the variables of the real environment. */
+    @Test
+    void takesTheRoleOfAContainer() throws IOException {
+        s3.key = OF_ROLE;
+        s3.fixed.put("/v1/credentials", new Reply(200, ROLE_JSON));
+        Path token = Files.writeString(home.resolve("token"), "pod.token");
+        environment.put("AWS_CONTAINER_CREDENTIALS_FULL_URI", s3.url() + "/v1/credentials");
+        System.setProperty("aws.containerServiceEndpoint", s3.url());
+        System.setProperty("aws.containerCredentialsFullUri", s3.url() + "/v1/credentials");
+        System.setProperty("aws.containerAuthorizationTokenFile", token.toString());
+        try {
+            open().put("k", BYTES);
+            assertThat(s3.seen.getFirst().headers().getFirst("Authorization"))
+                    .isEqualTo("pod.token");
+
+            Files.writeString(token, "pod\ntoken");
+            assertThatThrownBy(this::open)
+                    .hasMessageStartingWith("the role of the container: ")
+                    .hasMessageNotContaining("pod");
+        } finally {
+            System.getProperties()
+                    .keySet()
+                    .removeIf(name -> name.toString().startsWith("aws.container"));
+        }
+    }
+
+    @Test
+    void takesTheRoleOfTheMachine() throws IOException {
+        s3.key = OF_ROLE;
+        String roles = "/latest/meta-data/iam/security-credentials/";
+        s3.fixed.put("/latest/api/token", new Reply(200, "imds-token"));
+        s3.fixed.put(roles, new Reply(200, "backup"));
+        s3.fixed.put(roles + "backup", new Reply(200, ROLE_JSON));
+        environment.put("AWS_EC2_METADATA_SERVICE_ENDPOINT", s3.url());
+        environment.remove("AWS_EC2_METADATA_DISABLED");
+        // Even a bug must not reach the real metadata service.
+        System.setProperty("aws.ec2MetadataServiceEndpoint", s3.url() + "/other");
+        System.setProperty("aws.disableEc2Metadata", "false");
+        try {
+            open().put("k", BYTES);
+            assertThat(s3.seen.get(1).headers().getFirst("x-aws-ec2-metadata-token"))
+                    .isEqualTo("imds-token");
+
+            s3.fixed.put(roles, new Reply(404, ""));
+            assertThatThrownBy(this::open).hasMessageStartingWith("S3 needs a key.");
+            assertThat(pauses).isEmpty();
+        } finally {
+            System.clearProperty("aws.disableEc2Metadata");
+            System.clearProperty("aws.ec2MetadataServiceEndpoint");
+        }
+    }
+}
