@@ -109,12 +109,29 @@ maintenance: false
 backup:
   # -- s3://BUCKET/PREFIX: each voter copies its snapshots and committed log there (docs/recovery.md).
   to: ""
-  # -- A secret with AWS_ENDPOINT_URL, AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY; empty: NAME-backup.
+  # -- A secret with the variables for S3 (docs/s3.md); empty: NAME-backup. A new access key in it needs no restart.
   secret: ""
+  # -- More variables for the backup containers and the maintenance pods, such as AWS_REGION: eu-west-1.
+  env: {}
+  # -- More flags for their JVMs. Do not set the heap here: a restore needs more than a backup.
+  jvmFlags: []
+  # -- A role that they take with a token of the ServiceAccount, in place of a key.
+  roleArn: ""
+  # -- The audience of that token.
+  tokenAudience: sts.amazonaws.com
+  # -- A secret whose entry "key" is a file from "zabra backup-key". It encrypts the backups.
+  encryptionSecret: ""
   # -- How far back a restore must be possible.
   keep: 7d
   # -- The memory of each backup container. It does not depend on "keep". Less than 320Mi is raised to that.
   memory: 384Mi
+
+serviceAccount:
+  # -- true: voters and maintenance pods always use the chart's ServiceAccount, as EKS Pod Identity needs it.
+  # An annotation or backup.roleArn has the same effect.
+  always: false
+  # -- Such as eks.amazonaws.com/role-arn.
+  annotations: {}
 
 networkPolicy:
   # -- Only servers talk to servers; clients come from where clientsFrom says.

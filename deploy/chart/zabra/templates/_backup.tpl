@@ -7,18 +7,70 @@
 {{- .Values.backup.secret | default (printf "%s-backup" (include "zabra.fullname" .)) -}}
 {{- end -}}
 
-{{/* The store's authority, if the secret has one. */}}
-{{- define "zabra.backupVolume" -}}
+{{/* Not empty if voters and maintenance pods need the ServiceAccount for a role. Released charts have no such values. */}}
+{{- define "zabra.hasRole" -}}
+{{- $account := .Values.serviceAccount | default dict -}}
+{{- if or $account.always $account.annotations (.Values.backup | default dict).roleArn -}}
+true
+{{- end -}}
+{{- end -}}
+
+{{/* Kubernetes updates these files while the pod runs. A missing secret must not keep the server from starting. */}}
+{{- define "zabra.backupVolumes" -}}
 - name: backup
   secret:
     secretName: {{ include "zabra.backupSecret" . }}
     optional: true
-    items:
-      - key: ca.crt
-        path: ca.crt
+{{- with .Values.backup.encryptionSecret }}
+- name: backup-key
+  secret:
+    secretName: {{ . }}
+    optional: true
+{{- end }}
+{{- if .Values.backup.roleArn }}
+- name: backup-token
+  projected:
+    sources:
+      - serviceAccountToken:
+          path: token
+          audience: {{ .Values.backup.tokenAudience | default "sts.amazonaws.com" | quote }}
+{{- end }}
 {{- end -}}
 
-{{- define "zabra.backupEnv" -}}
+{{- define "zabra.backupMounts" -}}
+- name: backup
+  mountPath: /backup
+  readOnly: true
+{{- if .Values.backup.encryptionSecret }}
+- name: backup-key
+  mountPath: /backup-key
+  readOnly: true
+{{- end }}
+{{- if .Values.backup.roleArn }}
+- name: backup-token
+  mountPath: /backup-token
+  readOnly: true
+{{- end }}
+{{- end -}}
+
+{{/* The end of a container's list "env", and its "envFrom". */}}
+{{- define "zabra.backupEnv" }}
+  - name: ZABRA_S3_KEY_DIR
+    value: /backup
+  {{- if .Values.backup.encryptionSecret }}
+  - name: ZABRA_BACKUP_KEY_FILE
+    value: /backup-key/key
+  {{- end }}
+  {{- with .Values.backup.roleArn }}
+  - name: AWS_ROLE_ARN
+    value: {{ . | quote }}
+  - name: AWS_WEB_IDENTITY_TOKEN_FILE
+    value: /backup-token/token
+  {{- end }}
+  {{- range $name, $value := .Values.backup.env }}
+  - name: {{ $name | quote }}
+    value: {{ $value | toString | quote }}
+  {{- end }}
 envFrom:
   - secretRef:
       name: {{ include "zabra.backupSecret" . }}
@@ -52,6 +104,9 @@ The young generation of the image's flags is meant for G1: here it would take mo
     - -XX:MaxRAMPercentage=35
     - -XX:MaxNewSize=16m
     - -XX:TieredStopAtLevel=1
+    {{- range .Values.backup.jvmFlags }}
+    - {{ . | quote }}
+    {{- end }}
     - zabra.cli.Main
   args:
     - backup
@@ -74,7 +129,7 @@ The young generation of the image's flags is meant for G1: here it would take mo
       valueFrom:
         fieldRef:
           fieldPath: metadata.name
-  {{- include "zabra.backupEnv" . | nindent 2 }}
+  {{- include "zabra.backupEnv" . | indent 2 }}
   {{- if .Values.metrics.enabled }}
   ports:
     - name: backup-metrics
@@ -90,9 +145,7 @@ The young generation of the image's flags is meant for G1: here it would take mo
   securityContext:
     {{- include "zabra.containerSecurity" . | nindent 4 }}
   volumeMounts:
-    - name: backup
-      mountPath: /backup
-      readOnly: true
+    {{- include "zabra.backupMounts" . | nindent 4 }}
     - name: data
       mountPath: /data
       readOnly: true

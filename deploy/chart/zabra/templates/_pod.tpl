@@ -71,6 +71,9 @@ spec:
       serviceAccountName: {{ $full }}
       automountServiceAccountToken: true
       {{- else }}
+      {{- if and (include "zabra.hasRole" $top) (eq $component "server") }}
+      serviceAccountName: {{ $full }}
+      {{- end }}
       automountServiceAccountToken: false
       {{- end }}
       enableServiceLinks: false
@@ -224,7 +227,7 @@ spec:
         {{- end }}
       volumes:
         {{- if and (include "zabra.backupTo" $top) (eq $component "server") }}
-        {{- include "zabra.backupVolume" $top | nindent 8 }}
+        {{- include "zabra.backupVolumes" $top | nindent 8 }}
         {{- end }}
         - name: config
           configMap:

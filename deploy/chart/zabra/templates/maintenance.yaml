@@ -13,6 +13,9 @@ metadata:
     app.kubernetes.io/instance: {{ $.Release.Name }}
     app.kubernetes.io/managed-by: {{ $.Release.Service }}
 spec:
+  {{- if include "zabra.hasRole" $ }}
+  serviceAccountName: {{ $full }}
+  {{- end }}
   automountServiceAccountToken: false
   enableServiceLinks: false
   terminationGracePeriodSeconds: 5
@@ -42,7 +45,13 @@ spec:
         - "@/zabra"
         - idle
       {{- if include "zabra.backupTo" $ }}
-      {{- include "zabra.backupEnv" $ | nindent 6 }}
+      env:
+        {{- with $.Values.backup.jvmFlags }}
+        # For the commands of "kubectl exec".
+        - name: JDK_JAVA_OPTIONS
+          value: {{ printf "'%s'" (join "' '" .) | quote }}
+        {{- end }}
+      {{- include "zabra.backupEnv" $ | indent 6 }}
       {{- end }}
       resources:
         requests:
@@ -56,13 +65,11 @@ spec:
         - name: data
           mountPath: /data
         {{- if include "zabra.backupTo" $ }}
-        - name: backup
-          mountPath: /backup
-          readOnly: true
+        {{- include "zabra.backupMounts" $ | nindent 8 }}
         {{- end }}
   volumes:
     {{- if include "zabra.backupTo" $ }}
-    {{- include "zabra.backupVolume" $ | nindent 4 }}
+    {{- include "zabra.backupVolumes" $ | nindent 4 }}
     {{- end }}
     - name: data
       persistentVolumeClaim:

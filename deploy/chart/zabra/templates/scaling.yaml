@@ -1,4 +1,5 @@
-{{- if and .Values.scaling (not .Values.maintenance) -}}
+{{- $scales := and .Values.scaling (not .Values.maintenance) -}}
+{{- if or $scales (include "zabra.hasRole" .) -}}
 # Lets the servers read how many replicas their StatefulSet is to have, and nothing else.
 apiVersion: v1
 kind: ServiceAccount
@@ -6,7 +7,13 @@ metadata:
   name: {{ include "zabra.fullname" . }}
   labels:
     {{- include "zabra.labels" . | nindent 4 }}
+  {{- with (.Values.serviceAccount | default dict).annotations }}
+  annotations:
+    {{- toYaml . | nindent 4 }}
+  {{- end }}
 automountServiceAccountToken: false
+{{- end }}
+{{- if $scales }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role

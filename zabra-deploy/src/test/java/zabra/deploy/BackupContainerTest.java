@@ -50,6 +50,67 @@ final class BackupContainerTest {
     }
 
     @Test
+    void theBackupAndMaintenancePodsGetTheRoleTheKeysAndTheFlags(@TempDir Path copy)
+            throws IOException {
+        String values =
+                """
+                maintenance: true
+                scaling: false
+                serviceAccount: {annotations: {eks.amazonaws.com/role-arn: 'arn:other'}}
+                backup:
+                  to: s3://backups/zabra
+                  roleArn: arn:aws:iam::1:role/backup
+                  encryptionSecret: age
+                  env: {AWS_REGION: eu-west-1, AWS_EC2_METADATA_DISABLED: true}
+                  jvmFlags: [-Da=b c, -Dd]
+                """;
+        List<JsonNode> objects = Chart.upgraded(copy, "18408dc", values);
+        assertThat(Deploy.find(objects, "ServiceAccount", "zabra").at("/metadata/annotations"))
+                .hasSize(1);
+        assertThat(objects).noneMatch(object -> object.path("kind").asText().equals("Role"));
+        JsonNode voter = Deploy.find(objects, "StatefulSet", "zabra").at("/spec/template/spec");
+        JsonNode maintenance = Deploy.find(objects, "Pod", "zabra-maintenance-0").path("spec");
+        for (JsonNode pod : List.of(voter, maintenance)) {
+            assertThat(pod.path("serviceAccountName").asText()).isEqualTo("zabra");
+            assertThat(pod.path("automountServiceAccountToken").asBoolean()).isFalse();
+            assertThat(pod.at("/volumes/0/secret").has("items")).isFalse();
+            assertThat(pod.at("/volumes/1/secret").toString())
+                    .isEqualTo("{\"secretName\":\"age\",\"optional\":true}");
+            assertThat(pod.at("/volumes/2").findValuesAsText("audience"))
+                    .containsExactly("sts.amazonaws.com");
+            JsonNode container = pod.path("containers").get(pod.path("containers").size() - 1);
+            assertThat(container.path("volumeMounts").findValuesAsText("mountPath"))
+                    .contains("/backup", "/backup-key", "/backup-token");
+            assertThat(container.path("env").findValuesAsText("value"))
+                    .endsWith(
+                            "/backup",
+                            "/backup-key/key",
+                            "arn:aws:iam::1:role/backup",
+                            "/backup-token/token",
+                            "true",
+                            "eu-west-1");
+        }
+        assertThat(voter.at("/containers/0").toString()).doesNotContain("backup");
+        assertThat(voter.at("/containers/1/command").toString())
+                .endsWith("\"-Da=b c\",\"-Dd\",\"zabra.cli.Main\"]");
+        assertThat(maintenance.at("/containers/0/env/0/value").asText())
+                .isEqualTo("'-Da=b c' '-Dd'");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', ''", "'serviceAccount: {always: true}', zabra"})
+    void podsKeepTheirServiceAccountUnlessAsked(String value, String account, @TempDir Path copy)
+            throws IOException {
+        List<JsonNode> objects =
+                Chart.upgraded(copy, "18408dc", BACKUP + "maintenance: true\n" + value);
+        assertThat(
+                        Deploy.find(objects, "Pod", "zabra-maintenance-0")
+                                .at("/spec/serviceAccountName")
+                                .asText())
+                .isEqualTo(account);
+    }
+
+    @Test
     void prometheusReachesItAndMaintenancePodsReachTheStore() {
         List<JsonNode> objects =
                 Chart.render(
