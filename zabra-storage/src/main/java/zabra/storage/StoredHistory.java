@@ -33,6 +33,11 @@ public record StoredHistory(Disk snapshotDisk, Disk logDisk) {
         return EpochFiles.peek(snapshotDisk).accepted();
     }
 
+    /** The newest epoch that the server has joined; 0 if there is no epoch file. */
+    public long currentEpoch() throws IOException {
+        return EpochFiles.peek(snapshotDisk).current();
+    }
+
     /** Whether the server had lost its data, and has not finished copying it. */
     public boolean isUnfinishedCopy() throws IOException {
         return UnfinishedCopy.isBegun(snapshotDisk);

@@ -24,6 +24,7 @@ import zabra.protocol.Zxid;
 import zabra.server.config.ConfigUpdate;
 import zabra.server.config.EnsembleConfig;
 import zabra.server.config.ServerConfig;
+import zabra.server.events.RestoreLog;
 import zabra.server.events.ServerEvents;
 import zabra.server.run.DiskStats;
 import zabra.server.run.Fatal;
@@ -39,6 +40,7 @@ import zabra.storage.EpochFiles;
 import zabra.storage.MembershipFiles;
 import zabra.storage.Recovery;
 import zabra.storage.ReplacedData;
+import zabra.storage.RestoreMark;
 import zabra.storage.Snapshots;
 import zabra.storage.StorageException;
 import zabra.storage.TxnLog;
@@ -65,6 +67,7 @@ public final class ServerStorage {
     private final JournalThread journal;
     private final SnapshotThread snapshots;
     private final Scrubber scrubber;
+    private final RestoreLog restores;
 
     /** Whether the server has started without its damaged data. */
     private boolean damaged;
@@ -86,6 +89,7 @@ public final class ServerStorage {
             throws IOException {
         this.config = config;
         this.disks = disks;
+        restores = events.restores();
 
         snapshotDisk = disk(config.dirs().snapshotFiles());
         boolean oneDirectory = config.dirs().logFiles().equals(config.dirs().snapshotFiles());
@@ -262,13 +266,16 @@ public final class ServerStorage {
             // The data was lost, and the list of members was not. Versions of that list must grow.
             epochs.writeAccepted(epoch);
         }
-        return new ZabState(
-                recovered.lastZxid(),
-                tree.lastZxid(),
-                Math.max(found.accepted(), epoch),
-                found.current(),
-                member.mayBegin() && !damaged,
-                proposed);
+        ZabState state =
+                new ZabState(
+                        recovered.lastZxid(),
+                        tree.lastZxid(),
+                        Math.max(found.accepted(), epoch),
+                        found.current(),
+                        member.mayBegin() && !damaged,
+                        proposed);
+        restores.begin(state, RestoreMark.read(snapshotDisk));
+        return state;
     }
 
     /**

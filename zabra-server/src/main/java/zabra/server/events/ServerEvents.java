@@ -53,6 +53,7 @@ public final class ServerEvents implements PeerEvents {
     private final LongAdder digestMismatches = new LongAdder();
     private final LongAdder sessionsExpired = new LongAdder();
     private final LongAdder largeRequestsRefused = new LongAdder();
+    private final RestoreLog restores = new RestoreLog();
     private final EnsembleStats ensemble;
     private final StallDetector standStill;
 
@@ -127,6 +128,10 @@ public final class ServerEvents implements PeerEvents {
     /** The log of who changed what. */
     public AuditLog audit() {
         return audit;
+    }
+
+    public RestoreLog restores() {
+        return restores;
     }
 
     public Timeline timeline() {
@@ -231,6 +236,9 @@ public final class ServerEvents implements PeerEvents {
         quorum.changed(view, why);
         ensemble.changed(view, why);
         timeline.changed(view, why);
+        if (view.serving()) {
+            restores.serving(view.epoch());
+        }
     }
 
     @Override
@@ -259,14 +267,7 @@ public final class ServerEvents implements PeerEvents {
 
     @Override
     public void leaderRefused(long leader, String why) {
-        LOG.error(
-                "Leader {} lacks data that this server has: {}. This server keeps its data and does"
-                    + " not join. If the other servers have lost their data, stop all servers, run"
-                    + " zabra backup here, and run zabra restore --replace on each. If the leader"
-                    + " has the right data, stop this server and move its version-2 away. See \"The"
-                    + " quorum is lost for good\" in docs/operations.md",
-                leader,
-                why);
+        restores.refused(leader, why);
     }
 
     @Override

@@ -1,0 +1,68 @@
+package zabra.server.events;
+
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import zabra.consensus.zab.ZabState;
+import zabra.protocol.Zxid;
+import zabra.storage.RestoreMark;
+
+/**
+ * Says that a member was left out of a restore, or was restored differently. The replica thread
+ * calls it after {@link #begin}.
+ */
+public final class RestoreLog {
+    private static final Logger LOG = LoggerFactory.getLogger(RestoreLog.class);
+
+    /** A restore skips about 1,000 epochs or more, and an election skips few. */
+    private static final long SKIPPED_EPOCHS = 500;
+
+    /** The last epoch that this server has joined; 0 for none. */
+    private long epoch;
+
+    /** Null unless this server has a restored state that it has never served. */
+    private RestoreMark unused;
+
+    RestoreLog() {}
+
+    /** Call it before the member starts. */
+    public void begin(ZabState state, Optional<RestoreMark> mark) {
+        epoch = state.currentEpoch();
+        unused = mark.filter(each -> each.isUnused(state.lastLogged(), epoch)).orElse(null);
+    }
+
+    void serving(long now) {
+        if (epoch > 0 && now - epoch >= SKIPPED_EPOCHS) {
+            LOG.warn(
+                    "This server was probably left out of a restore: it was in epoch {}, and the"
+                        + " ensemble is in epoch {}. It now has the leader's data. If that restore"
+                        + " was a mistake, see \"Go back\" in docs/recovery.md",
+                    epoch,
+                    now);
+        }
+        epoch = now;
+        unused = null;
+    }
+
+    void refused(long leader, String why) {
+        if (unused != null) {
+            LOG.error(
+                    "Leader {} lacks data that this server has: {}. This server was restored to {},"
+                        + " and the leader was left out or restored differently. This server keeps"
+                        + " its data and does not join. See \"A server was left out\" in"
+                        + " docs/recovery.md",
+                    leader,
+                    why,
+                    Zxid.toString(unused.zxid()));
+            return;
+        }
+        LOG.error(
+                "Leader {} lacks data that this server has: {}. This server keeps its data and does"
+                    + " not join. If the others were restored or have gone back without this"
+                    + " server, stop it, and run the same command here. If they have lost their"
+                    + " data, stop all servers. See \"A server was left out\" and \"The quorum is"
+                    + " lost for good\" in docs/recovery.md",
+                leader,
+                why);
+    }
+}
