@@ -22,7 +22,9 @@ public final class StorageException extends RuntimeException {
     static final String ADVICE =
             ". Nothing was changed. If other servers of the ensemble are healthy, move this"
                 + " server's data directory aside (keep myid) and restart: it will copy their data."
-                + " A server on its own needs the file from a backup";
+                + " If this is the only copy, restore a backup, or keep what lies before the"
+                + " damage: zabra rescue does that for a member, and zabra restore --plan --at for"
+                + " a single server";
 
     private final Kind kind;
 

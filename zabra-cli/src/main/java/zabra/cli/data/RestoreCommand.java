@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -21,6 +22,7 @@ import zabra.json.JsonObject;
 import zabra.protocol.Zxid;
 import zabra.storage.Backup;
 import zabra.storage.LastWrite;
+import zabra.storage.StorageException;
 import zabra.tools.data.BackupTool;
 import zabra.tools.data.DataLocation;
 import zabra.tools.data.RestoreTool;
@@ -28,35 +30,39 @@ import zabra.tools.data.RestoreTool.Archive;
 import zabra.tools.data.RestoreTool.Installed;
 import zabra.tools.history.FileKind;
 import zabra.tools.history.Moment;
-import zabra.tools.history.Point;
 import zabra.tools.history.Replay;
+import zabra.tools.history.Scratch;
 import zabra.tools.history.Source;
 import zabra.tools.recovery.NewStart;
 import zabra.tools.recovery.Rewind;
+import zabra.tools.recovery.Rewind.Choice;
+import zabra.tools.recovery.ShellLine;
 
 /** Reads a state from standard input into a data directory. */
 @Command(
         name = "restore",
         description = {
-            "Restores a backup into the directories of a stopped server.",
+            "Restores a backup or a past moment on a stopped server.",
             "",
-            "It reads standard input, unless you give --from. The backup is checked before it"
-                    + " replaces anything. If it is damaged, the old state stays. In an ensemble,"
-                    + " restore the same backup on every server before you start any of them.",
+            "Begin with --plan on one server. It shows what is there and what comes, and prints one"
+                + " command. Stop all servers, and run that command on each. It refuses where it"
+                + " would give another tree.",
             "",
-            "The old files stay in DATADIR/saved-N until you delete them.",
+            "The source is checked before it replaces anything. The old files stay in"
+                    + " DATADIR/saved-N until you delete them, and --back returns to them.",
             "",
-            "The mode exact restores an archive as it is. Clients that ran after the backup need a"
-                + " restart. In the mode new-epoch all sessions expire, and running clients recover"
-                + " by themselves. That is the default with --from, --at or --epoch, and for a"
-                + " snapshot of the admin server."
+            "Without --plan or --from it reads standard input. The mode exact restores an archive"
+                + " as it is. Clients that ran after the backup need a restart. In the mode"
+                + " new-epoch all sessions expire, and running clients recover by themselves. That"
+                + " is the default with --plan, --from, --at or --epoch, and for a snapshot of the"
+                + " admin server."
         },
         footer = {
             "",
             "Examples:",
-            "  zabra restore --replace zoo.cfg < backup.zip",
-            "  zabra restore --replace zoo.cfg --from zoo.cfg --at 14:05",
-            "  zabra restore zoo.cfg --from s3://backups/zabra --at end"
+            "  zabra restore zoo.cfg --plan --at 10m",
+            "  zabra restore zoo.cfg --plan --from s3://backups/zabra",
+            "  zabra restore --replace zoo.cfg < backup.zip"
         })
 public final class RestoreCommand extends Subcommand {
     /** What becomes of the sessions and the zxids. */
@@ -72,6 +78,13 @@ public final class RestoreCommand extends Subcommand {
 
     @Mixin private DataOptions directories;
 
+    @Option(
+            names = "--plan",
+            description =
+                    "Show what would change, and print the command for every server. The source is"
+                            + " the server's own files, unless you give --from.")
+    private boolean plan;
+
     @Option(names = "--replace", description = "Save and replace the state that is there.")
     private boolean replace;
 
@@ -81,7 +94,7 @@ public final class RestoreCommand extends Subcommand {
     @Option(
             names = "--from",
             paramLabel = "SOURCE",
-            description = "Read this instead of standard input. " + SourceOptions.FORMS)
+            description = "The source, or - for standard input. " + SourceOptions.FORMS)
     private String from;
 
     @Option(
@@ -98,6 +111,21 @@ public final class RestoreCommand extends Subcommand {
                     "The new epoch. It must be above all earlier ones, and the same on every"
                             + " server.")
     private Long epoch;
+
+    @Option(
+            names = "--tree",
+            paramLabel = "HASH",
+            description = "Refuse any other tree than this one, which a plan has named.")
+    private String tree;
+
+    @Option(
+            names = "--back",
+            arity = "0..1",
+            paramLabel = "ZXID",
+            description =
+                    "Go back to the data from before the restore that gave this zxid. Without a"
+                            + " zxid, print the command for the last restore.")
+    private String back;
 
     @Option(
             names = "--mode",
@@ -126,36 +154,74 @@ public final class RestoreCommand extends Subcommand {
 
     @Override
     protected int run() throws IOException {
-        RestoreTool tool = new RestoreTool(directories.location(), replace, create);
+        checkOptions();
+        DataLocation location = directories.location();
+        RestoreText text = new RestoreText(report, location);
+        if (back != null) {
+            new BackRun(report, text, new RestoreTool(location, true, false))
+                    .run(back, dryRun || plan, replay());
+            return 0;
+        }
+        RestoreTool tool = new RestoreTool(location, replace || plan, create);
         ProgressLine progress = ProgressLine.on(report.err(), !report.isJson());
-        if (mode == Mode.EXACT && (until != null || epoch != null || unverified)) {
-            throw report.usage("--at, --epoch and --unverified need --mode new-epoch");
-        }
-        if (mode == Mode.EXACT && from != null && !BackupTool.isBackup(Path.of(from))) {
-            throw report.usage(
-                    "--mode exact needs an archive of zabra backup, and " + from + " is none");
-        }
-        if (from == null && until != null && TerminalWriter.isTerminal(0) && in.equals(System.in)) {
-            throw report.usage(
-                    "--until needs --from, or a backup on standard input. For the server's own"
-                            + " files, give its zoo.cfg to --from");
-        }
         try (InputStream file =
-                mode == Mode.EXACT && from != null ? Files.newInputStream(Path.of(from)) : null) {
+                mode == Mode.EXACT && place() != null
+                        ? Files.newInputStream(Path.of(place()))
+                        : null) {
             InputStream input =
                     new BufferedInputStream(progress.watch(file == null ? in : file, "Read"));
-            if (!dryRun) {
+            if (!dryRun && !plan) {
                 tool.putBack();
             }
             if (startsNewEpoch(input)) {
-                rewind(tool, input);
+                rewind(tool, text, input);
             } else {
-                unpack(tool, input, progress);
+                unpack(tool, text, input, progress);
             }
         } finally {
             progress.clear();
         }
         return 0;
+    }
+
+    private void checkOptions() {
+        boolean chooses = from != null || until != null || epoch != null || tree != null;
+        if (back != null && (chooses || mode != null || create)) {
+            throw report.usage("--back takes no source, moment, epoch or mode");
+        }
+        if (tree != null && (plan || until == null || epoch == null)) {
+            throw report.usage("--tree belongs to the command that --plan prints. Copy all of it");
+        }
+        if (plan && back == null && from == null && until == null) {
+            throw report.usage("--plan needs a moment with --at, or a backup with --from");
+        }
+        if (mode == Mode.EXACT && (plan || until != null || epoch != null || unverified)) {
+            throw report.usage("--plan, --at, --epoch and --unverified need --mode new-epoch");
+        }
+        if (mode == Mode.EXACT && place() != null && !BackupTool.isBackup(Path.of(place()))) {
+            throw report.usage(
+                    "--mode exact needs an archive of zabra backup, and " + from + " is none");
+        }
+        if (place() == null
+                && until != null
+                && TerminalWriter.isTerminal(0)
+                && in.equals(System.in)) {
+            throw report.usage(
+                    "--until needs --from, or a backup on standard input. For the server's own"
+                            + " files, add --plan");
+        }
+    }
+
+    /** The source; null for standard input. */
+    private String place() {
+        if (from == null) {
+            return plan ? directories.location().place().toString() : null;
+        }
+        return from.equals("-") ? null : from;
+    }
+
+    private Replay replay() {
+        return new Replay(unverified, report::progress, report::warn);
     }
 
     private boolean startsNewEpoch(InputStream input) throws IOException {
@@ -164,7 +230,8 @@ public final class RestoreCommand extends Subcommand {
                 : mode == Mode.NEW_EPOCH;
     }
 
-    private void unpack(RestoreTool tool, InputStream input, ProgressLine progress)
+    private void unpack(
+            RestoreTool tool, RestoreText text, InputStream input, ProgressLine progress)
             throws IOException {
         if (dryRun) {
             tool.check();
@@ -180,16 +247,19 @@ public final class RestoreCommand extends Subcommand {
         if (report.isJson()) {
             JsonObject json =
                     BackupCommand.json(summary)
-                            .put("end", point(end).json())
+                            .put("end", RestoreText.point(end).json())
                             .put("saved", done.saved().orElse(null));
-            present.ifPresent(old -> json.put("replaced", point(old).json()));
+            present.ifPresent(old -> json.put("replaced", RestoreText.point(old).json()));
+            if (!dryRun) {
+                text.backCommand(tool).ifPresent(command -> json.put("backCommand", command));
+            }
             report.jsonResult(json);
             return;
         }
         report.say((dryRun ? "Would restore: " : "Restored: ") + BackupCommand.describe(summary));
-        report.say("The backup ends at " + point(end) + ".");
-        present.ifPresent(old -> compare(old, end.timeMillis()));
-        done.saved().ifPresent(this::saySaved);
+        report.say("The backup ends at " + RestoreText.point(end) + ".");
+        present.ifPresent(old -> text.compare(old, end.timeMillis(), OptionalLong.empty()));
+        done.saved().ifPresent(text::saySaved);
         if (!dryRun) {
             report.say(
                     "Restore this backup on every server of the ensemble before you start any of"
@@ -197,30 +267,8 @@ public final class RestoreCommand extends Subcommand {
             report.say(
                     "Then restart the clients that ran after the backup was made: servers refuse a"
                             + " client that has seen later transactions than they have.");
+            text.backCommand(tool).ifPresent(text::sayWayBack);
         }
-    }
-
-    private static Point point(LastWrite write) {
-        return new Point(
-                write.zxid(),
-                write.timeMillis() == 0
-                        ? OptionalLong.empty()
-                        : OptionalLong.of(write.timeMillis()));
-    }
-
-    /**
-     * @param restoredMillis 0 if it is unknown
-     */
-    private void compare(LastWrite old, long restoredMillis) {
-        boolean newer = restoredMillis > 0 && old.timeMillis() > restoredMillis;
-        report.say(
-                "The data that it replaces ends at "
-                        + point(old)
-                        + (newer ? ", which is newer." : "."));
-    }
-
-    private void saySaved(Path directory) {
-        report.say("The old files are in " + directory + ".");
     }
 
     private static boolean isSnapshot(InputStream input) throws IOException {
@@ -236,68 +284,120 @@ public final class RestoreCommand extends Subcommand {
         return Files.isWritable(data) ? data : SourceOptions.scratch();
     }
 
-    private void rewind(RestoreTool tool, InputStream input) throws IOException {
-        if (!dryRun) {
+    private Choice choice() {
+        if (tree != null) {
+            return new Choice.OfPlan(epoch, tree);
+        }
+        if (epoch != null) {
+            return new Choice.Given(epoch);
+        }
+        return plan ? new Choice.Planned(Instant.now()) : new Choice.Derived();
+    }
+
+    private void rewind(RestoreTool tool, RestoreText text, InputStream input) throws IOException {
+        boolean applies = !dryRun && !plan;
+        if (applies) {
             tool.check();
         }
         Moment moment = until == null ? Moment.END : until;
         Rewind rewind = new Rewind(tool);
-        OptionalLong wanted = epoch == null ? OptionalLong.empty() : OptionalLong.of(epoch);
-        Replay replay = new Replay(unverified, report::progress, report::warn);
         Optional<NewStart> done =
-                from == null ? Optional.empty() : rewind.findDone(from, moment, wanted, replay);
+                place() == null || plan
+                        ? Optional.empty()
+                        : rewind.findDone(place(), moment, choice(), replay());
+        Optional<LastWrite> present = done.isPresent() ? Optional.empty() : tool.present();
+        OptionalLong znodes =
+                applies || present.isEmpty() ? OptionalLong.empty() : count(rewind, present.get());
         NewStart start = done.orElse(null);
         if (start == null) {
             try (Source source = open(input)) {
-                start = rewind.prepare(source, moment, wanted, replay);
+                start = rewind.prepare(source, moment, choice(), replay());
             }
         }
-        JsonObject json = start.json().put("applied", !dryRun);
+        String command = command(start, text);
+        JsonObject json = start.json().put("applied", applies).put("command", command);
         report.say("The moment " + moment + " is " + start.past() + ".");
-        Optional<LastWrite> present = done.isPresent() ? Optional.empty() : tool.present();
         if (present.isPresent()) {
-            compare(present.get(), start.past().point().timeMillis().orElse(0));
-            json.put("replaced", point(present.get()).json());
+            text.compare(present.get(), start.past().point().timeMillis().orElse(0), znodes);
+            JsonObject replaced = RestoreText.point(present.get()).json();
+            znodes.ifPresent(count -> replaced.put("znodes", count));
+            json.put("replaced", replaced);
+        } else if (done.isEmpty()) {
+            report.say("This server has no data that it would replace.");
         }
-        report.say(start.text());
-        String same =
-                "--until "
-                        + Zxid.toString(start.past().point().zxid())
-                        + " --epoch "
-                        + Zxid.epoch(start.zxid());
-        if (dryRun) {
-            try {
-                tool.check();
-            } catch (IOException e) {
-                report.warn(Failure.text(e));
-                json.put("obstacle", Failure.text(e));
-            }
-            report.result(
-                    () -> json,
-                    () ->
-                            "Nothing was changed. Stop all servers, and restore each one with "
-                                    + same);
+        report.say("The restored tree: " + start.text());
+        String line = (place() == null ? ", with the same standard input:\n  " : ":\n  ") + command;
+        String advice = "Nothing was changed. Stop all servers, and run this on each one" + line;
+        if (!applies) {
+            findObstacle(tool, json);
+            report.result(() -> json, () -> advice);
             return;
         }
         if (moment.kind() == Moment.Kind.TIME_AGO) {
             throw new IOException(
-                    "a relative time would be another moment on each server. Nothing was changed."
-                            + " Use "
-                            + same);
+                    "a relative time would be another moment on each server. " + advice);
+        }
+        if (tree != null) {
+            rewind.runningMember()
+                    .ifPresent(member ->
+                            report.warn(member + ". Stop it, unless it is already restored"));
         }
         report.progress("Writing the snapshot");
         Optional<Path> saved = done.isPresent() ? rewind.finish() : rewind.apply(start);
-        saved.ifPresent(this::saySaved);
+        saved.ifPresent(text::saySaved);
+        Optional<String> wayBack = text.backCommand(tool);
+        wayBack.ifPresent(text::sayWayBack);
+        wayBack.ifPresent(each -> json.put("backCommand", each));
         report.result(
                 () -> json.put("saved", saved.orElse(null)),
-                () -> "Restored. Before you start any server, restore all others with " + same);
+                () -> "Restored. Before you start any server, run this on all others" + line);
+    }
+
+    /** Damaged data has no count, and must not prevent the restore that replaces it. */
+    private OptionalLong count(Rewind rewind, LastWrite end) {
+        report.progress("Counting the present znodes");
+        try {
+            Path room =
+                    Files.isWritable(SourceOptions.scratch()) ? SourceOptions.scratch() : scratch();
+            return OptionalLong.of(rewind.countPresent(end.zxid(), Scratch.in(room)));
+        } catch (IOException | StorageException e) {
+            report.warn("the present znodes cannot be counted: " + e.getMessage());
+            return OptionalLong.empty();
+        }
+    }
+
+    private void findObstacle(RestoreTool tool, JsonObject json) {
+        try {
+            tool.check();
+        } catch (IOException e) {
+            report.warn(Failure.text(e));
+            json.put("obstacle", Failure.text(e));
+        }
+    }
+
+    /** The command that gives this state on every server, or refuses. */
+    private String command(NewStart start, RestoreText text) {
+        ShellLine line = text.restoreLine().add("--replace");
+        if (create) {
+            line.add("--create");
+        }
+        if (place() != null) {
+            line.add("--from", place());
+        }
+        if (unverified) {
+            line.add("--unverified");
+        }
+        return line.add("--until", Zxid.toString(start.past().point().zxid()))
+                .add("--epoch", Zxid.epoch(start.zxid()), "--tree", start.treeHash())
+                .toString();
     }
 
     private Source open(InputStream input) throws IOException {
         DataLocation own = directories.location();
-        return from == null
+        String place = place();
+        return place == null
                 ? Source.read(input, scratch())
                 : Source.open(
-                        from, from.equals(own.place().toString()) ? own.log() : null, scratch());
+                        place, place.equals(own.place().toString()) ? own.log() : null, scratch());
     }
 }

@@ -7,8 +7,10 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import zabra.cli.terminal.Subcommand;
 import zabra.json.JsonObject;
+import zabra.protocol.Zxid;
 import zabra.tools.data.DataLocation;
 import zabra.tools.data.RestoreTool;
+import zabra.tools.history.Moment;
 import zabra.tools.history.Replay;
 import zabra.tools.recovery.Rescue;
 
@@ -19,12 +21,21 @@ import zabra.tools.recovery.Rescue;
             "Makes a stopped server the only voter.",
             "",
             "Use it after the quorum is lost for good. It shows what may be lost, asks, and saves"
-                    + " the old files. Run it on one server only: the one with the highest zxid."
+                    + " the old files. Run it on one server only: the one with the highest zxid.",
+            "",
+            "Of a damaged log it keeps the part before the damage. With --yes, that needs --at."
         },
         footer = {"", "Example:", "  zabra rescue zoo.cfg --dry-run"})
 public final class RescueCommand extends Subcommand {
     @Parameters(paramLabel = "zoo.cfg", description = "The survivor's configuration.")
     private Path file;
+
+    @Option(
+            names = {"--at", "--until"},
+            paramLabel = "MOMENT",
+            converter = MomentConverter.class,
+            description = "Discard the transactions after this moment: " + Moment.FORMS + ".")
+    private Moment until;
 
     @Option(names = "--dry-run", description = "Show the plan, and change nothing.")
     private boolean dryRun;
@@ -42,26 +53,45 @@ public final class RescueCommand extends Subcommand {
         if (!dryRun) {
             new RestoreTool(new DataLocation(file, null), true, false).putBack();
         }
-        Rescue rescue = new Rescue(file, new Replay(unverified, report::progress, report::warn));
+        Rescue rescue =
+                new Rescue(
+                        file,
+                        until == null ? Moment.END : until,
+                        new Replay(unverified, report::progress, report::warn));
         rescue.plan().forEach(report::say);
         rescue.check();
         JsonObject json =
                 rescue.start().json().put("removed", rescue.removed()).put("applied", !dryRun);
+        rescue.damage().ifPresent(damage -> json.put("damage", damage));
         if (dryRun) {
             report.result(() -> json, () -> "Nothing was changed.");
             return 0;
         }
         if (!yes) {
             report.confirm();
+        } else if (rescue.damage().isPresent()) {
+            throw new IOException(
+                    "the log is damaged, and nobody was asked. Nothing was changed. To accept the"
+                            + " loss, add --at "
+                            + Zxid.toString(rescue.start().past().point().zxid()));
         }
         Path saved = rescue.apply();
-        report.result(
-                () -> json.put("saved", saved),
-                () ->
-                        "Done. The old files are in "
-                                + saved
-                                + ". Start this server. Then add servers with empty disks:"
-                                + " zabra ensemble add.");
+        json.put("saved", saved)
+                .put("startCommand", rescue.startCommand())
+                .put("addCommands", rescue.addCommands());
+        report.result(() -> json, () -> "Done. The old files are in " + saved + next(rescue));
         return 0;
+    }
+
+    private static String next(Rescue rescue) {
+        StringBuilder text = new StringBuilder(".\nStart this server, as its service or with:\n  ");
+        text.append(rescue.startCommand());
+        if (!rescue.addCommands().isEmpty()) {
+            text.append("\nThen add the other servers, one at a time. Start each with its zoo.cfg")
+                    .append(" and myid, but without version-2.\nRun its command here, as this")
+                    .append(" server's system user. Change the address if the machine is new:");
+            rescue.addCommands().forEach(command -> text.append("\n  ").append(command));
+        }
+        return text.toString();
     }
 }

@@ -126,6 +126,12 @@ final class CrashPointsTest {
                             "restore-archive",
                             "link /data/zk/saving.tmp"),
                     new Bug(
+                            "tools/data/RestoreTool",
+                            "last.isPresent() && isUnused(last.get())",
+                            "false",
+                            "restore-archive",
+                            "The way back leads to"),
+                    new Bug(
                             "tools/backup/Retention",
                             "store.sync(series.name());",
                             "",

@@ -75,7 +75,11 @@ final class CrashSearch {
         jobs.put("restore-store" + suffix, RestoreJob.fromStore(server));
         jobs.put("restore-own" + suffix, RestoreJob.fromOwnFiles(server));
         jobs.put("restore-saved" + suffix, RestoreJob.fromSavedCopy(server));
+        jobs.put("restore-plan" + suffix, RestoreJob.byPlan(server));
+        jobs.put("back-unused" + suffix, RestoreJob.back(server, false));
+        jobs.put("back-served" + suffix, RestoreJob.back(server, true));
         jobs.put("rescue" + suffix, RestoreJob.rescue(server));
+        jobs.put("rescue-damaged" + suffix, RestoreJob.rescueDamaged(server));
         jobs.put("purge" + suffix, new PurgeJob(server));
         jobs.put("repair" + suffix, new CopyJob(server, CopyJob.Case.DAMAGED));
         jobs.put("first-copy" + suffix, new CopyJob(server, CopyJob.Case.NONE));

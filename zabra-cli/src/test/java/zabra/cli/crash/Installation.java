@@ -119,16 +119,18 @@ record Installation(DataDirs dirs, List<Integer> closedPorts) {
         }
     }
 
-    /** Runs a command of {@code zabra}, and throws its message if the exit code is not 0. */
-    static void execute(CommandLine command, String... arguments) throws IOException {
+    /** Runs a command of {@code zabra}, and returns its output. Throws its message if it fails. */
+    static String execute(CommandLine command, String... arguments) throws IOException {
         StringWriter err = new StringWriter();
-        command.setOut(new PrintWriter(new StringWriter())).setErr(new PrintWriter(err, true));
+        StringWriter out = new StringWriter();
+        command.setOut(new PrintWriter(out, true)).setErr(new PrintWriter(err, true));
         if (command.execute(arguments) != 0) {
             if (err.toString().contains("\tat ")) {
                 throw new IllegalStateException("a stack trace: " + err);
             }
             throw new IOException(err.toString().strip().lines().toList().getLast());
         }
+        return out.toString();
     }
 
     /** The paths in a directory whose names match; none if there is no such directory. */

@@ -14,9 +14,14 @@ import zabra.cli.history.RescueCommand;
 import zabra.server.config.DataDirs;
 import zabra.storage.Backup;
 import zabra.storage.Disk;
+import zabra.storage.EpochFiles;
 import zabra.storage.FileSystemDisk;
+import zabra.storage.RestoreMark;
 import zabra.storage.StorageException;
 import zabra.tools.history.Moment;
+import zabra.tools.history.ReadableEnd;
+import zabra.tools.history.Replay;
+import zabra.tools.history.Source;
 
 /** {@code zabra restore} or {@code zabra rescue}, which replace a server's files. */
 final class RestoreJob implements Job {
@@ -30,6 +35,9 @@ final class RestoreJob implements Job {
     private final CommandLine command;
     private final List<String> arguments = new ArrayList<>(List.of(Installation.CONFIG));
     private final Preparation preparation;
+
+    /** The options with which the command prints its arguments; null if they are known. */
+    private String printedBy;
 
     /** Null if the server has no data. */
     private String oldTree;
@@ -97,6 +105,54 @@ final class RestoreJob implements Job {
                 });
     }
 
+    /** Runs the command that {@code --plan} prints. */
+    static Job byPlan(Installation server) {
+        RestoreJob job = new RestoreJob(server, new RestoreCommand(), "", server::install);
+        job.printedBy = "--plan --at 0x100000003 --epoch 7000";
+        return job;
+    }
+
+    /**
+     * @param served whether the restored server has joined a leader
+     */
+    static Job back(Installation server, boolean served) {
+        RestoreJob job =
+                new RestoreJob(
+                        server,
+                        new RestoreCommand(),
+                        "",
+                        () -> {
+                            Job earlier = fromOwnFiles(server);
+                            earlier.prepare();
+                            earlier.run(0);
+                            if (served) {
+                                EpochFiles epochs =
+                                        new EpochFiles(
+                                                new FileSystemDisk(
+                                                        server.dirs().snapshotFiles(), false));
+                                long next = epochs.load(0).accepted() + 1;
+                                epochs.writeAccepted(next);
+                                epochs.writeCurrent(next);
+                            }
+                        });
+        job.printedBy = "--back --dry-run";
+        return job;
+    }
+
+    static Job rescueDamaged(Installation server) {
+        return new RestoreJob(
+                server,
+                new RescueCommand(),
+                "--yes --at 0x100000003",
+                () -> {
+                    server.install();
+                    Path log = server.dirs().logFiles().resolve("log.100000003");
+                    byte[] bytes = Files.readAllBytes(log);
+                    bytes[bytes.length - 100] ^= 1;
+                    Files.write(log, bytes);
+                });
+    }
+
     static Job rescue(Installation server) {
         return new RestoreJob(server, new RescueCommand(), "--yes", server::install);
     }
@@ -114,6 +170,14 @@ final class RestoreJob implements Job {
     public void prepare() throws IOException {
         preparation.run();
         oldTree = server.dataFiles().isEmpty() ? null : ownTree();
+        if (printedBy != null) {
+            String out =
+                    Installation.execute(
+                            command, (Installation.CONFIG + " " + printedBy).split(" ", -1));
+            List<String> words = List.of(out.lines().toList().getLast().strip().split(" ", -1));
+            arguments.clear();
+            arguments.addAll(words.subList(2, words.size()));
+        }
     }
 
     @Override
@@ -131,9 +195,19 @@ final class RestoreJob implements Job {
         String unusual = "(?!(myid|version-2|saved-\\d+)$).*";
         return "zoo.cfg has the members "
                 + Installation.membersIn(Path.of(Installation.CONFIG)).members().keySet()
+                + ". The way back leads to "
+                + wayBack()
                 + ". Leftovers: "
                 + Installation.list(server.dirs().data(), unusual)
                 + Installation.list(server.dirs().log(), unusual);
+    }
+
+    private String wayBack() throws IOException {
+        String saved =
+                RestoreMark.read(FileSystemDisk.forReading(server.dirs().snapshotFiles()))
+                        .map(RestoreMark::saved)
+                        .orElse(RestoreMark.NOTHING);
+        return saved.startsWith("saved-") ? treeIn(server.dirs().data().resolve(saved)) : saved;
     }
 
     /** Each saved copy can be restored. One of them, or the server, has the old tree. */
@@ -142,7 +216,7 @@ final class RestoreJob implements Job {
         List<String> trees = new ArrayList<>();
         for (Path saved : Installation.list(server.dirs().data(), "saved-\\d+")) {
             if (oldTree != null) {
-                trees.add(History.read(saved, Moment.END));
+                trees.add(treeIn(saved));
             }
         }
         CrashPoints.require(
@@ -150,9 +224,19 @@ final class RestoreJob implements Job {
                 "the old tree is lost. The saved copies have " + trees);
     }
 
+    /** A damaged log counts up to its damage. */
+    private static String treeIn(Object place) throws IOException {
+        try (Source source = Source.open(place.toString(), null, null)) {
+            Optional<ReadableEnd> end = ReadableEnd.of(source, new Replay(false, _ -> {}, _ -> {}));
+            return end.isPresent()
+                    ? History.text(end.get().past().tree()) + " before damage"
+                    : History.read(place, Moment.END);
+        }
+    }
+
     private static String ownTree() {
         try {
-            return History.read(Installation.CONFIG, Moment.END);
+            return treeIn(Installation.CONFIG);
         } catch (IOException | StorageException e) {
             return e.toString();
         }

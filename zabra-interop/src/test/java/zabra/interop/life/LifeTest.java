@@ -96,6 +96,34 @@ final class LifeTest {
         live(chosen);
     }
 
+    @Tag("soak")
+    @ParameterizedTest
+    @EnumSource(names = {"PASSWORDS", "KERBEROS"})
+    void aRescuedServerGrowsWithoutALogin(Protection chosen) throws Exception {
+        protection = chosen;
+        site = new Site(directory, protection);
+        members.remove(Integer.valueOf(3));
+        for (int id : members) {
+            site.configure(id, members);
+            start(id, ServerKind.ZABRA);
+        }
+        await("a leader serves", () -> leader() > 0);
+        type(1, "zabra create /kept --local zoo.cfg");
+        for (int id : members) {
+            running.remove(id).destroyForcibly().waitFor();
+        }
+        type(2, "rm -r data/version-2");
+
+        String add = type(1, "zabra rescue zoo.cfg --yes").lines().toList().getLast();
+        start(1, ServerKind.ZABRA);
+        await("the survivor serves", () -> site.srvr(1).contains("Mode: leader"));
+        start(2, ServerKind.ZABRA);
+        type(1, add);
+
+        await("server 2 votes", () -> site.srvr(2).contains("Mode: follower"));
+        assertThat(type(2, "zabra ls / --local zoo.cfg")).contains("kept");
+    }
+
     private void live(Protection chosen) throws Exception {
         protection = chosen;
         site = new Site(directory, protection);

@@ -4,12 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import zabra.client.ZabraClient;
 
-/**
- * Follows "The quorum is lost for good" in operations.md: servers 2 and 3 have lost their disks.
- */
+/** Follows "The quorum is lost for good" in recovery.md: servers 2 and 3 have lost their disks. */
 final class LostQuorumPageTest extends ThreeServers {
 
     @BeforeEach
@@ -29,12 +28,30 @@ final class LostQuorumPageTest extends ThreeServers {
         start(1);
         stopAll();
 
-        type(1, "backup");
-        for (int sid = 1; sid <= 3; sid++) {
+        String command = printed("--tree", type(1, "survivor"));
+        for (int sid = 2; sid <= 3; sid++) {
             Files.copy(place(1).resolve("survivor.zip"), place(sid).resolve("survivor.zip"));
-            type(sid, "restore");
         }
+        onEach(command, 1, 2, 3);
         start(2, 3, 1);
+        assertServesTheData(3);
+    }
+
+    @Test
+    @Tag("soak")
+    void anArchiveIsRestoredByAPlanOrAsItIs() throws Exception {
+        shell.type(
+                place(1),
+                "zabra backup zoo.cfg > backup.zip; cp backup.zip ../2; cp backup.zip ../3");
+        onEach(printed("--tree", type(1, "archive")), 1, 2, 3);
+        start(1, 2, 3);
+        assertServesTheData(3);
+        stopAll();
+
+        for (int sid = 1; sid <= 3; sid++) {
+            type(sid, "exact");
+        }
+        start(1, 2, 3);
         assertServesTheData(3);
     }
 
@@ -57,6 +74,6 @@ final class LostQuorumPageTest extends ThreeServers {
     }
 
     private String type(int sid, String label) throws Exception {
-        return shell.type(place(sid), Shell.commands("operations.md").get(label));
+        return shell.type(place(sid), Shell.commands("recovery.md").get(label));
     }
 }

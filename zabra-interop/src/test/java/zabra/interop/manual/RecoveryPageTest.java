@@ -132,17 +132,37 @@ final class RecoveryPageTest extends ThreeServers {
         restoreAMoment();
     }
 
-    private void restoreAMoment() throws Exception {
+    @Test
+    @Tag("soak")
+    void goesBackAndExpiresRunningClients() throws Exception {
+        goBack();
+    }
+
+    private void goBack() throws Exception {
+        String back = restoreAMoment();
+        try (ZabraClient old = client(1)) {
+            old.create("/restored", null).await();
+            assertThat(printed("--back", type(2, "back"))).isEqualTo(back);
+            stopAll();
+            onEach(back, 1, 2, 3);
+            run(1, 2, 3);
+            Await.until(
+                    "the session has expired", TIMEOUT, () -> old.state() == SessionState.EXPIRED);
+        }
+        for (int sid = 1; sid <= 3; sid++) {
+            assertThat(names(sid)).containsExactlyInAnyOrder("zookeeper", "app", "later");
+        }
+    }
+
+    /** Returns the command that goes back. */
+    private String restoreAMoment() throws Exception {
         begin();
+        String back;
         try (ZabraClient old = client(1)) {
             old.create("/later", null).await();
-            String preview = type(1, "preview");
-            set("ZXID", find("--until (\\w+)", preview));
-            set("EPOCH", find("--epoch (\\d+)", preview));
+            String command = printed("--tree", type(1, "moment"));
             stopAll();
-            for (int sid = 1; sid <= 3; sid++) {
-                type(sid, "rewind");
-            }
+            back = printed("--back", onEach(command, 1, 2, 3));
             run(1, 2, 3);
             Await.until(
                     "the session has expired", TIMEOUT, () -> old.state() == SessionState.EXPIRED);
@@ -150,6 +170,7 @@ final class RecoveryPageTest extends ThreeServers {
         for (int sid = 1; sid <= 3; sid++) {
             assertThat(names(sid)).containsExactlyInAnyOrder("zookeeper", "app");
         }
+        return back;
     }
 
     @Test
@@ -158,8 +179,9 @@ final class RecoveryPageTest extends ThreeServers {
     }
 
     private void rescueAndGrow() throws Exception {
-
-        configure(1, SUPER_USER + "4lw.commands.whitelist=*\n" + line(1) + line(2) + line(3));
+        // ZooKeeper has no local access.
+        String login = zooKeeper ? SUPER_USER + "4lw.commands.whitelist=*\n" : "";
+        configure(1, login + line(1) + line(2) + line(3));
         begin();
         stopAll();
         run(2, 3);
@@ -167,23 +189,19 @@ final class RecoveryPageTest extends ThreeServers {
         assertThat(shell.type(place(1), "! zabra rescue zoo.cfg --yes"))
                 .contains("server 2 still runs");
         stopAll();
-        assertThat(type(1, "rescue")).contains("is lost", "saved-1");
+        String rescued = type(1, "rescue");
+        assertThat(rescued).contains("is lost", "saved-1");
         // The old members return first, and elect their own leader.
         run(2, 3);
         run(1);
         create(1, "/after");
         stopAll();
         loseDisk(2);
-        configure(2, SUPER_USER + "4lw.commands.whitelist=*\n" + line(1) + line(2));
+        configure(2, login + line(1) + line(2) + (zooKeeper ? "" : line(3)));
         run(1, 2);
-        shell.type(
-                home,
-                "zabra ensemble add '"
-                        + line(2).strip()
-                        + "' --timeout 60 -s "
-                        + address(1)
-                        + " --auth digest:"
-                        + ServerOptions.SUPER_AUTH);
+        String remote = "-s " + address(1) + " --auth digest:" + ServerOptions.SUPER_AUTH;
+        String add = printed("add '2=", rescued);
+        onEach(zooKeeper ? add.replace("zoo.cfg", remote) : add, 1);
         assertThat(names(2)).containsExactlyInAnyOrder("zookeeper", "app", "after");
     }
 
@@ -216,8 +234,8 @@ final class RecoveryPageTest extends ThreeServers {
         stopAll();
         for (int sid = 1; sid <= 3; sid++) {
             loseDisk(sid);
-            type(sid, "restore");
         }
+        onEach(printed("--tree", type(2, "store")), 1, 2, 3);
         run(1, 2, 3);
         assertThat(names(3)).containsExactlyInAnyOrder("zookeeper", "app");
     }
@@ -256,12 +274,12 @@ final class RecoveryPageTest extends ThreeServers {
 
     @Tag("soak")
     @ParameterizedTest
-    @ValueSource(strings = {"undo", "moment", "rescue", "disks"})
+    @ValueSource(strings = {"undo", "back", "rescue", "disks"})
     void worksOnZooKeeper(String incident) throws Exception {
         zooKeeper = true;
         switch (incident) {
             case "undo" -> undoAndCopy();
-            case "moment" -> restoreAMoment();
+            case "back" -> goBack();
             case "rescue" -> rescueAndGrow();
             default -> restoreLostDisks();
         }

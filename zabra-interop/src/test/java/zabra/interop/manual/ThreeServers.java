@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,7 +27,7 @@ abstract class ThreeServers {
 
     @TempDir Path home;
     Shell shell;
-    private final List<ZabraServer> running = new ArrayList<>();
+    private final Map<Integer, ZabraServer> running = new TreeMap<>();
     private final List<Process> processes = new ArrayList<>();
     private final List<Integer> ports = new ArrayList<>();
 
@@ -76,9 +77,13 @@ abstract class ThreeServers {
         install(sid);
     }
 
+    void stop(int sid) {
+        running.remove(sid).close();
+    }
+
     @AfterEach
     void stopAll() {
-        running.forEach(ZabraServer::close);
+        running.values().forEach(ZabraServer::close);
         running.clear();
         processes.forEach(ThreeServers::kill);
         processes.clear();
@@ -92,6 +97,23 @@ abstract class ThreeServers {
 
     ZabraClient client(int sid) {
         return ZabraClient.to(address(sid)).patience(Duration.ofMinutes(1)).connect();
+    }
+
+    /** The last command with this word that a command has printed. */
+    static String printed(String word, String output) {
+        return output.lines()
+                .filter(line -> line.startsWith("  zabra ") && line.contains(word))
+                .reduce((_, last) -> last)
+                .orElseThrow(() -> new AssertionError(output));
+    }
+
+    /** Types a command on some servers, and returns what the last one has printed. */
+    String onEach(String command, int... sids) throws IOException, InterruptedException {
+        String output = "";
+        for (int sid : sids) {
+            output = shell.type(place(sid), command);
+        }
+        return output;
     }
 
     Path place(int sid) {
@@ -127,7 +149,7 @@ abstract class ThreeServers {
                             .read(place(sid).resolve("zoo.cfg"), List.of())
                             .config();
             config.dirs().create();
-            running.add(ZabraServer.start(config));
+            running.put(sid, ZabraServer.start(config));
         }
     }
 }

@@ -19,6 +19,9 @@ import zabra.storage.DurableFiles;
 import zabra.storage.FileAccess;
 import zabra.storage.FileSystemDisk;
 import zabra.storage.LastWrite;
+import zabra.storage.RestoreMark;
+import zabra.storage.StorageException;
+import zabra.storage.StoredHistory;
 
 /**
  * Restores a backup into the directories of a stopped server.
@@ -52,7 +55,51 @@ public record RestoreTool(DataLocation location, boolean replace, boolean create
 
     /** Keeps the old data if the backup is damaged. */
     public Installed<Archive> restore(InputStream in) throws IOException {
-        return install((snapshots, logs) -> receive(in, snapshots, logs), _ -> {});
+        return install(
+                (snapshots, logs) -> {
+                    Archive archive = receive(in, snapshots, logs);
+                    nextMark(archive.summary().lastZxid()).write(snapshots);
+                    return archive;
+                },
+                _ -> {});
+    }
+
+    /** The record of the server's last restore. */
+    public Optional<RestoreMark> mark() throws IOException {
+        Path files = location.dirs().snapshotFiles();
+        return Files.isDirectory(files)
+                ? RestoreMark.read(FileSystemDisk.forReading(files))
+                : Optional.empty();
+    }
+
+    /**
+     * The record for a restore to this zxid. Call it inside {@link #install}. The way back skips a
+     * restored state that has never served, so a repeated command does not change it.
+     */
+    public RestoreMark nextMark(long zxid) throws IOException {
+        Optional<RestoreMark> last = mark();
+        if (last.isPresent() && isUnused(last.get())) {
+            return new RestoreMark(zxid, last.get().saved());
+        }
+        DataDirs dirs = location.dirs();
+        return new RestoreMark(
+                zxid,
+                DataLocation.holds(dirs.snapshotFiles(), "snapshot.")
+                        ? SavedFiles.nextName(dirs)
+                        : RestoreMark.NOTHING);
+    }
+
+    /** Whether the server still has the state of its last restore, and has never served it. */
+    public boolean isUnused(RestoreMark mark) throws IOException {
+        Disk files = FileSystemDisk.forReading(location.dirs().snapshotFiles());
+        try {
+            return mark.isUnused(
+                    present().map(LastWrite::zxid).orElse(0L),
+                    new StoredHistory(files, files).currentEpoch());
+        } catch (StorageException e) {
+            // A damaged epoch file must not prevent the restore that replaces it.
+            return false;
+        }
     }
 
     /** Unpacks a backup into a temporary directory in {@code scratch}, and deletes that again. */

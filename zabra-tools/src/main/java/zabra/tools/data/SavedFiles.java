@@ -41,6 +41,11 @@ public final class SavedFiles {
         return number == 0 ? Optional.empty() : Optional.of(dirs.data().resolve(PREFIX + number));
     }
 
+    /** The name that the next copy gets. */
+    static String nextName(DataDirs dirs) throws IOException {
+        return PREFIX + (lastNumber(dirs) + 1);
+    }
+
     private static int lastNumber(DataDirs dirs) throws IOException {
         try (Stream<Path> listed = Files.list(dirs.data())) {
             return listed.map(path -> path.getFileName().toString())
@@ -81,7 +86,7 @@ public final class SavedFiles {
                             + ". Make room there, or move them away",
                     e);
         }
-        Path saved = dirs.data().resolve(PREFIX + (lastNumber(dirs) + 1));
+        Path saved = dirs.data().resolve(nextName(dirs));
         DurableFiles.rename(unfinished, saved);
         return Optional.of(saved);
     }

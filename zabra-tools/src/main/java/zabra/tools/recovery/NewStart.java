@@ -1,6 +1,8 @@
 package zabra.tools.recovery;
 
 import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Set;
 import java.util.TreeSet;
 import zabra.json.JsonObject;
@@ -25,8 +27,9 @@ import zabra.tree.TreeListener;
  * @param ephemerals how many znodes ended with them
  */
 public record NewStart(PastTree<DataTree> past, long zxid, int sessions, int ephemerals) {
-    private static final long EPOCH_STEP = 1000;
+    static final long EPOCH_STEP = 1000;
     private static final long EPOCH_MAX = 1L << 30;
+    private static final Instant CLOCK_START = Instant.parse("2026-01-01T00:00:00Z");
 
     /**
      * Leaves room for elections that the files do not show. Servers whose files differ by a few
@@ -34,6 +37,14 @@ public record NewStart(PastTree<DataTree> past, long zxid, int sessions, int eph
      */
     public static long epochAfter(long epoch) {
         return (epoch / EPOCH_STEP + 2) * EPOCH_STEP;
+    }
+
+    /**
+     * Counts ten seconds as one epoch. So it is above the epochs of an earlier plan, and of the
+     * elections after that, even if no file shows them.
+     */
+    static long epochAt(Instant now) {
+        return Duration.between(CLOCK_START, now).toSeconds() / 10;
     }
 
     /** Changes the tree. The same tree and epoch give the same result on every server. */
@@ -75,6 +86,11 @@ public record NewStart(PastTree<DataTree> past, long zxid, int sessions, int eph
         SnapshotReader.read(snapshots, files.fileName(zxid), new EmptyVisitor());
     }
 
+    /** A hash of the moment and the tree, for {@code --tree}. */
+    public String treeHash() {
+        return Long.toHexString(Zxid.counter(zxid));
+    }
+
     public String text() {
         return "Znodes: "
                 + past.tree().znodeCount()
@@ -94,6 +110,7 @@ public record NewStart(PastTree<DataTree> past, long zxid, int sessions, int eph
                 .put("verified", past.verified())
                 .put("lastZxid", Zxid.toString(zxid))
                 .put("epoch", Zxid.epoch(zxid))
+                .put("tree", treeHash())
                 .put("znodes", past.tree().znodeCount())
                 .put("sessions", sessions)
                 .put("ephemerals", ephemerals);

@@ -1,11 +1,10 @@
 package zabra.tools.recovery;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import zabra.consensus.quorum.Member;
@@ -16,12 +15,14 @@ import zabra.server.config.EnsembleConfig;
 import zabra.server.ensemble.StoredMembership;
 import zabra.storage.DurableFiles;
 import zabra.storage.FileSystemDisk;
+import zabra.storage.LastWrite;
 import zabra.storage.MembershipFiles;
 import zabra.tools.data.DataLocation;
 import zabra.tools.data.RestoreTool;
 import zabra.tools.history.Moment;
 import zabra.tools.history.PastTree;
 import zabra.tools.history.Point;
+import zabra.tools.history.ReadableEnd;
 import zabra.tools.history.Replay;
 import zabra.tools.history.Source;
 import zabra.tree.DataTree;
@@ -31,17 +32,22 @@ import zabra.tree.DataTree;
  * membership are above those of the old members, so they cannot replace its data.
  */
 public final class Rescue {
-    private static final int CONNECT_TIMEOUT_MILLIS = 2000;
-
     private final Path file;
     private final RestoreTool target;
     private final EnsembleConfig ensemble;
-    private final List<Member> others;
+    private final OtherMembers others;
+    private final Optional<LastWrite> present;
     private final NewStart start;
     private final long acceptedEpoch;
+    private final Optional<String> damage;
+    private final Optional<LaterWrites> discarded;
 
-    /** Reads the server's files, and changes nothing. */
-    public Rescue(Path file, Replay replay) throws IOException {
+    /**
+     * Reads the server's files, and changes nothing.
+     *
+     * @param moment the end of a damaged log is the last transaction before the damage
+     */
+    public Rescue(Path file, Moment moment, Replay replay) throws IOException {
         this.file = file;
         DataLocation location = new DataLocation(file, null);
         ensemble =
@@ -52,13 +58,29 @@ public final class Rescue {
                                         file
                                                 + " describes a standalone server, which needs no"
                                                 + " quorum"));
-        others =
-                ensemble.membership().members().values().stream()
-                        .filter(member -> member.sid() != ensemble.sid())
-                        .toList();
+        others = OtherMembers.of(ensemble);
         target = new RestoreTool(location, true, false);
+        present = target.present();
         try (Source source = Source.open(file.toString(), null, null)) {
-            PastTree<DataTree> past = source.treeAt(Moment.END, replay);
+            Optional<ReadableEnd> readable = Optional.empty();
+            PastTree<DataTree> past;
+            try {
+                past = source.treeAt(moment, replay);
+            } catch (IOException e) {
+                if (moment.equals(Moment.END)) {
+                    readable = ReadableEnd.of(source, replay);
+                    past = readable.orElseThrow(() -> e).past();
+                } else if (isRescued()) {
+                    // A killed rescue may still have to write zoo.cfg.
+                    replay.warnings()
+                            .accept("this server is already rescued, so --at has no effect");
+                    past = source.treeAt(Moment.END, replay);
+                } else {
+                    throw e;
+                }
+            }
+            damage = readable.map(ReadableEnd::damage);
+            discarded = LaterWrites.in(location, past.point().zxid());
             acceptedEpoch = source.epoch();
             start =
                     NewStart.of(
@@ -70,13 +92,25 @@ public final class Rescue {
         }
     }
 
+    /** Whether the files are the result of a rescue, and the server has logged nothing since. */
+    private boolean isRescued() throws IOException {
+        return others.all().isEmpty()
+                && present.map(LastWrite::zxid).equals(Optional.of(ensemble.membership().version()))
+                && !DataLocation.holds(target.location().dirs().logFiles(), "log.");
+    }
+
     public NewStart start() {
         return start;
     }
 
+    /** Why the log cannot be read to its end; empty if it can. */
+    public Optional<String> damage() {
+        return damage;
+    }
+
     /** The numbers of the servers that stop being members. */
     public List<Long> removed() {
-        return others.stream().map(Member::sid).toList();
+        return others.all().stream().map(Member::sid).toList();
     }
 
     /** What will happen, and what may be lost. */
@@ -86,15 +120,25 @@ public final class Rescue {
         lines.add(
                 "Server "
                         + ensemble.sid()
-                        + (others.isEmpty()
+                        + (others.all().isEmpty()
                                 ? " is already the only member."
                                 : " becomes the only voter. These servers are removed: "
                                         + removed()
                                         + "."));
+        damage.ifPresent(text -> lines.add("Its log is damaged: " + text + "."));
         lines.add(
-                "Its last transaction is "
+                (damage.isEmpty() && discarded.isEmpty()
+                                ? "Its last transaction is "
+                                : "The last transaction that it keeps is ")
                         + last
                         + ". Every write that the others committed after it is lost.");
+        discarded.ifPresent(later ->
+                lines.add(
+                        "Later transactions in its own log that are lost: at least "
+                                + later.count()
+                                + ", up to "
+                                + later.last()
+                                + "."));
         if (acceptedEpoch > Zxid.epoch(last.zxid())) {
             lines.add(
                     "It has seen the later epoch "
@@ -115,29 +159,10 @@ public final class Rescue {
                 || !Files.isWritable(file.toAbsolutePath().getParent())) {
             throw new IOException("the directory of " + file + " is not writable");
         }
-        for (Member other : others) {
-            for (Member.Endpoint endpoint : other.endpoints()) {
-                if (answers(endpoint)) {
-                    throw new IOException(
-                            "server "
-                                    + other.sid()
-                                    + " still runs at "
-                                    + endpoint
-                                    + ". Stop all servers, and rescue the one with the highest"
-                                    + " zxid");
-                }
-            }
-        }
-    }
-
-    private static boolean answers(Member.Endpoint endpoint) {
-        try (Socket socket = new Socket()) {
-            socket.connect(
-                    new InetSocketAddress(endpoint.host(), endpoint.electionPort()),
-                    CONNECT_TIMEOUT_MILLIS);
-            return true;
-        } catch (IOException e) {
-            return false;
+        Optional<String> running = others.running();
+        if (running.isPresent()) {
+            throw new IOException(
+                    running.get() + ". Stop all servers, and rescue the one with the highest zxid");
         }
     }
 
@@ -176,11 +201,26 @@ public final class Rescue {
 
     /** The server may have run while the user read the plan. */
     private void checkUnchanged() throws IOException {
-        try (Source source = Source.open(file.toString(), null, null)) {
-            if (!source.end().equals(Optional.of(start.past().point()))) {
-                throw new IOException(
-                        "the server has written since the plan was made. Run the command again");
-            }
+        if (!target.present().equals(present)) {
+            throw new IOException(
+                    "the server has written since the plan was made. Run the command again");
         }
+    }
+
+    /** The command that starts the server. */
+    public String startCommand() {
+        return new ShellLine("server").add(file).toString();
+    }
+
+    /** The commands that add the old members again, the voters first. They need no login. */
+    public List<String> addCommands() {
+        return others.all().stream()
+                .sorted(Comparator.comparing(member -> !member.isParticipant()))
+                .map(this::addCommand)
+                .toList();
+    }
+
+    private String addCommand(Member member) {
+        return new ShellLine("ensemble").add("add", member.sid() + "=" + member, file).toString();
     }
 }

@@ -3,9 +3,11 @@ package zabra.tools.recovery;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import zabra.protocol.Paths;
 import zabra.protocol.Zxid;
 import zabra.server.config.DataDirs;
 import zabra.storage.Disk;
@@ -20,23 +22,47 @@ import zabra.tools.data.SavedFiles;
 import zabra.tools.history.Moment;
 import zabra.tools.history.PastTree;
 import zabra.tools.history.Replay;
+import zabra.tools.history.Scratch;
+import zabra.tools.history.SortedTree;
 import zabra.tools.history.Source;
 import zabra.tree.DataTree;
 
 /** Brings a stopped server to a past moment. */
 public record Rewind(RestoreTool target) {
-    /**
-     * Builds the new state, and changes nothing.
-     *
-     * @param wantedEpoch empty to derive it from the source
-     */
-    public NewStart prepare(Source source, Moment moment, OptionalLong wantedEpoch, Replay replay)
+    /** How the new epoch is chosen. */
+    public sealed interface Choice {
+        /** From the source, so that separate runs on all servers get the same one. */
+        record Derived() implements Choice {}
+
+        /** For a plan: above all that the source and the server show, and by the clock. */
+        record Planned(Instant now) implements Choice {}
+
+        /** By the user. */
+        record Given(long epoch) implements Choice {}
+
+        /** By a plan, which also names the {@link NewStart#treeHash}. */
+        record OfPlan(long epoch, String tree) implements Choice {}
+    }
+
+    /** Builds the new state, and changes nothing. */
+    public NewStart prepare(Source source, Moment moment, Choice choice, Replay replay)
             throws IOException {
+        if (choice instanceof Choice.OfPlan plan) {
+            return follow(plan, source, moment, replay);
+        }
         PastTree<DataTree> past = source.treeAt(moment, replay);
         long sourceEpoch = source.epoch();
-        long epoch = wantedEpoch.orElse(NewStart.epochAfter(sourceEpoch));
+        long epoch =
+                switch (choice) {
+                    case Choice.Given(long given) -> given;
+                    case Choice.Planned(Instant now) ->
+                            Math.max(
+                                    NewStart.epochAt(now),
+                                    NewStart.epochAfter(Math.max(sourceEpoch, ownEpoch())));
+                    default -> NewStart.epochAfter(sourceEpoch);
+                };
         NewStart start = NewStart.of(past, epoch);
-        long used = Math.max(sourceEpoch, ownEpoch(start));
+        long used = Math.max(sourceEpoch, hasUnused(start) ? 0 : ownEpoch());
         if (epoch <= used) {
             throw new IOException(
                     "epoch "
@@ -44,25 +70,83 @@ public record Rewind(RestoreTool target) {
                             + " is too low, because epoch "
                             + used
                             + " was already used. Restore every server with --epoch "
-                            + NewStart.epochAfter(used));
+                            + NewStart.epochAfter(used)
+                            + ", or let --plan print the command");
         }
         return start;
     }
 
-    /**
-     * The newest epoch in the server's files; 0 if they are the unused result of the same restore.
-     */
-    private long ownEpoch(NewStart start) throws IOException {
+    private NewStart follow(Choice.OfPlan plan, Source source, Moment moment, Replay replay)
+            throws IOException {
+        // A server that was left out may have accepted the epoch of the restored ones, and their
+        // backups may have written it to the source. Only an empty server needs the source's word.
+        long joined = joinedEpoch();
+        if (joined > plan.epoch()) {
+            throw outOfDate(joined);
+        }
+        PastTree<DataTree> past;
+        try {
+            past = source.treeAt(moment, replay);
+        } catch (IOException e) {
+            // Another moment would not be that of the plan.
+            throw otherTree(e.getMessage().replace(". For the last transaction, use 'end'", ""), e);
+        }
+        NewStart start = NewStart.of(past, plan.epoch());
+        if (!start.treeHash().equals(plan.tree())) {
+            throw otherTree(
+                    past.source() + " has another tree at " + past.point() + " than the plan",
+                    null);
+        }
+        long used = Math.max(Zxid.epoch(past.point().zxid()), joined > 0 ? joined : source.epoch());
+        if (plan.epoch() <= used && !hasUnused(start)) {
+            throw outOfDate(used);
+        }
+        return start;
+    }
+
+    private static IOException outOfDate(long used) {
+        return new IOException(
+                "this plan is out of date, because epoch "
+                        + used
+                        + " was already used. Nothing was changed. If this server has joined the"
+                        + " restored ones, start it. If it alone was restored differently, use"
+                        + " --back first. Otherwise make a new plan here, and run its command on"
+                        + " every server");
+    }
+
+    private static IOException otherTree(String why, IOException cause) {
+        return new IOException(
+                why
+                        + ". Nothing was changed. Give --from the source of the plan, or a copy of"
+                        + " the saved-N of a restored server",
+                cause);
+    }
+
+    private boolean hasUnused(NewStart start) throws IOException {
+        return unusedSnapshot().equals(OptionalLong.of(start.zxid()));
+    }
+
+    /** The newest epoch in the server's files. */
+    private long ownEpoch() throws IOException {
+        return Math.max(joinedEpoch(), acceptedEpoch());
+    }
+
+    private long acceptedEpoch() throws IOException {
         DataDirs dirs = target.location().dirs();
-        if (!Files.isDirectory(dirs.snapshotFiles())
-                || unusedSnapshot().equals(OptionalLong.of(start.zxid()))) {
+        return Files.isDirectory(dirs.snapshotFiles()) ? snapshots(dirs).acceptedEpoch() : 0;
+    }
+
+    /** The newest epoch whose history the server has. */
+    private long joinedEpoch() throws IOException {
+        DataDirs dirs = target.location().dirs();
+        if (!Files.isDirectory(dirs.snapshotFiles())) {
             return 0;
         }
         StoredHistory own = snapshots(dirs);
-        return Math.max(Zxid.epoch(newestZxid(own)), own.acceptedEpoch());
+        return Math.max(Zxid.epoch(newestZxid(own)), own.currentEpoch());
     }
 
-    /** The zxid of the server's state, if no server has run since that was written. */
+    /** The zxid of the server's state, if it has not served since that was written. */
     private OptionalLong unusedSnapshot() throws IOException {
         DataDirs dirs = target.location().dirs();
         if (!Files.isDirectory(dirs.snapshotFiles())
@@ -71,7 +155,7 @@ public record Rewind(RestoreTool target) {
         }
         StoredHistory own = snapshots(dirs);
         long zxid = newestZxid(own);
-        return own.acceptedEpoch() <= Zxid.epoch(zxid)
+        return own.currentEpoch() <= Zxid.epoch(zxid)
                 ? OptionalLong.of(zxid)
                 : OptionalLong.empty();
     }
@@ -91,8 +175,7 @@ public record Rewind(RestoreTool target) {
      *
      * @param from where the user takes the history from
      */
-    public Optional<NewStart> findDone(
-            String from, Moment moment, OptionalLong wantedEpoch, Replay replay)
+    public Optional<NewStart> findDone(String from, Moment moment, Choice choice, Replay replay)
             throws IOException {
         OptionalLong present = unusedSnapshot();
         if (present.isEmpty() || !isOwn(from)) {
@@ -103,7 +186,7 @@ public record Rewind(RestoreTool target) {
             return Optional.empty();
         }
         try (Source source = Source.open(saved.get().toString(), saved.get(), null)) {
-            return Optional.of(prepare(source, moment, wantedEpoch, replay))
+            return Optional.of(prepare(source, moment, choice, replay))
                     .filter(start -> start.zxid() == present.getAsLong());
         } catch (IOException | StorageException anotherRestore) {
             return Optional.empty();
@@ -123,6 +206,38 @@ public record Rewind(RestoreTool target) {
         return false;
     }
 
+    /** Names another member that runs, if the server's configuration shows one. */
+    public Optional<String> runningMember() {
+        try {
+            DataLocation own = target.location();
+            return own.isConfigured()
+                    ? own.config().ensemble().flatMap(each -> OtherMembers.of(each).running())
+                    : Optional.empty();
+        } catch (IOException e) {
+            // A restore needs only the directories of the configuration.
+            return Optional.empty();
+        }
+    }
+
+    /** How many znodes the server has after this transaction. It needs little heap. */
+    public long countPresent(long zxid, Scratch room) throws IOException {
+        DataLocation own = target.location();
+        Moment moment = new Moment(Moment.Kind.ZXID, zxid);
+        // A restored server has no log yet, and its directory would be refused without this.
+        Path log = own.isConfigured() ? null : own.dirs().log();
+        try (Source source = Source.open(own.place().toString(), log, null);
+                SortedTree tree =
+                        source.sortedTreeAt(moment, new Replay(true, _ -> {}, _ -> {}), room)
+                                .tree()) {
+            SortedTree.Cursor znodes = tree.read(Paths.ROOT);
+            long count = 0;
+            while (znodes.next() != null) {
+                count++;
+            }
+            return count;
+        }
+    }
+
     /** Replaces the server's files. Returns the directory that has the old ones. */
     public Optional<Path> apply(NewStart start) throws IOException {
         return target.install(
@@ -131,7 +246,12 @@ public record Rewind(RestoreTool target) {
                                 start.writeSnapshot(snapshots, logs);
                             } else {
                                 start.write(snapshots, logs);
+                                // The server keeps the promises that it has made to leaders.
+                                EpochFiles epochs = new EpochFiles(snapshots);
+                                long accepted = epochs.load(start.zxid()).accepted();
+                                epochs.writeAccepted(Math.max(accepted, acceptedEpoch()));
                             }
+                            target.nextMark(start.zxid()).write(snapshots);
                             return start;
                         },
                         _ -> {})

@@ -5,13 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.Properties;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import zabra.protocol.Zxid;
 import zabra.server.config.ConfigReader;
 import zabra.tools.data.DataLocation;
 import zabra.tools.data.RestoreTool;
@@ -38,9 +39,27 @@ final class RewindTest {
                     rewind.prepare(
                             source,
                             new Moment(Moment.Kind.ZXID, 2),
-                            OptionalLong.empty(),
+                            new Rewind.Choice.Derived(),
                             new Replay(false, _ -> {}, _ -> {})));
         }
+    }
+
+    private long plannedEpoch(Path target, Instant now) throws IOException {
+        Rewind rewind = new Rewind(new RestoreTool(new DataLocation(target, null), true, true));
+        try (Source source = Source.open(data.toString(), null, null)) {
+            Replay replay = new Replay(false, _ -> {}, _ -> {});
+            return Zxid.epoch(
+                    rewind.prepare(source, Moment.END, new Rewind.Choice.Planned(now), replay)
+                            .zxid());
+        }
+    }
+
+    @Test
+    void aLaterPlanForEmptyDisksHasAHigherEpoch(@TempDir Path empty) throws IOException {
+        Instant first = Instant.parse("2027-03-01T12:00:00Z");
+        assertThat(plannedEpoch(empty, first.plusSeconds(600)))
+                .isEqualTo(plannedEpoch(empty, first) + 60);
+        assertThat(plannedEpoch(empty, Instant.EPOCH)).as("with an unset clock").isEqualTo(2000);
     }
 
     /** The usual images write a myid for a single server, too. */

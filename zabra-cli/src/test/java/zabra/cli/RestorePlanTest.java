@@ -1,0 +1,327 @@
+package zabra.cli;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import zabra.protocol.Acl;
+import zabra.protocol.JuteWriter;
+import zabra.protocol.OpCode;
+import zabra.protocol.Slice;
+import zabra.protocol.Zxid;
+import zabra.protocol.txn.LoggedTxn;
+import zabra.protocol.txn.Txn;
+import zabra.server.ZabraServer;
+import zabra.storage.FileSystemDisk;
+import zabra.storage.Snapshots;
+import zabra.storage.TxnLog;
+import zabra.storage.TxnLogOptions;
+import zabra.tools.data.BackupTool;
+import zabra.tools.data.DataLocation;
+import zabra.tools.data.DirectorySwap;
+import zabra.tools.history.PastTree;
+import zabra.tree.DataTree;
+import zabra.tree.TreeListener;
+
+/** The plan, its command and the way back, on the files of stopped members. */
+final class RestorePlanTest {
+    private static final long HOUR_MILLIS = 3_600_000;
+
+    private final long now = System.currentTimeMillis();
+
+    @TempDir Path home;
+    private Path one;
+    private Path two;
+
+    @BeforeEach
+    void writeTwoMembers() throws IOException {
+        one = member("one", "/a", 5);
+        two = member("two", "/a", 4);
+    }
+
+    /** Transaction N of epoch 1 creates a znode, 10 - N hours ago. */
+    private Path member(String name, String prefix, int count) throws IOException {
+        Path data = home.resolve(name);
+        FileSystemDisk disk = new FileSystemDisk(data.resolve("version-2"), true);
+        DataTree tree = new DataTree(PastTree.OPTIONS);
+        new Snapshots(disk, disk, Snapshots.Compression.NONE).write(tree.image());
+        try (TxnLog log = new TxnLog(disk, new TxnLogOptions(0, 0, false))) {
+            for (int i = 1; i <= count; i++) {
+                long zxid = Zxid.of(1, i);
+                long time = now - (10 - i) * HOUR_MILLIS;
+                Txn create = new Txn.Create(OpCode.CREATE, prefix + i, null, Acl.OPEN, false, -1);
+                tree.apply(new LoggedTxn(1, 0, zxid, time, create), TreeListener.NONE);
+                JuteWriter out = new JuteWriter();
+                new LoggedTxn(1, 0, zxid, time, create, true, tree.digest()).write(out);
+                log.append(zxid, Slice.of(out.toByteArray()));
+            }
+            log.sync();
+        }
+        setEpochs(data, 1, 1);
+        return data;
+    }
+
+    private static void setEpochs(Path data, long accepted, long current) throws IOException {
+        Files.writeString(data.resolve("version-2/acceptedEpoch"), Long.toString(accepted));
+        Files.writeString(data.resolve("version-2/currentEpoch"), Long.toString(current));
+    }
+
+    private static List<Long> epochs(Path data) throws IOException {
+        return List.of(
+                Long.parseLong(Files.readString(data.resolve("version-2/acceptedEpoch"))),
+                Long.parseLong(Files.readString(data.resolve("version-2/currentEpoch"))));
+    }
+
+    private static Run restore(Path data, String... options) {
+        List<String> words = new ArrayList<>(List.of("restore", data.toString()));
+        words.addAll(List.of(options));
+        return Run.of(words.toArray(String[]::new));
+    }
+
+    private static String succeeded(Run run) {
+        assertThat(run.code()).as(run.err()).isZero();
+        return run.out();
+    }
+
+    private static String refused(Run run) {
+        assertThat(run.code()).as(run.out()).isEqualTo(1);
+        return run.err();
+    }
+
+    private static String find(String pattern, String text) {
+        return Pattern.compile(pattern).matcher(text).results().toList().getLast().group(1);
+    }
+
+    /** Runs the last command of a text on a server. Real servers have the same paths. */
+    private Run type(Path data, String text) {
+        String line = find("(?m)^  zabra (.*)$", text);
+        return Run.of(line.replace(line.split(" ", -1)[1], data.toString()).split(" ", -1));
+    }
+
+    private Run goBack(Path data, String restored) {
+        return restore(data, "--back", find("--back (\\w+)", restored));
+    }
+
+    /** Plans the moment between the third and the fourth transaction. */
+    private String plan(Path data) {
+        return succeeded(restore(data, "--plan", "--at", "6h30m"));
+    }
+
+    private static long epochOf(String plan) {
+        return Long.parseLong(find("--epoch (\\d+)", plan));
+    }
+
+    private static String state(Path data) {
+        return succeeded(
+                restore(
+                        data,
+                        "--plan",
+                        "--from",
+                        data.toString(),
+                        "--log",
+                        data.toString(),
+                        "--json"));
+    }
+
+    private static int znodes(Path data) {
+        return Integer.parseInt(find("\"znodes\":(\\d+),\"sessions", state(data)));
+    }
+
+    @Test
+    void aRelativeMomentGivesOneCommandAndOneTree() throws IOException {
+        String plan = plan(one);
+
+        assertThat(plan)
+                .containsPattern("after transaction 0x100000003 \\(\\d{4}-")
+                .containsPattern("replaces ends at 0x100000005 \\(\\d{4}-.*newer. Znodes: 9\\.")
+                .contains("The restored tree: Znodes: 7.");
+        assertThat(one.resolve("saved-1")).doesNotExist();
+        String first = succeeded(type(one, plan));
+        String second = succeeded(type(two, plan));
+        String snapshot = "version-2/snapshot." + find("New zxid: 0x(\\w+)", plan);
+        assertThat(one.resolve(snapshot)).hasSameBinaryContentAs(two.resolve(snapshot));
+        assertThat(find("--back (\\w+)", first)).isEqualTo(find("--back (\\w+)", second));
+    }
+
+    @Test
+    void theCommandRefusesAnotherTreeAndAShorterLog() throws IOException {
+        String plan = plan(one);
+        Path other = member("other", "/b", 5);
+        Path behind = member("behind", "/a", 2);
+
+        assertThat(refused(type(other, plan))).contains("has another tree at 0x100000003");
+        assertThat(refused(type(behind, plan)))
+                .contains("do not have the moment", "a copy of the saved-N")
+                .doesNotContain("'end'");
+        assertThat(other.resolve("saved-1")).doesNotExist();
+        assertThat(behind.resolve("saved-1")).doesNotExist();
+    }
+
+    @Test
+    void electionsAfterThePlanDoNotSpoilIt() throws IOException {
+        String plan = plan(one);
+        setEpochs(two, 900, 899);
+        succeeded(type(two, plan));
+    }
+
+    @Test
+    void aServerThatWasLeftOutIsRestoredLaterAndKeepsItsPromise() throws IOException {
+        String plan = plan(one);
+        long epoch = epochOf(plan);
+        setEpochs(two, epoch + 1, 1);
+
+        succeeded(type(two, plan));
+        succeeded(type(two, plan));
+
+        assertThat(epochs(two)).containsExactly(epoch + 1, epoch);
+    }
+
+    @Test
+    void anOldCommandIsRefusedOnceItsTreeHasServed() throws IOException {
+        String plan = plan(one);
+        setEpochs(one, epochOf(plan) + 1, epochOf(plan) + 1);
+
+        assertThat(refused(type(one, plan))).contains("this plan is out of date");
+    }
+
+    @Test
+    void aSecondRestoreOfOneBackupGetsAHigherEpoch() throws IOException {
+        Path archive = home.resolve("backup.zip");
+        try (OutputStream out = Files.newOutputStream(archive)) {
+            BackupTool.write(new DataLocation(one, null), out, _ -> {});
+        }
+        String first = succeeded(restore(two, "--plan", "--from", archive.toString()));
+        succeeded(type(two, first));
+        setEpochs(two, epochOf(first) + 5000, epochOf(first) + 5000);
+
+        String second = succeeded(restore(two, "--plan", "--from", archive.toString()));
+
+        assertThat(epochOf(second)).isGreaterThan(epochOf(first) + 5000);
+        succeeded(type(two, second));
+    }
+
+    @Test
+    void goingBackBeforeAnyStartLeavesEachServerAsItWas() throws IOException {
+        String restored = succeeded(type(one, plan(one)));
+
+        assertThat(succeeded(goBack(one, restored))).contains("ends at 0x100000005");
+
+        assertThat(epochs(one)).containsExactly(1L, 1L);
+        assertThat(znodes(one)).isEqualTo(9);
+        assertThat(succeeded(goBack(one, restored))).contains("has already gone back");
+        assertThat(one.resolve("saved-3")).doesNotExist();
+    }
+
+    @Test
+    void goingBackLaterKeepsEachLogAndGivesAllOneEpoch() throws IOException {
+        String plan = plan(one);
+        long epoch = epochOf(plan);
+        String restored = succeeded(type(one, plan));
+        succeeded(type(two, plan));
+        setEpochs(one, epoch + 3, epoch + 3);
+        setEpochs(two, epoch + 2, epoch + 1);
+
+        succeeded(goBack(one, restored));
+        succeeded(goBack(two, restored));
+
+        assertThat(epochs(one)).containsExactly(epoch + 1000, epoch + 1000).isEqualTo(epochs(two));
+        assertThat(List.of(znodes(one), znodes(two))).containsExactly(9, 8);
+        String log = "version-2/log.100000001";
+        assertThat(Files.isSameFile(one.resolve(log), one.resolve("saved-1/" + log))).isFalse();
+    }
+
+    @Test
+    void theWayBackSkipsARestoreThatNeverServed() {
+        succeeded(type(one, plan(one)));
+        String from = one.resolve("saved-1").toString();
+        String second = succeeded(restore(one, "--plan", "--from", from, "--at", "0x100000002"));
+
+        succeeded(goBack(one, succeeded(type(one, second))));
+
+        assertThat(znodes(one)).isEqualTo(9);
+    }
+
+    @Test
+    void aServerThatWasLeftOutDoesNotUndoAnOlderRestore() throws IOException {
+        String restored = succeeded(type(one, plan(one)));
+        assertThat(refused(goBack(two, restored))).contains("has no record of a restore");
+
+        succeeded(restore(two, "--replace", "--from", two.toString(), "--at", "0x100000002"));
+        assertThat(refused(goBack(two, restored))).contains("If it was left out");
+        assertThat(refused(restore(two, "--back"))).contains("nothing was changed", "--back 0x7d0");
+        assertThat(znodes(two)).isEqualTo(6);
+    }
+
+    @Test
+    void goingBackIsRefusedLongAfterTheRestoreAndWithoutTheOldFiles() throws IOException {
+        String plan = plan(one);
+        String restored = succeeded(type(one, plan));
+        setEpochs(one, epochOf(plan) + 1000, epochOf(plan) + 1000);
+        assertThat(refused(goBack(one, restored))).contains("Use --plan --from");
+
+        DirectorySwap.delete(one.resolve("saved-1/version-2"));
+        assertThat(refused(goBack(one, restored))).contains("are gone from");
+        assertThat(znodes(one)).isEqualTo(7);
+    }
+
+    @Test
+    void aSingleServerGoesBackToHigherZxids() throws Exception {
+        Files.delete(one.resolve("version-2/acceptedEpoch"));
+        Files.delete(one.resolve("version-2/currentEpoch"));
+        String plan = plan(one);
+        String restored = succeeded(type(one, plan));
+        try (ZabraServer server = TestServer.start(one, "preAllocSize=64")) {
+            succeeded(Run.of("create", "/b", "1", "-s", "127.0.0.1:" + server.clientPort()));
+        }
+
+        succeeded(goBack(one, restored));
+
+        assertThat(znodes(one)).isEqualTo(9);
+        long zxid = Long.decode(find("\"moment\":\\{\"zxid\":\"(\\w+)", state(one)));
+        assertThat(Zxid.epoch(zxid)).isGreaterThan(epochOf(plan));
+    }
+
+    @Test
+    void aPartOfTheCommandIsRefused() {
+        assertThat(restore(one, "--replace", "--tree", "1f").code()).isEqualTo(2);
+        assertThat(restore(one, "--plan").err()).contains("--plan needs a moment");
+        assertThat(restore(one, "--back", "0x1", "--at", "end").code()).isEqualTo(2);
+    }
+
+    @Test
+    void aDamagedLogIsRescuedOnlyOnRequestAndBackupNamesTheWay() throws IOException {
+        Path log = one.resolve("version-2/log.100000001");
+        byte[] bytes = Files.readAllBytes(log);
+        bytes[new String(bytes, ISO_8859_1).indexOf("/a4")] ^= 1;
+        Files.write(log, bytes);
+        Files.writeString(one.resolve("myid"), "1");
+        String lines =
+                "initLimit=5\nsyncLimit=5\nstandaloneEnabled=false\nserver.1=127.0.0.1:1:2;3";
+        String config =
+                Files.writeString(home.resolve("zoo.cfg"), lines + "\ndataDir=" + one).toString();
+        assertThatThrownBy(() ->
+                        BackupTool.write(
+                                new DataLocation(one, null),
+                                OutputStream.nullOutputStream(),
+                                _ -> {}))
+                .hasMessageContaining("zabra rescue");
+
+        Run unasked = Run.of("rescue", config, "--yes");
+
+        assertThat(unasked.out()).contains("Its log is damaged", "at least 1, up to 0x100000005");
+        assertThat(refused(unasked)).contains("add --at 0x100000003");
+        assertThat(succeeded(Run.of("rescue", config, "--yes", "--at", "0x100000003")))
+                .contains("zabra server " + config);
+        assertThat(znodes(one)).isEqualTo(7);
+    }
+}
