@@ -148,4 +148,15 @@ final class LostLeaderTest {
         assertThat(leader.harness.warnings).containsExactly("disk too slow");
         assertThat(leader.harness.peer.isHolding()).isTrue();
     }
+
+    @Test
+    void aLeaderWhoseLogIsFullHandsOverAlsoIfItsClientsMayGiveUp() {
+        PeerHarness.Client client = members.connect(leader, null, 4_000);
+        leader.holdsDisk = true;
+        client.create(1, "/a", "");
+        members.settle();
+        leader.harness.journal.queuedBytes = 1L << 40;
+        members.pass(3_200);
+        assertThat(leader.harness.warnings).containsExactly("disk too slow");
+    }
 }

@@ -65,6 +65,9 @@ final class ScriptedLeader implements EnsemblePort {
     /** The connection of the last offer. */
     FakeLink link;
 
+    /** The messages that the follower has queued since it last flushed its port. */
+    int unflushed;
+
     private final int voters;
     private long epoch;
 
@@ -239,12 +242,15 @@ final class ScriptedLeader implements EnsemblePort {
     public void locate(PeerLink learner, long lastZxid) {}
 
     @Override
-    public void flush() {}
+    public void flush() {
+        unflushed = 0;
+    }
 
     private final class Connection extends FakeLink {
         @Override
         public void send(QuorumMessage message) {
             super.send(message);
+            unflushed++;
             if (message instanceof QuorumMessage.Request || message instanceof Revalidate) {
                 received.add(message);
             }

@@ -14,6 +14,7 @@ import zabra.peer.limits.Limit;
 import zabra.peer.limits.MemoryKind;
 import zabra.peer.limits.RequestLimits;
 import zabra.peer.replica.Replica;
+import zabra.protocol.ErrorCode;
 import zabra.protocol.OpCode;
 import zabra.protocol.Zxid;
 import zabra.protocol.quorum.QuorumMessage;
@@ -188,5 +189,42 @@ final class WaitingClientsTest {
         leader.received.clear();
         leader.lead(2, true);
         assertThat(leader.received).isEmpty();
+    }
+
+    @Test
+    void aHeldWriteBehindALostOneIsNotSubmittedAgainAlsoIfItsClientHasLeft() {
+        PeerHarness.Client first = leader.connect();
+        PeerHarness.Client second = leader.connect();
+        first.create(1, "/a", "");
+        second.create(1, "/b", "");
+        second.connection.onClosed();
+        commitAndEnd(second.sessionId, 1, creation("/b"));
+        assertThat(first.transport.aborted).isTrue();
+        leader.received.clear();
+        leader.lead(2, true);
+        assertThat(leader.received).isEmpty();
+    }
+
+    @Test
+    void aWriteThatIsRefusedAsMovedAnswersTheHeldSyncBeforeIt() {
+        PeerHarness.Client client = leader.connect();
+        PeerHarness.Client writer = leader.connect();
+        changeLeader(2);
+        client.request(1, OpCode.SYNC, out -> out.writeString("/"));
+        writer.create(1, "/a", "");
+        commitAndEnd(writer.sessionId, 1, new Txn.Failed(ErrorCode.SESSIONMOVED.code()));
+        assertThat(client.errors()).containsExactly(ErrorCode.OK);
+        assertThat(writer.transport.aborted).isTrue();
+    }
+
+    @Test
+    void theFirstTransactionOfANewEpochIsAppliedBeforeHoldingEnds() {
+        leader.end();
+        LoggedTxn first = new LoggedTxn(STRANGER, 1, Zxid.of(2, 1), 0, creation("/a"));
+        replica.member().append(leader.proposal(first));
+        replica.member().deliver(first.zxid());
+        assertThat(follower.peer.isHolding()).isTrue();
+        replica.member().serve(3, 2);
+        assertThat(leader.followerHas("/a")).isTrue();
     }
 }

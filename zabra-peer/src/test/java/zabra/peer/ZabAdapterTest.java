@@ -30,6 +30,7 @@ import zabra.peer.port.PeerEvents;
 import zabra.peer.port.PeerPorts;
 import zabra.peer.port.SnapshotPort;
 import zabra.peer.replica.ServingMode;
+import zabra.protocol.ConnectRequest;
 import zabra.protocol.OpCode;
 import zabra.protocol.Slice;
 import zabra.protocol.Zxid;
@@ -49,6 +50,7 @@ import zabra.protocol.quorum.QuorumMessage.Ping;
 import zabra.protocol.quorum.QuorumMessage.PingReply;
 import zabra.protocol.quorum.QuorumMessage.Request;
 import zabra.protocol.quorum.QuorumMessage.Snap;
+import zabra.protocol.quorum.QuorumMessage.Trunc;
 import zabra.protocol.quorum.QuorumMessage.UpToDate;
 import zabra.protocol.quorum.SessionTouch;
 import zabra.protocol.snapshot.StateImage;
@@ -314,6 +316,26 @@ final class ZabAdapterTest {
     }
 
     @Test
+    void readersHaveNoServerOnceASnapshotReplacesTheTree() {
+        start(DEFAULTS, EMPTY);
+        leader.pass(Members.TICK - 100);
+        leader.offer(1, true);
+        leader.pass(200);
+        assertThat(peer.isReadOnly()).isTrue();
+        leader.sendState(state(Zxid.of(1, 1), creation("/a")));
+        assertThat(peer.isReadOnly()).isFalse();
+    }
+
+    @Test
+    void aTurnSendsWhatItHasQueued() {
+        follow(DEFAULTS);
+        leader.connect().create(1, "/a", "");
+        peer.replica().work();
+        assertThat(leader.received).hasSize(1);
+        assertThat(leader.unflushed).isZero();
+    }
+
+    @Test
     void whatIsCommittedIsAppliedBeforeTheTreeIsUnloaded() {
         follow(working(2));
         leader.commit(STRANGER, 0, creation("/a"));
@@ -341,6 +363,28 @@ final class ZabAdapterTest {
         leader.offer(2, true);
         peer.replica().member().truncate(0, false);
         assertThat(peer.tree().isUnloaded()).isTrue();
+    }
+
+    @Test
+    void aWaitingClientIsSentAwayIfWhatItHasSeenIsTruncatedMeanwhile() {
+        start(DEFAULTS, EMPTY);
+        leader.offer(1, true);
+        leader.says(new Diff(Zxid.of(1, 3)));
+        leader.zxid = Zxid.of(1, 0);
+        leader.commit(STRANGER, 0, creation("/a"));
+        leader.commit(STRANGER, 0, creation("/b"));
+        long seen = leader.zxid;
+        leader.end();
+        PeerHarness.Client client = leader.follower.new Client();
+        client.send(
+                PeerHarness.connectFrame(
+                        new ConnectRequest(0, seen, 30_000, 0, new byte[16], true, false)));
+        leader.offer(2, true);
+        leader.says(new Trunc(seen - 1));
+        assertThat(client.transport.closed).isFalse();
+        leader.establish(true);
+        assertThat(client.transport.aborted).isTrue();
+        assertThat(leader.follower.told).anyMatch(line -> line.contains("saw " + seen));
     }
 
     @Test
