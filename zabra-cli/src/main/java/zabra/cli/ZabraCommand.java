@@ -33,6 +33,8 @@ import zabra.cli.data.StopCommand;
 import zabra.cli.ensemble.EnsembleCommand;
 import zabra.cli.files.LogCommand;
 import zabra.cli.files.SnapshotCommand;
+import zabra.cli.history.BackupKeyCommand;
+import zabra.cli.history.BackupsCommand;
 import zabra.cli.history.DiffCommand;
 import zabra.cli.history.ExportCommand;
 import zabra.cli.history.ImportCommand;
@@ -109,6 +111,8 @@ final class ZabraCommand implements Runnable {
                             "Back up and recover",
                             List.of(
                                     BackupCommand.class,
+                                    BackupsCommand.class,
+                                    BackupKeyCommand.class,
                                     VerifyCommand.class,
                                     RestoreCommand.class,
                                     RescueCommand.class,
@@ -173,7 +177,7 @@ final class ZabraCommand implements Runnable {
             text.append("%n%s:%n".formatted(task.heading()));
             for (Class<?> type : task.commands()) {
                 Command command = type.getAnnotation(Command.class);
-                text.append("  %-10s%s%n".formatted(command.name(), command.description()[0]));
+                text.append("  %-12s%s%n".formatted(command.name(), command.description()[0]));
             }
         }
         return text.toString();

@@ -122,6 +122,8 @@ final class ModulesTest {
                                     "software.amazon.awssdk",
                                     "javax.xml.parsers",
                                     "org.xml.sax",
+                                    "com.exceptionfactory.jagged",
+                                    "javax.crypto.spec",
                                     "javax.net.ssl")),
                     Map.entry(
                             "cli",

@@ -7,6 +7,7 @@ import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import zabra.cli.client.ConnectionOptions;
+import zabra.cli.history.KeyOptions;
 import zabra.cli.terminal.Failure;
 import zabra.cli.terminal.ProgressLine;
 import zabra.cli.terminal.StandardOutput;
@@ -16,6 +17,7 @@ import zabra.protocol.Zxid;
 import zabra.storage.Backup;
 import zabra.tools.data.BackupTool;
 import zabra.tools.data.TimeoutOutputStream;
+import zabra.tools.keys.BackupKeys;
 
 /** Writes the state in a data directory to standard output. */
 @Command(
@@ -37,6 +39,7 @@ import zabra.tools.data.TimeoutOutputStream;
             "",
             "Examples:",
             "  zabra backup zoo.cfg > backup.zip",
+            "  zabra backup zoo.cfg --key-file backup.key > backup.zip.age",
             "  zabra backup zoo.cfg --to s3://backups/zabra --metrics-port 7001",
             "  zabra backup --log=/var/log/zookeeper /var/lib/zookeeper > backup.zip"
         })
@@ -44,6 +47,8 @@ public final class BackupCommand extends Subcommand {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     @Mixin private DataOptions directories;
+
+    @Mixin private KeyOptions key;
 
     @ArgGroup(exclusive = false, heading = "%nContinuous backup:%n")
     private ContinuousOptions continuous;
@@ -73,23 +78,34 @@ public final class BackupCommand extends Subcommand {
     @Override
     protected int run() throws IOException, InterruptedException {
         if (continuous != null) {
-            continuous.run(directories.location(), connection, report);
+            continuous.run(directories.location(), connection, key, report);
             return 0;
         }
         if (connection.hasServers() || connection.hasIdentity()) {
             throw report.usage("--server and --client-configuration need --to");
         }
 
+        BackupKeys keys = key.keys();
         ProgressLine progress = ProgressLine.on(report.err(), !report.isJson());
         try (TimeoutOutputStream guarded = new TimeoutOutputStream(out, TIMEOUT, this::abort)) {
 
             progress.show("Checking the snapshot");
+            OutputStream archive = keys.encrypted(guarded);
             Backup.Summary summary =
                     BackupTool.write(
-                            directories.location(), progress.watch(guarded, "Wrote"), report::warn);
+                            directories.location(), progress.watch(archive, "Wrote"), report::warn);
+            archive.close();
             out.close();
             progress.clear();
-            report.summary(json(summary), "Backed up: " + describe(summary));
+            JsonObject json = json(summary);
+            if (!keys.isEmpty()) {
+                json.put("key", keys.id());
+            }
+            report.summary(
+                    json,
+                    "Backed up: "
+                            + describe(summary)
+                            + (keys.isEmpty() ? "" : ", encrypted with the key " + keys.id()));
             // With --json, the result is on standard error.
             return report.isJson() && report.err().checkError() ? 1 : 0;
         } finally {

@@ -3,17 +3,20 @@ package zabra.cli.data;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import zabra.cli.client.ConnectionOptions;
+import zabra.cli.history.KeyOptions;
 import zabra.cli.terminal.Report;
 import zabra.json.JsonObject;
 import zabra.network.http.HttpPortOptions;
@@ -26,6 +29,7 @@ import zabra.tools.backup.ObjectStore;
 import zabra.tools.backup.Supervisor;
 import zabra.tools.data.DataLocation;
 import zabra.tools.data.Ticker;
+import zabra.tools.keys.BackupKeys;
 import zabra.tools.text.Dates;
 import zabra.tools.text.Periods;
 
@@ -45,7 +49,7 @@ final class ContinuousOptions {
             paramLabel = "DURATION",
             description =
                     "How far back a restore must be possible (7d). With --once, nothing is deleted"
-                            + " unless you give it.")
+                            + " or merged unless you give it.")
     private String keep;
 
     @Option(
@@ -60,6 +64,12 @@ final class ContinuousOptions {
             description = "Serve /metrics with the age of the backup.")
     private int metricsPort;
 
+    @Option(
+            names = "--metrics-address",
+            paramLabel = "HOST",
+            description = "The address of the metrics port (all addresses).")
+    private String metricsAddress;
+
     @Option(names = "--once", description = "Copy what is committed now, and exit.")
     private boolean once;
 
@@ -71,13 +81,15 @@ final class ContinuousOptions {
 
     @Spec private CommandSpec spec;
 
-    void run(DataLocation location, ConnectionOptions connection, Report report)
+    void run(DataLocation location, ConnectionOptions connection, KeyOptions key, Report report)
             throws IOException, InterruptedException {
         Consumer<String> notes = notes(report);
+        HttpPortOptions metrics =
+                new HttpPortOptions(metricsPort, Objects.requireNonNullElse(metricsAddress, ""));
         String supervise = once || dryRun ? null : System.getenv(Supervisor.VARIABLE);
         if ("true".equals(supervise)) {
             new Supervisor(sameCommand(), InstantSource.system(), report.out()::println, notes)
-                    .run(metricsPort, Thread::sleep);
+                    .run(metrics, Thread::sleep);
             return;
         }
         boolean supervised = Supervisor.CHILD.equals(supervise);
@@ -85,12 +97,7 @@ final class ContinuousOptions {
             Supervisor.endWithSupervisor();
         }
         Optional<Duration> period = period(report);
-        if (name != null && !name.matches("\\w[\\w.-]*")) {
-            throw report.usage("--name may have only letters, digits and . _ -");
-        }
-        if (metricsPort < 0 || metricsPort > 65_535) {
-            throw report.usage("--metrics-port must be a port number");
-        }
+        checkOptions(report);
         LocalServer server =
                 connection.hasServers()
                         ? new LocalServer(
@@ -103,10 +110,11 @@ final class ContinuousOptions {
                 new ContinuousBackup.Settings(
                         ObjectStore.open(place, System.getenv()),
                         name == null ? server.name() : name,
-                        period);
+                        period,
+                        keysOutsideTheStore(key));
         if (dryRun) {
             server.files().snapshots();
-            settings.store().scan(settings.server(), _ -> {});
+            ContinuousBackup.check(settings);
             notes.accept(
                     "The backup would copy up to "
                             + Zxid.toString(server.committed())
@@ -132,12 +140,33 @@ final class ContinuousOptions {
             notes.accept("The backup has everything up to " + Zxid.toString(loop.copyAll(ticker)));
             return;
         }
-        try (var _ =
-                metricsPort == 0 || supervised
-                        ? null
-                        : loop.metrics().serve(new HttpPortOptions(metricsPort, ""))) {
+        try (var _ = metricsPort == 0 || supervised ? null : loop.metrics().serve(metrics)) {
             loop.run(ticker);
         }
+    }
+
+    private void checkOptions(Report report) {
+        if (name != null && !name.matches("\\w[\\w.-]*")) {
+            throw report.usage("--name may have only letters, digits and . _ -");
+        }
+        if (metricsPort < 0 || metricsPort > 65_535) {
+            throw report.usage("--metrics-port must be a port number");
+        }
+        if (metricsAddress != null && (metricsPort == 0 || metricsAddress.isBlank())) {
+            throw report.usage("--metrics-address needs an address, and --metrics-port");
+        }
+    }
+
+    private BackupKeys keysOutsideTheStore(KeyOptions key) throws IOException {
+        BackupKeys keys = key.keys();
+        Path file = keys.file().filter(Files::isRegularFile).orElse(null);
+        if (file != null
+                && !ObjectStore.isRemote(place)
+                && Files.exists(Path.of(place))
+                && file.toRealPath().startsWith(Path.of(place).toRealPath())) {
+            throw new IOException(file + " is inside the store. Keep the key somewhere else");
+        }
+        return keys;
     }
 
     private static Consumer<String> notes(Report report) {

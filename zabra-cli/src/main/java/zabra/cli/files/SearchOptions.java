@@ -7,7 +7,9 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import zabra.cli.history.KeyOptions;
 import zabra.cli.history.MomentConverter;
 import zabra.cli.history.PathConverter;
 import zabra.cli.history.SessionIdConverter;
@@ -26,6 +28,8 @@ import zabra.tools.history.Source;
 /** The options of {@code zabra log} that search a whole history. */
 final class SearchOptions {
     private static final Duration FOLLOW_PAUSE = Duration.ofMillis(500);
+
+    @Mixin private KeyOptions key;
 
     @Option(
             names = "--path",
@@ -113,7 +117,7 @@ final class SearchOptions {
                         kinds);
         try (Source source =
                 places.size() == 1
-                        ? Source.open(places.getFirst(), log, SourceOptions.scratch())
+                        ? Source.open(places.getFirst(), log, SourceOptions.scratch(), key.keys())
                         : Source.ofLogs(places.stream().map(Path::of).toList())) {
             if (follow && source.directory().isEmpty()) {
                 throw report.usage("--follow needs a zoo.cfg or a data directory");

@@ -16,7 +16,7 @@ import zabra.tools.history.SortedTree;
 import zabra.tools.history.Source;
 
 /** The options that name the files of a history. */
-public final class SourceOptions implements Closeable {
+public final class SourceOptions extends KeyOptions implements Closeable {
     /** What a source may be. */
     public static final String FORMS =
             "A zoo.cfg, a data directory, a backup, a snapshot, or a continuous backup (a directory"
@@ -58,7 +58,7 @@ public final class SourceOptions implements Closeable {
     }
 
     Source open() throws IOException {
-        return Source.open(place, log, scratch());
+        return Source.open(place, log, scratch(), keys());
     }
 
     /** Builds the tree, and says which transaction the moment means. */

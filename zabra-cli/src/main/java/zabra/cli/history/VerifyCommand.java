@@ -2,8 +2,10 @@ package zabra.cli.history;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import zabra.cli.terminal.Subcommand;
@@ -20,7 +22,7 @@ import zabra.tools.history.Verification;
                 + " the last tree, and compares its digest. The exit code is 0 only if nothing is"
                 + " damaged or missing."
         },
-        footer = {"", "Example:", "  zabra verify s3://backups/zabra"})
+        footer = {"", "Example:", "  zabra verify s3://backups/zabra --max-age 15m"})
 public final class VerifyCommand extends Subcommand {
     @Parameters(paramLabel = "SOURCE", description = SourceOptions.FORMS)
     private String place;
@@ -31,12 +33,28 @@ public final class VerifyCommand extends Subcommand {
             description = "The dataLogDir, if the source is a dataDir.")
     private Path log;
 
+    @Mixin private KeyOptions key;
+    @Mixin private MaxAge maxAge;
+
     @Override
     protected int run() throws IOException {
-        try (Source source = Source.open(place, log, SourceOptions.scratch())) {
+        try (Source source = Source.open(place, log, SourceOptions.scratch(), key.keys())) {
+            source.leftOut()
+                    .forEach(name ->
+                            report.warn(
+                                    name
+                                            + " is not encrypted, so it is not checked. Name it"
+                                            + " with --no-key"));
             List<Verification> results = Verification.of(source, report::progress);
             results.forEach(result -> report.result(result::json, result::text));
-            return results.stream().allMatch(Verification::isGood) ? 0 : 1;
+            boolean fresh =
+                    maxAge.check(
+                            place,
+                            results.stream()
+                                    .flatMap(result -> result.completeAt().stream())
+                                    .max(Comparator.naturalOrder()),
+                            report);
+            return fresh && results.stream().allMatch(Verification::isGood) ? 0 : 1;
         }
     }
 }

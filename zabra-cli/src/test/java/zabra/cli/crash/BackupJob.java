@@ -23,7 +23,7 @@ import zabra.tools.history.Moment;
 import zabra.tools.history.Source;
 import zabra.tools.history.Verification;
 
-/** The continuous backup to a directory, and its retention. */
+/** The continuous backup to a directory, its retention and its merges. */
 final class BackupJob implements Job {
     static final String STORE = "/store";
 
@@ -36,9 +36,12 @@ final class BackupJob implements Job {
         /** A series whose beginning has expired. */
         OLD_OBJECTS,
         /** An expired series, and the one that continues it. */
-        OLD_SERIES
+        OLD_SERIES,
+        /** A series with a small piece for each transaction. */
+        SMALL_PIECES
     }
 
+    private static final String MERGED = ".*/v1_log_0000000100000001_0000000100000004_.*";
     private static final int DAYS = 6;
     private static final Duration KEEP = Duration.ofDays(2);
 
@@ -62,6 +65,14 @@ final class BackupJob implements Job {
     public void prepare() throws IOException {
         Files.createDirectory(Path.of(STORE));
         History history = new History(dirs);
+        if (found == Case.SMALL_PIECES) {
+            history.at(day(DAYS).toEpochMilli()).commit(1).snapshot();
+            for (int piece = 0; piece < 4; piece++) {
+                history.commit(1);
+                copy(dirs, STORE, day(DAYS), Optional.empty());
+            }
+            return;
+        }
         for (int day = 1; day <= DAYS; day++) {
             history.at(day(day).toEpochMilli() - 1000).commit(1).snapshot();
             if (found == Case.FIRST && day == DAYS) {
@@ -87,7 +98,7 @@ final class BackupJob implements Job {
                 dirs,
                 STORE,
                 day(DAYS).plus(Duration.ofHours(1 + 3L * attempt)),
-                deletes() ? Optional.of(KEEP) : Optional.empty());
+                deletes() || found == Case.SMALL_PIECES ? Optional.of(KEEP) : Optional.empty());
     }
 
     /** One process. After a failure it tries once more, when its next upkeep is due. */
@@ -155,10 +166,15 @@ final class BackupJob implements Job {
         try (Source source = Source.open(STORE, null, null)) {
             Verification.of(source, _ -> {}).forEach(series -> lines.addAll(series.problems()));
         }
+        if (found == Case.SMALL_PIECES) {
+            // A part that a power cut brings back is deleted by the next merge.
+            List<String> log = ObjectStore.open(STORE, Map.of()).list("");
+            lines.add("merged: " + log.stream().anyMatch(key -> key.matches(MERGED)));
+        }
         if (deletes()) {
             lines.addAll(ObjectStore.open(STORE, Map.of()).list(""));
             // These records hold no data. If one comes back, the next upkeep deletes it.
-            lines.removeIf(key -> key.contains("/v1_history."));
+            lines.removeIf(key -> key.matches(".*/\\.?v1_(history\\.|idle_|log_7fff).*"));
         }
         return String.join("\n", lines);
     }

@@ -47,8 +47,9 @@ final class CrashPointsTest {
 
     @Test
     void someJobsSurviveEachCrashPoint() throws Exception {
-        String jobs = "members-first|backup-first|retention-objects|purge|restore-empty";
-        assertThat(search(jobs, QUICK)).hasSize(5).allMatch(line -> line.contains(" holds: "));
+        String jobs =
+                "members-first|backup-first|backup-merge|retention-objects|purge|restore-empty";
+        assertThat(search(jobs, QUICK)).hasSize(6).allMatch(line -> line.contains(" holds: "));
     }
 
     @Test
@@ -133,13 +134,20 @@ final class CrashPointsTest {
                             "The way back leads to"),
                     new Bug(
                             "tools/backup/Retention",
-                            "store.sync(series.name());",
+                            "store.objects().sync(series.name());",
                             "",
                             "retention-objects",
                             "is missing, up to"),
                     new Bug(
+                            "tools/backup/Merger",
+                            "byte[] bytes = LogContent.join(run, from, this::read);",
+                            "byte[] bytes = LogContent.join(run, from, this::read);"
+                                    + " store.objects().delete(last.key());",
+                            "backup-merge",
+                            "is missing, up to"),
+                    new Bug(
                             "tools/backup/SeriesWriter",
-                            "store.sync(series.name());",
+                            "store.objects().sync(series.name());",
                             "",
                             "backup-first",
                             "not the new state"),

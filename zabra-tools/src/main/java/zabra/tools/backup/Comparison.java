@@ -27,12 +27,12 @@ final class Comparison {
 
     private record Place(Series series, long zxid) {}
 
-    private final ObjectStore store;
+    private final PieceStore store;
     private final Origins origins;
     private final Map<List<Series>, Result> results = new HashMap<>();
     private final Map<Place, Optional<LoggedTxn>> headers = new HashMap<>();
 
-    Comparison(ObjectStore store, Origins origins) {
+    Comparison(PieceStore store, Origins origins) {
         this.store = store;
         this.origins = origins;
     }

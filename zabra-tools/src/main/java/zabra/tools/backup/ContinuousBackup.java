@@ -3,14 +3,19 @@ package zabra.tools.backup;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import zabra.protocol.Zxid;
+import zabra.storage.FailureText;
 import zabra.storage.StorageException;
 import zabra.storage.StoredHistory;
+import zabra.tools.keys.BackupKeys;
 
 /**
  * Keeps a store up to date with the files of one server. It only reads them, so it cannot make the
@@ -21,11 +26,27 @@ public final class ContinuousBackup {
      * The settings.
      *
      * @param server the name of this server in the store
-     * @param keep how far back a restore must be possible; empty to delete nothing
+     * @param keep how far back a restore must be possible; empty to delete and merge nothing
      */
-    public record Settings(ObjectStore store, String server, Optional<Duration> keep) {}
+    public record Settings(
+            ObjectStore store, String server, Optional<Duration> keep, BackupKeys keys) {
+        /** Without encryption. */
+        public Settings(ObjectStore store, String server, Optional<Duration> keep) {
+            this(store, server, keep, BackupKeys.NONE);
+        }
+
+        PieceStore pieces() {
+            return new PieceStore(store, keys);
+        }
+    }
+
+    /** Work whose failure does not concern the copy of the log. */
+    private interface Chore {
+        void run() throws IOException;
+    }
 
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(30);
+    private static final Duration MERGE_INTERVAL = Duration.ofMinutes(10);
     private static final Duration UPKEEP_INTERVAL = Duration.ofHours(1);
     private static final Duration SNAPSHOT_INTERVAL = Duration.ofHours(6);
 
@@ -34,12 +55,17 @@ public final class ContinuousBackup {
 
     private final StoredHistory files;
     private final Settings settings;
-    private final ObjectStore store;
+    private final PieceStore store;
     private final SnapshotUpload snapshots;
     private final Executor background;
     private final Consumer<String> notes;
     private final BackupMetrics metrics;
     private final Retention retention;
+    private final Merger merger;
+
+    /** The last failure of each chore. Only the background uses it. */
+    private final Map<String, String> choreFailures = new HashMap<>();
+
     private final PieceBuffer buffer = new PieceBuffer();
     private SeriesWriter writer;
 
@@ -55,11 +81,13 @@ public final class ContinuousBackup {
     private Instant nextCheck = Instant.MIN;
     private Instant nextUpkeep = Instant.MIN;
     private Instant nextDeletion = Instant.MIN;
+    private Instant nextMerge = Instant.MIN;
+    private volatile boolean merged = true;
     private long bytesAtSnapshot;
 
     /**
-     * {@code background} copies later snapshots and deletes old objects, so that the log does not
-     * wait for that.
+     * {@code background} copies later snapshots, and merges and deletes old objects, so that the
+     * log does not wait for that.
      */
     public ContinuousBackup(
             StoredHistory files,
@@ -72,9 +100,16 @@ public final class ContinuousBackup {
         this.settings = settings;
         this.background = background;
         this.notes = notes;
-        store = settings.store();
+        store = settings.pieces();
         snapshots = new SnapshotUpload(files, store);
         retention = new Retention(settings, notes, metrics);
+        merger =
+                new Merger(
+                        store,
+                        reason -> {
+                            metrics.failed();
+                            notes.accept("A piece of the log is not merged: " + reason);
+                        });
     }
 
     /**
@@ -95,15 +130,15 @@ public final class ContinuousBackup {
         }
         try {
             checkStore(now);
-            if (writer == null) {
-                resume();
-            }
+            boolean newKey = writer == null && resume();
             if (writer == null || !writer.matchesServer()) {
                 begin(
                         -1,
                         committed,
                         now,
-                        "the store has no series that the server's files continue");
+                        newKey
+                                ? "the key " + store.keys().id() + " is new"
+                                : "the store has no series that the server's files continue");
             }
             series = writer.series();
             try {
@@ -118,7 +153,8 @@ public final class ContinuousBackup {
             startDeletion(now);
             throw e;
         }
-        startUpkeep(now);
+        // A new leader reports the start of its epoch, which is not a transaction.
+        startUpkeep(now, writer.zxid() >= committed || Zxid.counter(committed) == 0);
         return writer.zxid();
     }
 
@@ -132,13 +168,46 @@ public final class ContinuousBackup {
         }
     }
 
-    private void resume() throws IOException {
-        List<Series> own = Series.ofServer(store, settings.server());
-        writer =
-                own.isEmpty() || new Origins(store).recorded(own.getLast()).isOtherCluster(cluster)
-                        ? null
-                        : SeriesWriter.resume(files, store, own.getLast()).orElse(null);
+    /** Returns true if the last series has another key, and so cannot be continued. */
+    private boolean resume() throws IOException {
+        List<Series> all = Retention.list(settings);
+        checkKey(all, settings);
+        Series last =
+                all.stream()
+                        .filter(other -> other.isOf(settings.server()))
+                        .reduce((_, later) -> later)
+                        .orElse(null);
         bytesAtSnapshot = 0;
+        if (last != null && last.hasData() && !last.keyId().equals(store.keys().id())) {
+            return true;
+        }
+        if (last != null
+                && last.hasData()
+                && !new Origins(store).recorded(last).isOtherCluster(cluster)) {
+            writer = SeriesWriter.resume(files, store, last).orElse(null);
+        }
+        return false;
+    }
+
+    /** Lists the store, and fails if the backup would refuse it. */
+    public static void check(Settings settings) throws IOException {
+        checkKey(Retention.list(settings), settings);
+    }
+
+    /**
+     * A store with encrypted series takes no plain one, and none with a key that is wrong by
+     * mistake. While the key changes, other servers may already use one that this one lacks.
+     */
+    private static void checkKey(List<Series> all, Settings settings) throws IOException {
+        List<Series> encrypted =
+                all.stream().filter(one -> one.hasData() && !one.keyId().isEmpty()).toList();
+        List<Series> own = encrypted.stream().filter(one -> one.isOf(settings.server())).toList();
+        List<Series> asked = own.isEmpty() ? encrypted : List.of(own.getLast());
+        if (!asked.isEmpty()
+                && asked.stream().noneMatch(one -> settings.keys().opens(one.keyId()))) {
+            Series last = asked.getLast();
+            settings.keys().require(last.keyId(), settings.store().describe(last.name()));
+        }
     }
 
     private void begin(long after, long committed, Instant now, String why) throws IOException {
@@ -159,23 +228,60 @@ public final class ContinuousBackup {
         notes.accept("Began " + store.describe(name) + " with " + snapshot.file() + ": " + why);
     }
 
-    private void startUpkeep(Instant now) {
+    private void startUpkeep(Instant now, boolean complete) {
         boolean muchLog = writer.bytes() - bytesAtSnapshot >= SNAPSHOT_LOG_BYTES;
-        if (!upkeep.isDone() || (!muchLog && now.isBefore(nextUpkeep))) {
+        boolean due = muchLog || !now.isBefore(nextUpkeep);
+        if (!upkeep.isDone() || (!due && merged && now.isBefore(nextMerge))) {
             return;
         }
-        nextUpkeep = now.plus(UPKEEP_INTERVAL);
+        nextMerge = now.plus(MERGE_INTERVAL);
+        merged = true;
+        if (due) {
+            nextUpkeep = now.plus(UPKEEP_INTERVAL);
+        }
         if (muchLog) {
             bytesAtSnapshot = writer.bytes();
         }
         SeriesWriter end = writer.copy();
         String clusterName = cluster;
+        boolean deletes = settings.keep().isPresent();
         inBackground(
                 reason -> {
                     metrics.failed();
                     notes.accept("Cannot copy a snapshot or delete old objects: " + reason);
                 },
-                () -> upkeep(end, clusterName, muchLog, now));
+                () -> {
+                    if (due) {
+                        choreFailures.clear();
+                    }
+                    if (complete) {
+                        attempt(
+                                "Cannot renew the mark of an idle server",
+                                () -> new IdleMarks(store).write(end, now, deletes));
+                    }
+                    if (due && !upkeep(end, clusterName, muchLog, now)) {
+                        return false;
+                    }
+                    if (deletes) {
+                        attempt(
+                                "Cannot merge the small pieces of the log",
+                                () -> merged = merger.merge(end.series(), end.zxid()));
+                    }
+                    return true;
+                });
+    }
+
+    /** The same failure is noted once an hour. */
+    private void attempt(String what, Chore chore) {
+        try {
+            chore.run();
+            choreFailures.remove(what);
+        } catch (IOException e) {
+            String reason = FailureText.of(e);
+            if (!reason.equals(choreFailures.put(what, reason))) {
+                notes.accept(what + ": " + reason);
+            }
+        }
     }
 
     /** A full store accepts uploads again only after old objects are deleted. */
@@ -189,10 +295,17 @@ public final class ContinuousBackup {
         inBackground(
                 reason -> notes.accept("Cannot delete old objects: " + reason),
                 () -> {
-                    List<Series> all = retention.list();
+                    List<Series> all = Retention.list(settings);
+                    try {
+                        checkKey(all, settings);
+                    } catch (IOException e) {
+                        // The copy has reported it.
+                        return true;
+                    }
                     for (Series own : all.reversed()) {
                         if (own.isOf(settings.server())
                                 && own.isWhole()
+                                && own.keyId().equals(store.keys().id())
                                 && (name == null || name.equals(own.name()))
                                 && !new Origins(store).recorded(own).isOtherCluster(clusterName)) {
                             retention.run(all, own, now);
@@ -219,11 +332,15 @@ public final class ContinuousBackup {
 
     private boolean upkeep(SeriesWriter end, String clusterName, boolean muchLog, Instant now)
             throws IOException {
-        List<Series> all = retention.list();
+        List<Series> all = Retention.list(settings);
+        checkKey(all, settings);
         String name = end.series();
         Series current =
                 all.stream().filter(other -> other.name().equals(name)).findFirst().orElse(null);
-        if (current == null || !current.isWhole() || current.lastZxid() < end.zxid()) {
+        if (current == null
+                || !current.isWhole()
+                || !current.isGuarded()
+                || current.lastZxid() < end.zxid()) {
             return false;
         }
         Piece newest = current.snapshots().getLast();

@@ -3,14 +3,15 @@ package zabra.tools.backup;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.TreeSet;
 import zabra.storage.DurableFiles;
-import zabra.tools.data.DataLocation;
 
 /**
  * Keeps objects as files that only their owner can read. It never creates its root, which may be an
@@ -52,7 +53,7 @@ record DirectoryStore(Path root, int pageNames) implements ObjectStore {
                 root,
                 prefix,
                 name -> {
-                    if (Series.NAME.matcher(name).matches()) {
+                    if (Series.isName(name)) {
                         scanSeries(name, "", visitor);
                     } else {
                         visitor.visit(name);
@@ -107,7 +108,7 @@ record DirectoryStore(Path root, int pageNames) implements ObjectStore {
         Path directory = file.getParent();
         if (!Files.isDirectory(directory)) {
             // A log alone is useless, so only a snapshot may begin a series.
-            if (Piece.parse(key).filter(Piece::isLog).isPresent()) {
+            if (Piece.parse(key).filter(piece -> piece.isLog() || piece.isIdle()).isPresent()) {
                 throw new IOException(directory + " has disappeared");
             }
             Files.createDirectory(directory);
@@ -130,8 +131,10 @@ record DirectoryStore(Path root, int pageNames) implements ObjectStore {
     public void delete(String key) throws IOException {
         Path file = root.resolve(key);
         Files.deleteIfExists(file);
-        if (!DataLocation.holds(file.getParent(), "")) {
+        try {
             Files.deleteIfExists(file.getParent());
+        } catch (DirectoryNotEmptyException | AccessDeniedException e) {
+            // The series has more objects, or this user may not change the root.
         }
     }
 

@@ -18,18 +18,32 @@ public final class Histories {
                     .reversed()
                     .thenComparing(Series::name);
 
-    private final ObjectStore store;
+    private final PieceStore store;
     private final Origins origins;
     private final Comparison comparison;
     private final List<List<Series>> histories = new ArrayList<>();
     private final List<Series> empty = new ArrayList<>();
 
-    /** Reads all series of a store. */
-    public static Histories of(ObjectStore store) throws IOException {
-        return new Histories(store, new Origins(store), Series.list(store, ""));
+    /** Reads all series of a store. One that cannot be read could hide a later end, so it fails. */
+    public static Histories of(PieceStore store) throws IOException {
+        List<Series> all = Series.list(store, "");
+        for (Series series : all) {
+            String name = store.describe(series.name());
+            if (series.isMixed()) {
+                throw new IOException(
+                        name
+                                + " has objects with different keys, or some without one. Zabra"
+                                + " never writes such a series. Move the foreign objects away, or"
+                                + " name another series");
+            }
+            if (series.hasData()) {
+                store.keys().require(series.keyId(), name);
+            }
+        }
+        return new Histories(store, new Origins(store), all);
     }
 
-    Histories(ObjectStore store, Origins origins, List<Series> all) throws IOException {
+    Histories(PieceStore store, Origins origins, List<Series> all) throws IOException {
         this.store = store;
         this.origins = origins;
         comparison = new Comparison(store, origins);
@@ -107,7 +121,7 @@ public final class Histories {
         List<String> problems = new ArrayList<>();
         for (Piece piece : series.origins()) {
             try {
-                piece.read(store);
+                store.read(piece);
             } catch (StorageException e) {
                 problems.add(e.getMessage());
             }

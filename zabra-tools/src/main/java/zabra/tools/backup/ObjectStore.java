@@ -2,10 +2,12 @@ package zabra.tools.backup;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import zabra.tools.s3.Retries;
 
 /** Holds named objects. An object appears completely or not at all. Thread-safe. */
@@ -25,6 +27,14 @@ public interface ObjectStore {
         return isRemote(place)
                 ? new S3Store(place, environment, retries)
                 : new DirectoryStore(Path.of(place));
+    }
+
+    /** Whether a directory has series, or is one. */
+    static boolean isStore(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.map(file -> file.getFileName().toString())
+                    .anyMatch(name -> Series.isName(name) || Piece.parse(name).isPresent());
+        }
     }
 
     /** Takes the entries of a listing. */

@@ -1,6 +1,7 @@
 package zabra.tools.backup;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Comparator;
@@ -57,8 +58,8 @@ record Origin(String cluster, NavigableMap<Long, Long> created) {
     }
 
     /** Downloads it, and fails if it is damaged. */
-    static Origin read(ObjectStore store, Piece piece) throws IOException {
-        List<String> lines = new String(piece.read(store), StandardCharsets.UTF_8).lines().toList();
+    static Origin read(PieceStore store, Piece piece) throws IOException {
+        List<String> lines = new String(store.read(piece), StandardCharsets.UTF_8).lines().toList();
         String cluster = "";
         NavigableMap<Long, Long> created = new TreeMap<>();
         for (String line : lines) {
@@ -73,21 +74,18 @@ record Origin(String cluster, NavigableMap<Long, Long> created) {
     }
 
     /** Stores it for the snapshot with this zxid. */
-    Piece write(ObjectStore store, String series, long zxid, Instant now) throws IOException {
+    Piece write(PieceStore store, String series, long zxid, Instant now) throws IOException {
         StringBuilder text = new StringBuilder("cluster " + cluster + "\n");
         created.forEach((czxid, time) ->
                 text.append("created " + Long.toHexString(czxid) + " " + time + "\n"));
         byte[] bytes = text.toString().getBytes(StandardCharsets.UTF_8);
-        Piece piece =
-                new Piece(
-                        series,
-                        Piece.ORIGIN + "." + Long.toHexString(zxid),
-                        0,
-                        bytes.length,
-                        now.toEpochMilli(),
-                        Piece.checksumOf(bytes));
-        store.put(piece.key(), bytes);
-        return piece;
+        return store.write(
+                series,
+                Piece.ORIGIN + "." + Long.toHexString(zxid),
+                0,
+                bytes.length,
+                now.toEpochMilli(),
+                ByteBuffer.wrap(bytes));
     }
 
     /** A server without a name may belong to any cluster. */

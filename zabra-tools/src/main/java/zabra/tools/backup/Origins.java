@@ -11,11 +11,19 @@ import zabra.storage.StorageException;
 
 /** Reads the origins of the series in a store, and remembers them. One thread at a time. */
 final class Origins {
-    private final ObjectStore store;
+    private final PieceStore store;
     private final Map<Piece, Origin> known = new HashMap<>();
 
-    Origins(ObjectStore store) {
+    private final boolean readsSnapshots;
+
+    Origins(PieceStore store) {
+        this(store, true);
+    }
+
+    /** Without snapshots, the origin of a series of Zabra 0.2.0 is unknown. */
+    Origins(PieceStore store, boolean readsSnapshots) {
         this.store = store;
+        this.readsSnapshots = readsSnapshots;
     }
 
     /** Forgets what no comparison of these series needs. */
@@ -43,6 +51,9 @@ final class Origins {
     Optional<Origin> of(Series series, List<Piece> snapshots) throws IOException {
         for (Piece snapshot : snapshots) {
             try {
+                if (!readsSnapshots) {
+                    return recorded(series, snapshot);
+                }
                 if (!known.containsKey(snapshot)) {
                     known.put(snapshot, of(series, snapshot));
                 }
@@ -55,17 +66,24 @@ final class Origins {
     }
 
     private Origin of(Series series, Piece snapshot) throws IOException {
+        Optional<Origin> origin = recorded(series, snapshot);
+        return origin.isPresent()
+                ? origin.get()
+                : Origin.ofSnapshot(
+                        series.history(store, List.of()).snapshotDisk(), snapshot.file(), "");
+    }
+
+    private Optional<Origin> recorded(Series series, Piece snapshot) throws IOException {
         for (Piece piece : series.origins()) {
             try {
                 if (piece.zxid() == snapshot.zxid()) {
-                    return read(piece);
+                    return Optional.of(read(piece));
                 }
             } catch (StorageException e) {
                 // The snapshot has the same znodes.
             }
         }
-        return Origin.ofSnapshot(
-                series.history(store, List.of()).snapshotDisk(), snapshot.file(), "");
+        return Optional.empty();
     }
 
     private Origin read(Piece piece) throws IOException {

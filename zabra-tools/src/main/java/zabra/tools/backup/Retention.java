@@ -25,7 +25,7 @@ import zabra.storage.StorageException;
  */
 final class Retention {
     private final ContinuousBackup.Settings settings;
-    private final ObjectStore store;
+    private final PieceStore store;
     private final Consumer<String> notes;
     private final BackupMetrics metrics;
     private final Origins origins;
@@ -37,12 +37,13 @@ final class Retention {
         this.settings = settings;
         this.notes = notes;
         this.metrics = metrics;
-        store = settings.store();
+        store = settings.pieces();
         origins = new Origins(store);
     }
 
     /** The series of all servers, because those of others can bridge a gap. */
-    List<Series> list() throws IOException {
+    static List<Series> list(ContinuousBackup.Settings settings) throws IOException {
+        PieceStore store = settings.pieces();
         try {
             return Series.list(store, "");
         } catch (AccessDeniedException e) {
@@ -55,7 +56,20 @@ final class Retention {
      *
      * @param current the series that is being written; it must be whole
      */
-    void run(List<Series> all, Series current, Instant now) throws IOException {
+    void run(List<Series> listed, Series current, Instant now) throws IOException {
+        List<Series> all = new ArrayList<>();
+        for (Series series : listed) {
+            if (store.keys().opens(series.keyId())) {
+                all.add(series);
+            } else if (series.isOf(settings.server()) && unproven.add(series.name())) {
+                notes.accept(
+                        "Keeping "
+                                + store.describe(series.name())
+                                + ": its key "
+                                + series.keyId()
+                                + " is not given. If you do not need it, delete that series");
+            }
+        }
         origins.keepOnly(all);
         List<Series> own = all.stream().filter(series -> series.isOf(settings.server())).toList();
         try {
@@ -103,7 +117,7 @@ final class Retention {
         for (Series series : histories.all().stream().flatMap(List::stream).toList()) {
             if (history.contains(series)) {
                 if (current.differsFrom().contains(series.name()) && settings.keep().isPresent()) {
-                    store.delete(current.differsKey(series.name()));
+                    store.objects().delete(current.differsKey(series.name()));
                 }
                 continue;
             }
@@ -111,7 +125,7 @@ final class Retention {
             // The log that shows the contradiction will expire.
             if (!current.differsFrom().contains(series.name())
                     && histories.contradicts(series, history)) {
-                store.put(current.differsKey(series.name()), new byte[0]);
+                store.objects().put(current.differsKey(series.name()), new byte[0]);
             }
         }
         if (!others.isEmpty()) {
@@ -121,7 +135,7 @@ final class Retention {
                             + " holds different histories. This server's data does not continue "
                             + String.join(", ", others)
                             + ". These series are not deleted, because they may be the only copy"
-                            + " of lost data. 'zabra verify' lists the histories. Stop the backup,"
+                            + " of lost data. 'zabra backups' lists the histories. Stop the backup,"
                             + " and then move the wrong ones away");
         }
     }
@@ -189,22 +203,26 @@ final class Retention {
     private void deleteAll(Series series, String why) throws IOException {
         delete(series, Long.MAX_VALUE, "the series has expired, and " + why);
         for (String other : series.differsFrom()) {
-            store.delete(series.differsKey(other));
+            store.objects().delete(series.differsKey(other));
         }
+        store.objects().delete(Piece.guard(series.name()).key());
     }
 
     /**
      * A killed upload to a directory leaves {@code .KEY.DIGITS.tmp}. It expires like the object.
      */
     private void deleteKilledUploads(Series series, long before) throws IOException {
-        store.scan(
-                series.name() + "/.v1_",
-                key -> {
-                    String object = key.replaceFirst("/\\.(.+)\\.\\d+\\.tmp$", "/$1");
-                    if (Piece.parse(object).filter(piece -> piece.zxid() < before).isPresent()) {
-                        store.delete(key);
-                    }
-                });
+        store.objects()
+                .scan(
+                        series.name() + "/.v1_",
+                        key -> {
+                            String object = key.replaceFirst("/\\.(.+)\\.\\d+\\.tmp$", "/$1");
+                            if (Piece.parse(object)
+                                    .filter(piece -> piece.zxid() < before)
+                                    .isPresent()) {
+                                store.objects().delete(key);
+                            }
+                        });
     }
 
     /** Snapshots go before the logs that they need, so an interrupted deletion leaves no gap. */
@@ -212,17 +230,17 @@ final class Retention {
         AtomicLong count = new AtomicLong();
         try {
             deleteKilledUploads(series, before);
-            for (String kind : List.of(Piece.SNAPSHOT, Piece.LOG, Piece.ORIGIN)) {
+            for (String kind : List.of(Piece.SNAPSHOT, Piece.LOG, Piece.ORIGIN, Piece.IDLE)) {
                 series.scan(
                         store,
                         kind,
                         piece -> {
                             if (piece.zxid() < before) {
-                                store.delete(piece.key());
+                                store.objects().delete(piece.key());
                                 count.incrementAndGet();
                             }
                         });
-                store.sync(series.name());
+                store.objects().sync(series.name());
             }
         } finally {
             if (count.get() > 0) {

@@ -10,11 +10,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import zabra.storage.Disk;
@@ -26,7 +27,7 @@ import zabra.storage.StoredHistory;
  * pieces of the log, because a busy server adds 21,600 a day.
  */
 public final class Series {
-    static final Pattern NAME = Pattern.compile("[\\w.-]+-\\d{8}T\\d{9}Z");
+    private static final Pattern NAME = Pattern.compile("[\\w.-]+-\\d{8}T\\d{9}Z");
     private static final String DIFFERS = "v1_differs_";
     private static final Pattern DIFFERS_KEY =
             Pattern.compile("(" + NAME + ")/" + DIFFERS + "(" + NAME + ")");
@@ -37,8 +38,8 @@ public final class Series {
     /** One upload of a snapshot, and how many of its pieces the store has. */
     private record Upload(Piece last, int pieces) {
         Upload with(Upload other) {
-            return new Upload(
-                    last.from() > other.last.from() ? last : other.last, pieces + other.pieces);
+            // Two encrypted copies of a piece have different keys, which are listed together.
+            return other.last.from() > last.from() ? new Upload(other.last, pieces + 1) : this;
         }
 
         boolean isComplete() {
@@ -46,16 +47,30 @@ public final class Series {
         }
     }
 
+    /** Takes the pieces of a log while it returns true. */
+    interface LogVisitor {
+        boolean visit(Piece piece, long contentBytes) throws IOException;
+    }
+
+    /** Ends a listing. */
+    private static final class Enough extends IOException {
+        private static final long serialVersionUID = 1;
+    }
+
     private final String name;
     private final Map<String, Upload> uploads = new HashMap<>();
     private final List<Piece> origins = new ArrayList<>();
     private final Set<String> differsFrom = new TreeSet<>();
 
-    /** The unbroken parts of the log: from the zxid before each one to its last zxid. */
-    private final NavigableMap<Long, Long> logged = new TreeMap<>();
+    private final NavigableSet<String> keyIds = new TreeSet<>();
+    private final LogRanges logged = new LogRanges();
 
     private List<Piece> snapshots;
     private Piece lastLog;
+    private Piece lastIdle;
+    private boolean guarded;
+    private long objects;
+    private long bytes;
     private long firstTimeMillis = Long.MAX_VALUE;
     private long lastTimeMillis;
 
@@ -67,36 +82,91 @@ public final class Series {
         return server + "-" + TIME.format(begin);
     }
 
+    static boolean isName(String text) {
+        return NAME.matcher(text).matches();
+    }
+
     /** The series of one server, the oldest first. */
-    static List<Series> ofServer(ObjectStore store, String server) throws IOException {
+    static List<Series> ofServer(PieceStore store, String server) throws IOException {
         return list(store, server + "-").stream().filter(series -> series.isOf(server)).toList();
     }
 
     /** The series whose names begin with a prefix, in the order of their names. */
-    static List<Series> list(ObjectStore store, String prefix) throws IOException {
+    static List<Series> list(PieceStore store, String prefix) throws IOException {
         Map<String, Series> all = new TreeMap<>();
-        store.scan(
-                prefix,
-                key -> {
-                    Optional<Piece> piece = Piece.parse(key);
-                    if (piece.isPresent()) {
-                        all.computeIfAbsent(piece.get().series(), Series::new).add(piece.get());
-                        return;
-                    }
-                    Matcher note = DIFFERS_KEY.matcher(key);
-                    if (note.matches()) {
-                        all.computeIfAbsent(note.group(1), Series::new)
-                                .differsFrom
-                                .add(note.group(2));
-                    }
-                });
-        all.values().forEach(Series::finish);
+        store.objects().scan(prefix, key -> add(all, key, 0));
+        return finish(store, all);
+    }
+
+    /** All series, with their {@link #bytes}. A directory needs one more call for each object. */
+    static List<Series> listWithSizes(PieceStore store) throws IOException {
+        Map<String, Series> all = new TreeMap<>();
+        store.objects().scanSizes("", entry -> add(all, entry.key(), entry.bytes()));
+        return finish(store, all);
+    }
+
+    private static void add(Map<String, Series> all, String key, long bytes) {
+        Optional<Piece> piece = Piece.parse(key);
+        if (piece.isPresent()) {
+            Series series = all.computeIfAbsent(piece.get().series(), Series::new);
+            series.objects++;
+            series.bytes += bytes;
+            series.add(piece.get());
+            return;
+        }
+        Matcher note = DIFFERS_KEY.matcher(key);
+        if (note.matches()) {
+            all.computeIfAbsent(note.group(1), Series::new).differsFrom.add(note.group(2));
+        }
+    }
+
+    private static List<Series> finish(PieceStore store, Map<String, Series> all)
+            throws IOException {
+        for (Series series : all.values()) {
+            series.finish();
+            series.closeHoles(store, series.logged, series::add);
+        }
         return List.copyOf(all.values());
     }
 
+    /**
+     * A listing during a merge can miss both the merged piece and its parts. The next listing has
+     * the merged one.
+     */
+    private void closeHoles(PieceStore store, LogRanges ranges, Consumer<Piece> found)
+            throws IOException {
+        long first = snapshots.isEmpty() ? ranges.first() : snapshots.getFirst().zxid();
+        List<Long> holes = List.of();
+        while (!ranges.holesAfter(first).isEmpty() && !ranges.holesAfter(first).equals(holes)) {
+            holes = ranges.holesAfter(first);
+            addLog(store, ranges, found);
+        }
+    }
+
+    private void addLog(PieceStore store, LogRanges ranges, Consumer<Piece> found)
+            throws IOException {
+        scan(
+                store,
+                Piece.LOG,
+                piece -> {
+                    if (ranges.add(piece)) {
+                        found.accept(piece);
+                    }
+                });
+    }
+
     private void add(Piece piece) {
+        if (piece.isGuard()) {
+            guarded = true;
+            return;
+        }
+        keyIds.add(piece.keyId());
         if (piece.isOrigin()) {
             origins.add(piece);
+            return;
+        }
+        if (piece.isIdle()) {
+            lastIdle = piece;
             return;
         }
         firstTimeMillis = Math.min(firstTimeMillis, piece.timeMillis());
@@ -109,17 +179,7 @@ public final class Series {
         if (lastLog == null || piece.to() > lastLog.to()) {
             lastLog = piece;
         }
-        // After an upload with an unknown result, pieces can overlap.
-        long from = piece.from();
-        long to = piece.to();
-        for (var part = logged.floorEntry(to);
-                part != null && part.getValue() >= from;
-                part = logged.floorEntry(to)) {
-            from = Math.min(from, part.getKey());
-            to = Math.max(to, part.getValue());
-            logged.remove(part.getKey());
-        }
-        logged.put(from, to);
+        logged.add(piece);
     }
 
     private void finish() {
@@ -143,30 +203,104 @@ public final class Series {
     }
 
     /** Reads the series like a data directory. It downloads only what is read. */
-    public StoredHistory history(ObjectStore store) throws IOException {
+    public StoredHistory history(PieceStore store) throws IOException {
         List<Piece> log = new ArrayList<>();
-        scan(store, Piece.LOG, log::add);
-        log.sort(Comparator.comparingLong(Piece::to));
+        LogRanges ranges = new LogRanges();
+        addLog(store, ranges, log::add);
+        if (lastLog != null && ranges.add(lastLog)) {
+            log.add(lastLog);
+        }
+        closeHoles(store, ranges, log::add);
         return history(store, log);
     }
 
     /** The same with only a part of the log. */
-    StoredHistory history(ObjectStore store, List<Piece> log) {
+    StoredHistory history(PieceStore store, List<Piece> log) {
         Disk disk = new SeriesDisk(store, this, log);
         return new StoredHistory(disk, disk);
     }
 
-    /** Lists the pieces whose keys continue with this text after the version. */
-    void scan(ObjectStore store, String start, ObjectStore.Visitor<Piece> visitor)
+    /**
+     * Lists the pieces whose keys continue with this text after the version. It leaves out the
+     * guard, and pieces that are not encrypted like the series.
+     */
+    void scan(PieceStore store, String start, ObjectStore.Visitor<Piece> visitor)
             throws IOException {
-        store.scan(
-                Piece.keyPrefix(name) + start,
-                key -> {
-                    Optional<Piece> piece = Piece.parse(key);
-                    if (piece.isPresent() && piece.get().series().equals(name)) {
-                        visitor.visit(piece.get());
-                    }
-                });
+        store.objects()
+                .scan(
+                        Piece.keyPrefix(name) + start,
+                        key -> {
+                            Optional<Piece> piece = own(key, name, keyId());
+                            if (piece.isPresent()) {
+                                visitor.visit(piece.get());
+                            }
+                        });
+    }
+
+    /** The same for the beginning of a log. */
+    static void scanLog(PieceStore store, String name, String keyId, LogVisitor visitor)
+            throws IOException {
+        try {
+            store.objects()
+                    .scanSizes(
+                            Piece.keyPrefix(name) + Piece.LOG,
+                            entry -> {
+                                Piece piece = own(entry.key(), name, keyId).orElse(null);
+                                if (piece != null
+                                        && !visitor.visit(
+                                                piece,
+                                                piece.contentBytes() == Piece.UNCOMPRESSED
+                                                        ? entry.bytes()
+                                                        : piece.contentBytes())) {
+                                    throw new Enough();
+                                }
+                            });
+        } catch (Enough e) {
+            // The visitor has what it needs.
+        }
+    }
+
+    private static Optional<Piece> own(String key, String name, String keyId) {
+        return Piece.parse(key)
+                .filter(piece ->
+                        piece.series().equals(name)
+                                && piece.keyId().equals(keyId)
+                                && !piece.isGuard());
+    }
+
+    /** The key that encrypts the whole series; empty if it is not encrypted. */
+    public String keyId() {
+        return keyIds.isEmpty() ? "" : keyIds.last();
+    }
+
+    /** Whether somebody has added objects with another key, or with none. */
+    boolean isMixed() {
+        return keyIds.size() > 1;
+    }
+
+    /** Whether it has its {@link Piece#guard}. */
+    boolean isGuarded() {
+        return guarded;
+    }
+
+    long objects() {
+        return objects;
+    }
+
+    long bytes() {
+        return bytes;
+    }
+
+    /** The newest mark that the server had nothing after the end of this series. */
+    Optional<Piece> lastIdle() {
+        return Optional.ofNullable(lastIdle).filter(mark -> mark.to() <= lastZxid());
+    }
+
+    /** The oldest snapshot from which the log leads to the end. */
+    Optional<Piece> firstUsableSnapshot() {
+        return snapshots.stream()
+                .filter(snapshot -> logged.reach(snapshot.zxid()) == lastZxid())
+                .findFirst();
     }
 
     /** The last piece of each complete snapshot, the oldest snapshot first. */
@@ -195,8 +329,7 @@ public final class Series {
 
     /** Whether the log must have this transaction, if it is one of this history. */
     boolean covers(long zxid) {
-        Map.Entry<Long, Long> part = logged.lowerEntry(zxid);
-        return part != null && zxid <= part.getValue();
+        return logged.covers(zxid);
     }
 
     /** Whether it has a complete snapshot, or a log. */
@@ -212,11 +345,10 @@ public final class Series {
     /** The zxid of its oldest snapshot, or the one before its log. */
     long firstZxid() {
         return Math.min(
-                logged.isEmpty() ? Long.MAX_VALUE : logged.firstKey(),
-                snapshots.isEmpty() ? Long.MAX_VALUE : snapshots.getFirst().zxid());
+                logged.first(), snapshots.isEmpty() ? Long.MAX_VALUE : snapshots.getFirst().zxid());
     }
 
-    long lastZxid() {
+    public long lastZxid() {
         return Math.max(
                 lastLog == null ? 0 : lastLog.to(),
                 snapshots.isEmpty() ? 0 : snapshots.getLast().zxid());
@@ -233,11 +365,8 @@ public final class Series {
 
     /** Whether there is a snapshot, and no piece of the log after it is missing. */
     boolean isWhole() {
-        if (snapshots.isEmpty()) {
-            return false;
-        }
-        long first = snapshots.getFirst().zxid();
-        Map.Entry<Long, Long> part = logged.floorEntry(first);
-        return Math.max(first, part == null ? 0 : part.getValue()) == lastZxid();
+        return !snapshots.isEmpty()
+                && !isMixed()
+                && logged.reach(snapshots.getFirst().zxid()) == lastZxid();
     }
 }

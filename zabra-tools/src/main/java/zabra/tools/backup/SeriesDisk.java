@@ -1,7 +1,5 @@
 package zabra.tools.backup;
 
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
@@ -10,12 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import zabra.protocol.JuteReader;
 import zabra.protocol.Zxid;
-import zabra.protocol.txn.LoggedTxn;
 import zabra.storage.Disk;
 import zabra.storage.DiskFile;
-import zabra.storage.LogRecords;
 import zabra.storage.StorageException;
 
 /** Shows a series as a read-only directory of snapshots and logs. */
@@ -28,14 +23,15 @@ final class SeriesDisk implements Disk {
         byte[] piece(int index) throws IOException;
     }
 
-    private final ObjectStore store;
+    private final PieceStore store;
     private final Series series;
+    private final SeriesLog pieces;
     private final Map<String, Opener> files = new TreeMap<>();
 
-    /** The log is sorted by its last zxids. */
-    SeriesDisk(ObjectStore store, Series series, List<Piece> log) {
+    SeriesDisk(PieceStore store, Series series, List<Piece> log) {
         this.store = store;
         this.series = series;
+        pieces = new SeriesLog(store, series);
         for (Piece last : series.snapshots()) {
             files.put(last.file(), () -> snapshot(last));
         }
@@ -45,7 +41,10 @@ final class SeriesDisk implements Disk {
                                 log.stream().map(Piece::from))
                         .min(Long::compare)
                         .orElse(0L);
-        for (Piece piece : log) {
+        Comparator<Piece> longestFirst =
+                Comparator.comparingLong(Piece::from)
+                        .thenComparing(Comparator.comparingLong(Piece::to).reversed());
+        for (Piece piece : log.stream().sorted(longestFirst).toList()) {
             if (piece.from() > reached) {
                 String text =
                         describe("")
@@ -63,7 +62,7 @@ final class SeriesDisk implements Disk {
             if (piece.to() > after) {
                 files.put(logAfter(after), () -> log(piece, after));
             }
-            reached = piece.to();
+            reached = Math.max(reached, piece.to());
         }
     }
 
@@ -73,15 +72,15 @@ final class SeriesDisk implements Disk {
                 store,
                 last.file() + "_",
                 piece -> {
-                    if (piece.timeMillis() == last.timeMillis()) {
+                    if (piece.timeMillis() == last.timeMillis()
+                            && (parts.isEmpty() || parts.getLast().from() < piece.from())) {
                         parts.add(piece);
                     }
                 });
         if (parts.size() != Math.ceilDiv(last.to(), Piece.BYTES)) {
             throw new StorageException(describe(last.file()) + " has just been deleted");
         }
-        parts.sort(Comparator.comparingLong(Piece::from));
-        return new Content(last.to(), Piece.BYTES, index -> parts.get(index).read(store));
+        return new Content(last.to(), Piece.BYTES, index -> store.read(parts.get(index)));
     }
 
     private static String logAfter(long zxid) {
@@ -89,23 +88,8 @@ final class SeriesDisk implements Disk {
     }
 
     private DiskFile log(Piece piece, long after) throws IOException {
-        byte[] bytes = after == piece.from() ? piece.read(store) : withoutOverlap(piece, after);
+        byte[] bytes = pieces.file(piece, after);
         return new Content(bytes.length, bytes.length, _ -> bytes);
-    }
-
-    private byte[] withoutOverlap(Piece piece, long after) throws IOException {
-        byte[] bytes = piece.read(store);
-        ByteArrayOutputStream rest = new ByteArrayOutputStream();
-        LogRecords.begin(rest);
-        try (LogRecords records =
-                new LogRecords(new ByteArrayInputStream(bytes), piece.key(), bytes.length)) {
-            while (records.next()) {
-                if (LoggedTxn.read(new JuteReader(records.payload())).zxid() > after) {
-                    records.copyTo(rest);
-                }
-            }
-        }
-        return rest.toByteArray();
     }
 
     @Override

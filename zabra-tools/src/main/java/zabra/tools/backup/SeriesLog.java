@@ -2,6 +2,7 @@ package zabra.tools.backup;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -14,34 +15,114 @@ import zabra.protocol.txn.Txn;
 import zabra.storage.LogRecords;
 import zabra.storage.StorageException;
 
-/** Finds single transactions in the log of a series, with little memory. */
-record SeriesLog(ObjectStore store, Series series) {
+/** Reads the log of a series with little memory, also while it is merged. One thread. */
+final class SeriesLog {
     /** Short listings come first: a key begins with the zxid before its piece, in 16 digits. */
     private static final int[] PREFIX_DIGITS = {13, 11, 8, 0};
 
     private static final int LAST_PIECES = 64;
+
+    /** The piece that has replaced another can itself be merged at that moment. */
+    private static final int ATTEMPTS = 3;
+
+    private final PieceStore store;
+    private final Series series;
+
+    /** The last piece that stood in for a deleted one. It has the next ones, too. */
+    private Piece merged;
+
+    private LogContent mergedContent;
+
+    SeriesLog(PieceStore store, Series series) {
+        this.store = store;
+        this.series = series;
+    }
+
+    /** The transactions of a piece after a zxid, as a log file. */
+    byte[] file(Piece piece, long after) throws IOException {
+        if (merged == null || merged.from() > after || merged.to() < piece.to()) {
+            try {
+                return after == piece.from()
+                        ? store.read(piece)
+                        : content(piece).file(after, piece.to());
+            } catch (NoSuchFileException e) {
+                loadMerged(piece, after);
+            } catch (StorageException damage) {
+                return fromParts(piece, after).orElseThrow(() -> damage);
+            }
+        }
+        return mergedContent.file(after, piece.to());
+    }
+
+    private LogContent content(Piece piece) throws IOException {
+        return new LogContent(piece, store.read(piece), store.describe(piece.key()));
+    }
+
+    private void loadMerged(Piece gone, long after) throws IOException {
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            Optional<Piece> found = find(after, gone.to());
+            try {
+                if (found.isPresent()) {
+                    mergedContent = content(found.get());
+                    merged = found.get();
+                    return;
+                }
+            } catch (NoSuchFileException e) {
+                // The next listing has its successor.
+            }
+        }
+        throw new StorageException(store.describe(gone.key()) + " has just been deleted");
+    }
+
+    /** The parts of a merged piece stay if it was damaged on its way. */
+    private Optional<byte[]> fromParts(Piece damaged, long after) throws IOException {
+        List<Piece> parts = new ArrayList<>();
+        LogRanges ranges = new LogRanges();
+        series.scan(
+                store,
+                Piece.LOG,
+                piece -> {
+                    if (piece.to() > after
+                            && piece.to() <= damaged.to()
+                            && !piece.equals(damaged)
+                            && ranges.add(piece)) {
+                        parts.add(piece);
+                    }
+                });
+        return ranges.reach(after) == damaged.to()
+                ? Optional.of(LogContent.join(parts, after, this::content))
+                : Optional.empty();
+    }
+
+    /** A piece with all transactions after one zxid, up to and with another. */
+    private Optional<Piece> find(long after, long upTo) throws IOException {
+        List<Piece> found = new ArrayList<>();
+        for (int i = 0; found.isEmpty() && i < PREFIX_DIGITS.length; i++) {
+            series.scan(
+                    store,
+                    Piece.LOG + "_" + "%016x".formatted(after).substring(0, PREFIX_DIGITS[i]),
+                    piece -> {
+                        if (piece.from() <= after && upTo <= piece.to()) {
+                            found.add(piece);
+                        }
+                    });
+        }
+        return found.stream().findFirst();
+    }
 
     /**
      * The first transaction at or after a zxid that the log covers; empty if its piece is damaged
      * or has just been deleted.
      */
     Optional<LoggedTxn> at(long zxid) throws IOException {
-        List<Piece> found = new ArrayList<>();
-        series.lastLog().filter(last -> last.holds(zxid)).ifPresent(found::add);
-        for (int i = 0; found.isEmpty() && i < PREFIX_DIGITS.length; i++) {
-            series.scan(
-                    store,
-                    Piece.LOG + "_" + "%016x".formatted(zxid).substring(0, PREFIX_DIGITS[i]),
-                    piece -> {
-                        if (piece.holds(zxid)) {
-                            found.add(piece);
-                        }
-                    });
+        Optional<Piece> found = series.lastLog().filter(last -> last.holds(zxid));
+        for (int attempt = 0; found.isEmpty() && attempt < ATTEMPTS; attempt++) {
+            found = find(zxid - 1, zxid);
         }
         try {
             return found.isEmpty()
                     ? Optional.empty()
-                    : search(found.getFirst(), txn -> txn.zxid() >= zxid, true);
+                    : search(found.get(), txn -> txn.zxid() >= zxid, true);
         } catch (StorageException e) {
             // The command that needs this piece reports the damage.
             return Optional.empty();
@@ -84,7 +165,7 @@ record SeriesLog(ObjectStore store, Series series) {
     /** The first or the last transaction of a piece that is wanted. */
     private Optional<LoggedTxn> search(Piece piece, Predicate<LoggedTxn> wanted, boolean first)
             throws IOException {
-        byte[] bytes = piece.read(store);
+        byte[] bytes = file(piece, piece.from());
         LoggedTxn found = null;
         try (LogRecords records =
                 new LogRecords(new ByteArrayInputStream(bytes), piece.key(), bytes.length)) {

@@ -2,6 +2,7 @@ package zabra.tools.backup;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.Optional;
 import zabra.protocol.Zxid;
@@ -13,28 +14,36 @@ import zabra.storage.StoredHistory;
 /** Appends a server's committed transactions to one series. One thread. */
 final class SeriesWriter {
     private final StoredHistory files;
-    private final ObjectStore store;
+    private final PieceStore store;
     private final Piece snapshot;
 
     /** The last transaction in the store; null if the series has only its snapshot. */
     private LogCursor.Bookmark last;
 
+    /** The time of that transaction; 0 if there is none. */
+    private long timeMillis;
+
+    /** CRC-32C of the content of {@link #snapshot}; null until it is needed. */
+    private Long snapshotChecksum;
+
+    private boolean guarded = true;
     private long bytes;
 
-    SeriesWriter(StoredHistory files, ObjectStore store, Piece snapshot) {
+    SeriesWriter(StoredHistory files, PieceStore store, Piece snapshot) {
         this.files = files;
         this.store = store;
         this.snapshot = snapshot;
     }
 
     /** Continues a stored series; empty if it is incomplete or its end is damaged. */
-    static Optional<SeriesWriter> resume(StoredHistory files, ObjectStore store, Series series)
+    static Optional<SeriesWriter> resume(StoredHistory files, PieceStore store, Series series)
             throws IOException {
         if (!series.isWhole()) {
             return Optional.empty();
         }
-        store.sync(series.name());
+        store.objects().sync(series.name());
         SeriesWriter writer = new SeriesWriter(files, store, series.snapshots().getLast());
+        writer.guarded = series.isGuarded();
         if (series.lastLog().isPresent()) {
             StoredHistory end = series.history(store, List.of(series.lastLog().get()));
             try (LogCursor cursor = end.after(series.lastZxid() - 1)) {
@@ -42,6 +51,7 @@ final class SeriesWriter {
                     return Optional.empty();
                 }
                 writer.last = cursor.bookmark().withoutPosition();
+                writer.timeMillis = cursor.timeMillis();
             } catch (StorageException e) {
                 return Optional.empty();
             }
@@ -53,6 +63,8 @@ final class SeriesWriter {
     SeriesWriter copy() {
         SeriesWriter copy = new SeriesWriter(files, store, snapshot);
         copy.last = last;
+        copy.timeMillis = timeMillis;
+        copy.snapshotChecksum = snapshotChecksum;
         return copy;
     }
 
@@ -65,6 +77,10 @@ final class SeriesWriter {
         return last == null ? snapshot.zxid() : last.zxid();
     }
 
+    long timeMillis() {
+        return timeMillis;
+    }
+
     /** The bytes of log that this writer has uploaded. */
     long bytes() {
         return bytes;
@@ -72,13 +88,13 @@ final class SeriesWriter {
 
     /** Whether the store still has the snapshot that this writer began with. */
     boolean hasSnapshot() throws IOException {
-        return store.exists(snapshot.key());
+        return store.objects().exists(snapshot.key());
     }
 
     /** Whether the server still has what the series ends with. */
     boolean matchesServer() throws IOException {
         if (last == null) {
-            return new SnapshotUpload(files, store).hasOriginal(snapshot);
+            return hasOriginal();
         }
         try (LogCursor cursor = files.after(last).orElse(null)) {
             if (cursor != null) {
@@ -86,6 +102,17 @@ final class SeriesWriter {
             }
             return cursor != null;
         }
+    }
+
+    private boolean hasOriginal() throws IOException {
+        try {
+            if (snapshotChecksum == null) {
+                snapshotChecksum = Piece.checksumOf(store.read(snapshot));
+            }
+        } catch (StorageException | NoSuchFileException e) {
+            return false;
+        }
+        return new SnapshotUpload(files, store).hasOriginal(snapshot, snapshotChecksum);
     }
 
     private LogCursor open() throws IOException {
@@ -101,6 +128,10 @@ final class SeriesWriter {
      * @throws StorageException if the log does not lead there
      */
     void append(long committed, PieceBuffer buffer) throws IOException {
+        if (!guarded) {
+            store.guard(series());
+            guarded = true;
+        }
         if (Zxid.epoch(committed) > Zxid.epoch(zxid()) && !leadsIntoEpoch(committed)) {
             return;
         }
@@ -147,15 +178,9 @@ final class SeriesWriter {
     }
 
     private void upload(LogCursor.Copied copied, ByteBuffer content) throws IOException {
-        Piece piece =
-                new Piece(
-                        series(),
-                        Piece.LOG,
-                        zxid(),
-                        copied.last().zxid(),
-                        copied.timeMillis(),
-                        Piece.checksumOf(content));
-        store.put(piece.key(), content);
+        store.write(
+                series(), Piece.LOG, zxid(), copied.last().zxid(), copied.timeMillis(), content);
+        timeMillis = copied.timeMillis();
         last = copied.last();
         bytes += content.limit();
     }

@@ -2,6 +2,7 @@ package zabra.tools.backup;
 
 import java.io.EOFException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -13,7 +14,7 @@ import zabra.storage.StoredHistory;
 import zabra.storage.StoredHistory.DataFile;
 
 /** Copies a server's snapshots into a store. */
-record SnapshotUpload(StoredHistory files, ObjectStore store) {
+record SnapshotUpload(StoredHistory files, PieceStore store) {
     /**
      * Copies the newest intact snapshot whose zxid is above {@code after} and at most {@code upTo}.
      *
@@ -28,8 +29,7 @@ record SnapshotUpload(StoredHistory files, ObjectStore store) {
                     Optional<Origin> origin = originIfIntact(snapshot, cluster);
                     // ZooKeeper writes a snapshot under its final name.
                     if (origin.isPresent() && file.size() == size) {
-                        Piece record = origin.get().write(store, series, snapshot.zxid(), now);
-                        return Optional.of(upload(record, snapshot.name(), file, size));
+                        return Optional.of(upload(series, origin.get(), snapshot, file, size, now));
                     }
                 }
             }
@@ -45,22 +45,21 @@ record SnapshotUpload(StoredHistory files, ObjectStore store) {
         }
     }
 
-    /** The origin is stored first, so that no snapshot is without it. */
-    private Piece upload(Piece origin, String name, DiskFile file, long size) throws IOException {
-        List<Piece> pieces = new ArrayList<>(List.of(origin));
+    /** The guard and the origin are stored first, so that no snapshot is without them. */
+    private Piece upload(
+            String series, Origin origin, DataFile snapshot, DiskFile file, long size, Instant now)
+            throws IOException {
+        List<Piece> pieces = new ArrayList<>();
         try {
+            if (!store.objects().exists(Piece.guard(series).key())) {
+                pieces.add(store.guard(series));
+            }
+            pieces.add(origin.write(store, series, snapshot.zxid(), now));
             for (long from = 0; from < size; from += Piece.BYTES) {
-                byte[] bytes = read(file, from, size);
-                Piece piece =
-                        new Piece(
-                                origin.series(),
-                                name,
-                                from,
-                                size,
-                                origin.timeMillis(),
-                                Piece.checksumOf(bytes));
-                store.put(piece.key(), bytes);
-                pieces.add(piece);
+                ByteBuffer bytes = ByteBuffer.wrap(read(file, from, size));
+                pieces.add(
+                        store.write(
+                                series, snapshot.name(), from, size, now.toEpochMilli(), bytes));
             }
         } catch (IOException e) {
             discard(pieces, e);
@@ -72,8 +71,8 @@ record SnapshotUpload(StoredHistory files, ObjectStore store) {
     /** Otherwise each failed attempt would take more room in a store that is nearly full. */
     private void discard(List<Piece> pieces, IOException failure) {
         try {
-            for (Piece piece : pieces) {
-                store.delete(piece.key());
+            for (Piece piece : pieces.reversed()) {
+                store.objects().delete(piece.key());
             }
         } catch (IOException e) {
             failure.addSuppressed(e);
@@ -81,10 +80,10 @@ record SnapshotUpload(StoredHistory files, ObjectStore store) {
     }
 
     /** Whether the server still has the snapshot that this piece came from. */
-    boolean hasOriginal(Piece piece) throws IOException {
+    boolean hasOriginal(Piece piece, long contentChecksum) throws IOException {
         try (DiskFile file = files.snapshotDisk().openForRead(piece.file())) {
             return file.size() == piece.to()
-                    && Piece.checksumOf(read(file, piece.from(), piece.to())) == piece.checksum();
+                    && Piece.checksumOf(read(file, piece.from(), piece.to())) == contentChecksum;
         } catch (NoSuchFileException e) {
             return false;
         }

@@ -78,9 +78,9 @@ public final class Supervisor {
     /**
      * Runs until the thread is interrupted.
      *
-     * @param metricsPort 0 for none
+     * @param metricsPort where to serve the metrics, if it is listening
      */
-    public void run(int metricsPort, Pause pause) throws InterruptedException {
+    public void run(HttpPortOptions metricsPort, Pause pause) throws InterruptedException {
         Duration wait = Duration.ofSeconds(1);
         try {
             while (true) {
@@ -102,10 +102,10 @@ public final class Supervisor {
         }
     }
 
-    private void serve(int port) {
+    private void serve(HttpPortOptions port) {
         try {
-            if (port != 0 && server == null) {
-                server = metrics.serve(new HttpPortOptions(port, ""));
+            if (port.isListening() && server == null) {
+                server = metrics.serve(port);
             }
         } catch (IOException | RuntimeException e) {
             notes.accept("The backup runs without metrics: " + e.getMessage());

@@ -1,17 +1,17 @@
 package zabra.tools.data;
 
-import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.function.Consumer;
 import zabra.server.config.DataDirs;
 import zabra.storage.Backup;
 import zabra.storage.DirectoryLock;
 import zabra.storage.StoredHistory;
+import zabra.tools.keys.BackupKeys;
 
 /** Writes and verifies backups of a server's data directories. The server may be running. */
 public final class BackupTool {
@@ -38,15 +38,20 @@ public final class BackupTool {
     /** Whether the file begins like a backup. */
     public static boolean isBackup(Path file) {
         try (InputStream in = Files.newInputStream(file)) {
-            return Arrays.equals(in.readNBytes(4), new byte[] {'P', 'K', 3, 4});
+            String head = new String(in.readNBytes(4), StandardCharsets.ISO_8859_1);
+            return head.equals("PK\3\4") || head.equals(BackupKeys.MAGIC);
         } catch (IOException e) {
             return false;
         }
     }
 
-    /** Restores a backup into a temporary directory, and deletes that again. */
+    /**
+     * Restores a backup into a temporary directory, and deletes that again. The key is that of the
+     * variables.
+     */
     public static Backup.Summary verify(Path file) throws IOException {
-        try (InputStream in = new BufferedInputStream(Files.newInputStream(file))) {
+        try (InputStream stored = Files.newInputStream(file)) {
+            InputStream in = BackupKeys.of(System.getenv()).decrypted(file.toString(), stored);
             return RestoreTool.inspect(in, Path.of(System.getProperty("java.io.tmpdir"))).summary();
         }
     }

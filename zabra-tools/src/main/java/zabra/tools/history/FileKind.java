@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import zabra.storage.SnapshotReader;
+import zabra.tools.keys.BackupKeys;
 
 /** What a file is, by its first bytes. */
 public enum FileKind {
@@ -21,7 +22,7 @@ public enum FileKind {
         return switch (new String(head, StandardCharsets.ISO_8859_1)) {
             case "ZKLG" -> LOG;
             case "ZKSN" -> SNAPSHOT;
-            case "PK\3\4" -> BACKUP;
+            case "PK\3\4", BackupKeys.MAGIC -> BACKUP;
             default -> SnapshotReader.extension(head).isEmpty() ? OTHER : SNAPSHOT;
         };
     }

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import zabra.storage.StorageException;
 import zabra.tools.backup.Histories;
-import zabra.tools.backup.ObjectStore;
+import zabra.tools.backup.PieceStore;
 import zabra.tools.backup.Series;
 import zabra.tree.DataTree;
 
@@ -17,7 +17,7 @@ final class HistoryList {
     private HistoryList() {}
 
     /** It builds the last tree of each history, to count its znodes. */
-    static String text(ObjectStore store, Histories histories) throws IOException {
+    static String text(PieceStore store, Histories histories) throws IOException {
         StringBuilder text =
                 new StringBuilder(
                         store.describe("")
@@ -53,7 +53,7 @@ final class HistoryList {
         return all.stream().min(Comparator.comparingLong(Series::firstTimeMillis)).orElseThrow();
     }
 
-    private static History history(ObjectStore store, Series series) throws IOException {
+    private static History history(PieceStore store, Series series) throws IOException {
         return new History(store.describe(series.name()), series.history(store));
     }
 

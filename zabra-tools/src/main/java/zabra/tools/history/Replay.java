@@ -9,9 +9,6 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import zabra.protocol.Zxid;
-import zabra.protocol.snapshot.DelegatingVisitor;
-import zabra.protocol.snapshot.StateVisitor;
-import zabra.protocol.snapshot.ZnodeRecord;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.protocol.txn.TxnCodec;
 import zabra.storage.LogCursor;
@@ -117,22 +114,10 @@ public record Replay(boolean unverified, Consumer<String> progress, Consumer<Str
         }
 
         private void readSnapshot() throws IOException {
-            StateVisitor visitor =
-                    new DelegatingVisitor(target.load(snapshot.zxid())) {
-                        @Override
-                        public void znode(ZnodeRecord znode) {
-                            long changed = Math.max(znode.mzxid, znode.pzxid);
-                            // Servers change their own znodes without transactions.
-                            if (changed > newestChange && !znode.path().startsWith("/zookeeper/")) {
-                                newestChange = changed;
-                            }
-                            super.znode(znode);
-                        }
-                    };
+            NewestChange visitor = new NewestChange(target.load(snapshot.zxid()));
             SnapshotReader.Summary summary =
                     SnapshotReader.read(history.files().snapshotDisk(), snapshot.name(), visitor);
-            newestChange =
-                    Math.max(newestChange, Math.max(summary.lastZxid(), summary.digestZxid()));
+            newestChange = visitor.zxid(summary);
             namesItsEnd = summary.hasLastZxid() || summary.digestZxid() > 0;
             if (summary.digestZxid() > 0
                     && summary.digestZxid() == snapshot.zxid()

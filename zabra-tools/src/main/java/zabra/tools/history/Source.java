@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -23,11 +24,14 @@ import zabra.storage.SnapshotReader;
 import zabra.storage.StorageException;
 import zabra.storage.StoredHistory;
 import zabra.tools.backup.Histories;
+import zabra.tools.backup.Inventory;
 import zabra.tools.backup.ObjectStore;
+import zabra.tools.backup.PieceStore;
 import zabra.tools.backup.Series;
 import zabra.tools.data.DataLocation;
 import zabra.tools.data.DirectorySwap;
 import zabra.tools.data.RestoreTool;
+import zabra.tools.keys.BackupKeys;
 import zabra.tree.DataTree;
 
 /**
@@ -37,7 +41,11 @@ import zabra.tree.DataTree;
 public final class Source implements Closeable {
     private final List<History> histories = new ArrayList<>();
     private final Map<String, List<String>> damagedRecords = new HashMap<>();
+    private final Map<String, Series> series = new HashMap<>();
+    private final List<String> leftOut = new ArrayList<>();
     private final Path scratch;
+    private final BackupKeys keys;
+    private PieceStore store;
     private Path unpacked;
     private Path directory;
 
@@ -45,7 +53,8 @@ public final class Source implements Closeable {
         void open(Source source) throws IOException;
     }
 
-    private Source(Path scratch) {
+    private Source(Path scratch, BackupKeys keys) {
+        this.keys = keys;
         this.scratch = scratch;
     }
 
@@ -55,26 +64,38 @@ public final class Source implements Closeable {
      * @param log the dataLogDir; null if it was not given
      * @param scratch where a zip archive may be unpacked
      */
+    public static Source open(String place, Path log, Path scratch, BackupKeys keys)
+            throws IOException {
+        return opened(scratch, keys, source -> source.add(place, log));
+    }
+
+    /** The same for a source that is not encrypted, such as a server's own files. */
     public static Source open(String place, Path log, Path scratch) throws IOException {
-        return opened(scratch, source -> source.add(place, log));
+        return open(place, log, scratch, BackupKeys.NONE);
+    }
+
+    /** Opens the store of a continuous backup for reading. */
+    public static PieceStore store(String place, BackupKeys keys) throws IOException {
+        return new PieceStore(ObjectStore.open(place, System.getenv()), keys);
     }
 
     /** Opens log files of one directory. */
     public static Source ofLogs(List<Path> files) throws IOException {
         return opened(
                 null,
+                BackupKeys.NONE,
                 source ->
                         source.histories.add(
                                 new History(files.getFirst().toString(), SingleFiles.logs(files))));
     }
 
-    /** Opens a zip archive or a snapshot from standard input. */
+    /** Opens a zip archive or a snapshot from standard input. The caller has decrypted it. */
     public static Source read(InputStream in, Path scratch) throws IOException {
-        return opened(scratch, source -> source.unpack("standard input", in));
+        return opened(scratch, BackupKeys.NONE, source -> source.unpack("standard input", in));
     }
 
-    private static Source opened(Path scratch, Opener opener) throws IOException {
-        Source source = new Source(scratch);
+    private static Source opened(Path scratch, BackupKeys keys, Opener opener) throws IOException {
+        Source source = new Source(scratch, keys);
         try {
             opener.open(source);
             return source;
@@ -95,6 +116,9 @@ public final class Source implements Closeable {
             return;
         }
         byte[] head = FileKind.head(path);
+        if (FileKind.of(head) == FileKind.SNAPSHOT && !keys.isEmpty()) {
+            throw keys.notEncrypted(place);
+        }
         switch (FileKind.of(head)) {
             case LOG -> histories.add(new History(place, SingleFiles.logs(List.of(path))));
             case SNAPSHOT ->
@@ -104,9 +128,11 @@ public final class Source implements Closeable {
                                     SingleFiles.snapshot(path, SnapshotReader.extension(head))));
             case BACKUP -> {
                 try (InputStream in = Files.newInputStream(path)) {
-                    unpack(place, in);
+                    unpack(place, keys.decrypted(place, in));
                 } catch (StorageException e) {
-                    throw new StorageException(e.kind(), place + ": " + e.getMessage(), e);
+                    throw e.getMessage().startsWith(place)
+                            ? e
+                            : new StorageException(e.kind(), place + ": " + e.getMessage(), e);
                 }
             }
             case OTHER -> addServer(new DataLocation(path, log));
@@ -115,7 +141,10 @@ public final class Source implements Closeable {
 
     private void addDirectory(Path path, Path log) throws IOException {
         Path absolute = path.toAbsolutePath().normalize();
-        if (Files.isDirectory(path.resolve("version-2"))) {
+        // Files that somebody has put into an encrypted store must not pass for a server's own.
+        if (!keys.isEmpty() && ObjectStore.isStore(path)) {
+            addSeries(path.toString());
+        } else if (Files.isDirectory(path.resolve("version-2"))) {
             addServer(new DataLocation(path, log));
         } else if (absolute.endsWith("version-2")) {
             addServer(new DataLocation(absolute.getParent(), log));
@@ -141,7 +170,7 @@ public final class Source implements Closeable {
     }
 
     private void addSeries(String place) throws IOException {
-        ObjectStore store = ObjectStore.open(place, System.getenv());
+        store = store(place, keys);
         Histories found = Histories.of(store);
         if (found.all().size() > 1) {
             throw new IOException(HistoryList.text(store, found));
@@ -149,10 +178,22 @@ public final class Source implements Closeable {
         List<Series> all = new ArrayList<>();
         found.all().forEach(all::addAll);
         all.addAll(found.empty());
-        for (Series series : all) {
-            String name = store.describe(series.name());
-            histories.add(new History(name, series.history(store)));
-            damagedRecords.put(name, found.damagedRecords(series));
+        for (Series one : all) {
+            String name = store.describe(one.name());
+            if (keys.isEmpty() || !one.keyId().isEmpty()) {
+                histories.add(new History(name, one.history(store)));
+                damagedRecords.put(name, found.damagedRecords(one));
+                series.put(name, one);
+            } else if (all.stream()
+                    .noneMatch(other ->
+                            !other.keyId().isEmpty()
+                                    && (other.lastZxid() >= one.lastZxid()
+                                            || found.empty().contains(one)))) {
+                // The end of an encrypted series would silently be an earlier moment.
+                throw keys.notEncrypted(name);
+            } else {
+                leftOut.add(name);
+            }
         }
         if (histories.isEmpty()) {
             throw new IOException(place + " holds neither a server's data nor a continuous backup");
@@ -186,6 +227,17 @@ public final class Source implements Closeable {
     /** Damage beside the snapshots and the log, which does not prevent a restore. */
     List<String> damagedRecords(History history) {
         return damagedRecords.getOrDefault(history.name(), List.of());
+    }
+
+    /** The series that are not read, because a key is given and they are not encrypted. */
+    public List<String> leftOut() {
+        return leftOut;
+    }
+
+    /** When a series last had all of its server's transactions; empty for other histories. */
+    Optional<Instant> completeAt(History history) throws IOException {
+        Series found = series.get(history.name());
+        return found == null ? Optional.empty() : Inventory.completeAt(store, found);
     }
 
     /** The snapshot directory, if the source is a server's data. */
@@ -240,6 +292,10 @@ public final class Source implements Closeable {
                             + histories.get(1).name();
         }
         return ". For the last transaction, use 'end'"
+                + (leftOut.isEmpty()
+                        ? ""
+                        : ". These series are not encrypted, so name one with --no-key to read it: "
+                                + String.join(", ", leftOut))
                 + (directory != null && Files.isDirectory(directory.resolveSibling("saved-1"))
                         ? ". The files from before a restore are in "
                                 + directory.resolveSibling("saved-N")

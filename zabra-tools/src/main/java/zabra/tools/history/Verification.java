@@ -1,27 +1,35 @@
 package zabra.tools.history;
 
 import java.io.IOException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import zabra.json.JsonObject;
 import zabra.protocol.snapshot.EmptyVisitor;
+import zabra.storage.LogCursor;
 import zabra.storage.SnapshotReader;
 import zabra.storage.StorageException;
 import zabra.storage.StoredHistory;
-import zabra.tree.DataTree;
 
 /**
  * The result of reading every file of a history, and building its last tree.
  *
- * @param first null if no tree can be built
+ * @param first a restore accepts each moment from this one to the last; null if it accepts none
  * @param last null if the last tree cannot be built
+ * @param completeAt when it last had all of its server's transactions, if that is known
  */
 public record Verification(
         String name,
         Point first,
         Point last,
+        Optional<Instant> completeAt,
         long transactions,
         int znodes,
         List<String> problems) {
@@ -30,56 +38,108 @@ public record Verification(
             throws IOException {
         List<Verification> results = new ArrayList<>();
         for (History history : source.histories()) {
-            results.add(check(history, source.damagedRecords(history), progress));
+            results.add(check(source, history, progress));
         }
         return results;
     }
 
-    private static Verification check(
-            History history, List<String> known, Consumer<String> progress) throws IOException {
-        List<String> problems = new ArrayList<>(known);
-        for (StoredHistory.DataFile snapshot : history.files().snapshots()) {
-            progress.accept("Reading " + snapshot.name());
-            try {
-                SnapshotReader.read(
-                        history.files().snapshotDisk(), snapshot.name(), new EmptyVisitor());
-            } catch (StorageException e) {
-                problems.add(e.getMessage());
-            }
-        }
+    private static Verification check(Source source, History history, Consumer<String> progress)
+            throws IOException {
+        List<String> problems = new ArrayList<>(source.damagedRecords(history));
+        NavigableMap<Long, Long> intact = readSnapshots(history, problems, progress);
         AtomicLong count = new AtomicLong();
-        Point first = history.first().orElse(null);
+        AtomicLong reached = new AtomicLong();
+        Replay replay = new Replay(false, progress, _ -> {});
         try {
-            Long oldest = history.snapshotZxids().ceiling(0L);
-            if (oldest == null) {
+            NavigableSet<Long> snapshots = history.snapshotZxids();
+            if (snapshots.isEmpty()) {
                 throw new StorageException("there is no snapshot");
             }
+            reached.set(snapshots.first());
             history.walk(
-                    oldest,
-                    _ -> {
+                    reached.get(),
+                    txn -> {
+                        reached.set(txn.zxid());
                         if (count.incrementAndGet() % 100_000 == 0) {
                             progress.accept("Read " + count + " transactions");
                         }
                         return true;
                     },
-                    gap -> problems.add(gap.getMessage()));
-            PastTree<DataTree> end =
-                    new Replay(false, progress, _ -> {})
-                            .load(
-                                    history,
-                                    history.find(Moment.END).orElseThrow(),
-                                    ReplayTarget.InHeap::new);
+                    gap -> {
+                        problems.add(gap.getMessage());
+                        intact.headMap(reached.get(), true).clear();
+                        Long next = snapshots.higher(reached.get());
+                        reached.set(next == null ? reached.get() : next);
+                    });
+            Point last = history.find(Moment.END).orElseThrow();
+            int znodes = replay.load(history, last, ReplayTarget.InHeap::new).tree().znodeCount();
+            Optional<Instant> completeAt = source.completeAt(history);
+            if (completeAt.isEmpty() && last.timeMillis().isPresent()) {
+                completeAt = Optional.of(Instant.ofEpochMilli(last.timeMillis().getAsLong()));
+            }
             return new Verification(
                     history.name(),
-                    first,
-                    end.point(),
+                    first(history, intact, last, replay),
+                    last,
+                    completeAt,
                     count.get(),
-                    end.tree().znodeCount(),
+                    znodes,
                     problems);
         } catch (StorageException e) {
             problems.add(e.getMessage());
-            return new Verification(history.name(), first, null, count.get(), 0, problems);
+            return new Verification(
+                    history.name(),
+                    first(history, intact, null, replay),
+                    null,
+                    Optional.empty(),
+                    count.get(),
+                    0,
+                    problems);
         }
+    }
+
+    /** The zxid of each intact snapshot, and the last transaction that shows in it. */
+    private static NavigableMap<Long, Long> readSnapshots(
+            History history, List<String> problems, Consumer<String> progress) throws IOException {
+        NavigableMap<Long, Long> intact = new TreeMap<>();
+        for (StoredHistory.DataFile snapshot : history.files().snapshots()) {
+            progress.accept("Reading " + snapshot.name());
+            NewestChange newest = new NewestChange(new EmptyVisitor());
+            try {
+                intact.put(
+                        snapshot.zxid(),
+                        newest.zxid(
+                                SnapshotReader.read(
+                                        history.files().snapshotDisk(), snapshot.name(), newest)));
+            } catch (StorageException e) {
+                problems.add(e.getMessage());
+            }
+        }
+        return intact;
+    }
+
+    /** It builds the tree of the first moment, as a restore would. */
+    private static Point first(
+            History history, NavigableMap<Long, Long> snapshots, Point last, Replay replay)
+            throws IOException {
+        for (Map.Entry<Long, Long> snapshot : snapshots.entrySet()) {
+            try (LogCursor cursor = history.files().after(snapshot.getKey())) {
+                Point point = Point.ofSnapshot(snapshot.getKey());
+                while (cursor.next()) {
+                    point = Point.of(cursor.txn());
+                    if (point.zxid() >= snapshot.getValue()) {
+                        break;
+                    }
+                }
+                if (!point.equals(last)) {
+                    replay.load(history, point, ReplayTarget.InHeap::new);
+                }
+                return point;
+            } catch (StorageException e) {
+                // The next snapshot may give an exact tree.
+            }
+        }
+        return last;
     }
 
     public boolean isGood() {

@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import zabra.protocol.Printable;
 import zabra.tools.text.Dates;
+import zabra.tools.text.Sizes;
 import zabra.tools.text.Table;
 
 /**
@@ -70,7 +71,7 @@ public record LoadText(Row report, int rowsMax, boolean byBytes) {
                 + " requests/s, "
                 + rate(total, "writes")
                 + " writes/s, "
-                + bytes(total.number("bytes"))
+                + Sizes.text(total.number("bytes"))
                 + "/s";
     }
 
@@ -154,7 +155,7 @@ public record LoadText(Row report, int rowsMax, boolean byBytes) {
                         row ->
                                 List.of(
                                         count(row, "znodes"),
-                                        bytes(row.number("bytes")),
+                                        Sizes.text(row.number("bytes")),
                                         row.text("path"))),
                 table(
                         report.rows("watched"),
@@ -249,7 +250,7 @@ public record LoadText(Row report, int rowsMax, boolean byBytes) {
                                                                 / row.number("requests"))
                                                 + "%",
                                         rate(row, "writes"),
-                                        bytes(row.number("bytes"))),
+                                        Sizes.text(row.number("bytes"))),
                                 cells.apply(row)));
     }
 
@@ -323,17 +324,6 @@ public record LoadText(Row report, int rowsMax, boolean byBytes) {
     private static String rate(Row row, String name) {
         double rate = row.number(name);
         return rate > 0 && rate < 10 ? String.format(Locale.ROOT, "%.2f", rate) : count(row, name);
-    }
-
-    private static String bytes(double bytes) {
-        int unit = Math.clamp((int) (Math.log(bytes) / Math.log(1024)), 0, 3);
-        return unit == 0
-                ? Math.round(bytes) + " B"
-                : String.format(
-                        Locale.ROOT,
-                        "%.1f %ciB",
-                        bytes / Math.pow(1024, unit),
-                        "KMG".charAt(unit - 1));
     }
 
     private static String orDash(String text) {

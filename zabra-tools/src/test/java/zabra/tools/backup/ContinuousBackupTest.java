@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import zabra.storage.StoredHistory;
 import zabra.tools.history.ScriptedServer;
 import zabra.tools.history.Source;
+import zabra.tools.keys.BackupKeys;
 
 final class ContinuousBackupTest implements BackupLoop.Server {
     private static final long EPOCH_1 = 1L << 32;
@@ -75,8 +76,12 @@ final class ContinuousBackupTest implements BackupLoop.Server {
         loop.attempt();
     }
 
+    private PieceStore pieces() {
+        return new PieceStore(store, BackupKeys.NONE);
+    }
+
     private List<Series> series() throws IOException {
-        return Series.ofServer(store, "one");
+        return Series.ofServer(pieces(), "one");
     }
 
     private List<String> logged() throws IOException {
@@ -175,8 +180,11 @@ final class ContinuousBackupTest implements BackupLoop.Server {
     void everyDamagedObjectIsFound() throws IOException {
         server.commit(4, 5);
         copy(5);
-        assertThat(store.list("")).hasSize(4);
-        for (String key : store.list("")) {
+        List<String> keys = new ArrayList<>(store.list(""));
+        keys.removeIf(key ->
+                Piece.parse(key).filter(piece -> piece.isGuard() || piece.isIdle()).isPresent());
+        assertThat(keys).hasSize(4);
+        for (String key : keys) {
             byte[] whole = store.get(key);
             store.put(key, Arrays.copyOf(whole, whole.length / 2));
             assertThat(verifies(place)).as(key).isFalse();
@@ -205,6 +213,7 @@ final class ContinuousBackupTest implements BackupLoop.Server {
     private void copyEveryTenHoursUpTo(long last) throws IOException {
         for (long zxid = 4; zxid <= last; zxid++) {
             now = now.plus(Duration.ofHours(10));
+            server.sleep(Duration.ofHours(10).toMillis());
             server.commit(zxid, zxid);
             server.snapshot();
             copy(zxid);
@@ -289,8 +298,10 @@ final class ContinuousBackupTest implements BackupLoop.Server {
         server.snapshot();
         List<String> before = store.list("");
         SnapshotUpload upload =
-                new SnapshotUpload(server.files(), new SmallStore(store, before.size() + 2));
-        assertThatThrownBy(() -> upload.newest(Series.nameOf("one", now), "", 3, 4, now))
+                new SnapshotUpload(
+                        server.files(),
+                        new PieceStore(new SmallStore(store, before.size() + 3), BackupKeys.NONE));
+        assertThatThrownBy(() -> upload.newest(Series.nameOf("two", now), "", 3, 4, now))
                 .hasMessage("full");
         assertThat(store.list("")).containsExactlyInAnyOrderElementsOf(before);
     }

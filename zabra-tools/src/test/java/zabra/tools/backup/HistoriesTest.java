@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import zabra.protocol.Zxid;
 import zabra.storage.StoredHistory.DataFile;
 import zabra.tools.history.ScriptedServer;
+import zabra.tools.keys.BackupKeys;
 
 /** Several servers, ensembles and incidents in one store. Equal scripts give equal histories. */
 final class HistoriesTest {
@@ -76,8 +77,12 @@ final class HistoriesTest {
         now = now.plus(Duration.ofDays(2));
     }
 
+    private PieceStore pieces() {
+        return new PieceStore(store, BackupKeys.NONE);
+    }
+
     private List<Series> series(String server) throws IOException {
-        return Series.ofServer(store, server);
+        return Series.ofServer(pieces(), server);
     }
 
     private void assertEnd(long zxid) throws IOException {
@@ -171,7 +176,7 @@ final class HistoriesTest {
         removeRecords();
         copy("one", "prod", server, 5);
         assertThat(series("one")).hasSize(1);
-        assertThat(new Origins(store).recorded(series("one").getFirst()).cluster())
+        assertThat(new Origins(pieces()).recorded(series("one").getFirst()).cluster())
                 .isEqualTo("prod");
     }
 
@@ -242,13 +247,13 @@ final class HistoriesTest {
         purge(replaced);
         replaced.commit(10, 11);
         copy("one", replaced, 11);
-        List<Series> all = Series.list(store, "");
-        assertThat(new Histories(store, new Origins(store), all).leadingTo(all.get(1)))
+        List<Series> all = Series.list(pieces(), "");
+        assertThat(new Histories(pieces(), new Origins(pieces()), all).leadingTo(all.get(1)))
                 .containsExactly(all.get(1), all.get(0));
         twoDaysPass();
         copy("one", replaced, 11);
         assertThat(series("one")).hasSize(1);
-        assertThat(notes.getLast()).contains("Deleted 3 objects of", all.get(0).name());
+        assertThat(notes.getLast()).contains("Deleted 4 objects of", all.get(0).name());
         assertEnd(12);
     }
 
@@ -374,8 +379,11 @@ final class HistoriesTest {
 
     @Test
     void aSummaryShowsAHoleInTheLog() throws IOException {
-        ScriptedServer server = server(0, 1, 4);
-        for (long zxid = 1; zxid <= 4; zxid++) {
+        ScriptedServer server = server(0, 1, 1);
+        copy("one", server, 1);
+        for (long zxid = 2; zxid <= 4; zxid++) {
+            server.sleep(HOUR);
+            server.commit(zxid, zxid);
             copy("one", server, zxid);
         }
         assertThat(series("one").getFirst().isWhole()).isTrue();

@@ -68,13 +68,10 @@ final class LongSeriesTest {
 
     public static void main(String[] args) throws IOException {
         LongStore store = new LongStore();
+        var settings = new ContinuousBackup.Settings(store, "one", Optional.of(Duration.ofDays(1)));
         Retention retention =
-                new Retention(
-                        new ContinuousBackup.Settings(
-                                store, "one", Optional.of(Duration.ofDays(1))),
-                        _ -> {},
-                        new BackupMetrics(() -> Instant.EPOCH, _ -> {}));
-        var all = retention.list();
+                new Retention(settings, _ -> {}, new BackupMetrics(() -> Instant.EPOCH, _ -> {}));
+        var all = Retention.list(settings);
         retention.run(all, all.getFirst(), Instant.EPOCH.plus(Duration.ofDays(2)));
         System.out.print(store.deleted);
     }

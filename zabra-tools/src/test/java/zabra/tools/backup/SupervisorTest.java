@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import zabra.network.http.HttpPortOptions;
 
 final class SupervisorTest {
     private final List<String> output = new ArrayList<>();
@@ -25,7 +26,8 @@ final class SupervisorTest {
                         throw new InterruptedException();
                     }
                 };
-        assertThatThrownBy(() -> supervisor.run(0, pause)).isInstanceOf(InterruptedException.class);
+        assertThatThrownBy(() -> supervisor.run(HttpPortOptions.OFF, pause))
+                .isInstanceOf(InterruptedException.class);
         return supervisor.metrics().text();
     }
 

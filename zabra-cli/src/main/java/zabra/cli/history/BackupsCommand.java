@@ -1,0 +1,173 @@
+package zabra.cli.history;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Parameters;
+import zabra.cli.terminal.Subcommand;
+import zabra.json.JsonObject;
+import zabra.protocol.Printable;
+import zabra.tools.backup.Inventory;
+import zabra.tools.backup.Inventory.Entry;
+import zabra.tools.backup.Inventory.Place;
+import zabra.tools.backup.PieceStore;
+import zabra.tools.history.Point;
+import zabra.tools.history.Source;
+import zabra.tools.text.Sizes;
+
+/** Lists what the store of a continuous backup holds. */
+@Command(
+        name = "backups",
+        description = {
+            "Lists the backups in a store.",
+            "",
+            "It shows each history with its series, the moments that they cover, their size and"
+                + " their age. It reads no snapshot and checks no content: zabra verify does that."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  zabra backups s3://backups/zabra",
+            "  zabra backups /mnt/backups/zabra --max-age 15m"
+        })
+public final class BackupsCommand extends Subcommand {
+    @Parameters(paramLabel = "STORE", description = "A directory, or s3://BUCKET/PREFIX.")
+    private String place;
+
+    @Mixin private KeyOptions key;
+    @Mixin private MaxAge maxAge;
+
+    @Override
+    protected int run() throws IOException {
+        PieceStore store = Source.store(place, key.keys());
+        Inventory inventory = Inventory.of(store);
+        List<Inventory.History> histories = inventory.histories();
+        if (histories.isEmpty() && inventory.unsorted().isEmpty()) {
+            throw new IOException(place + " holds no continuous backup");
+        }
+        for (int number = 1; number <= histories.size(); number++) {
+            String cluster = histories.get(number - 1).cluster();
+            heading("History " + number + (cluster.isEmpty() ? "" : ", of cluster " + cluster));
+            for (Entry series : histories.get(number - 1).series()) {
+                print(store, series, number, cluster);
+            }
+        }
+        if (!inventory.unsorted().isEmpty()) {
+            heading("Without data, or without their key, so of no known history");
+        }
+        for (Entry series : inventory.unsorted()) {
+            print(store, series, null, "");
+        }
+        warnOfHistories(histories);
+        return isFresh(inventory, store) ? 0 : 1;
+    }
+
+    private void heading(String text) {
+        if (!report.isJson()) {
+            report.say(Printable.line(text));
+        }
+    }
+
+    private void warnOfHistories(List<Inventory.History> histories) {
+        if (histories.size() < 2) {
+            return;
+        }
+        boolean certain =
+                histories.stream().flatMap(all -> all.series().stream()).allMatch(Entry::hasOrigin);
+        report.warn(
+                certain
+                        ? "the store holds different histories, so a restore needs the name of one"
+                                + " series"
+                        : "only the snapshots of Zabra 0.2.0 show whether these are different"
+                                + " histories. 'zabra verify' reads them");
+    }
+
+    /**
+     * Servers that have lost their data must not hide that the real history is stale. With a key,
+     * only encrypted series count.
+     */
+    private boolean isFresh(Inventory inventory, PieceStore store) {
+        List<Inventory.History> histories = inventory.histories();
+        boolean locked =
+                inventory.unsorted().stream().anyMatch(one -> !store.keys().opens(one.keyId()));
+        if (histories.size() < 2) {
+            List<Entry> all = new ArrayList<>();
+            histories.forEach(history -> all.addAll(history.series()));
+            if (histories.isEmpty() || locked) {
+                all.addAll(inventory.unsorted());
+            }
+            return maxAge.check(place, newest(all, store), report);
+        }
+        boolean fresh = true;
+        for (int number = 1; number <= histories.size(); number++) {
+            fresh &=
+                    maxAge.check(
+                            "History " + number + " of " + place,
+                            newest(histories.get(number - 1).series(), store),
+                            report);
+        }
+        return fresh;
+    }
+
+    private static Optional<Instant> newest(List<Entry> all, PieceStore store) {
+        return all.stream()
+                .filter(series -> store.keys().isEmpty() || !series.keyId().isEmpty())
+                .flatMap(series -> series.completeAt().stream())
+                .max(Comparator.naturalOrder());
+    }
+
+    private void print(PieceStore store, Entry series, Integer history, String cluster) {
+        String source = store.describe(series.name());
+        report.result(
+                () ->
+                        new JsonObject()
+                                .put("source", source)
+                                .put("history", history)
+                                .put("cluster", cluster.isEmpty() ? null : cluster)
+                                .put(
+                                        "first",
+                                        series.first().map(at -> point(at).json()).orElse(null))
+                                .put("last", series.last().map(at -> point(at).json()).orElse(null))
+                                .put("completeAt", series.completeAt().orElse(null))
+                                .put(
+                                        "ageSeconds",
+                                        series.completeAt()
+                                                .map(time -> MaxAge.since(time).toSeconds())
+                                                .orElse(null))
+                                .put("snapshots", series.snapshots())
+                                .put("objects", series.objects())
+                                .put("bytes", series.bytes())
+                                .put("key", series.keyId().isEmpty() ? null : series.keyId())
+                                .put(
+                                        "problem",
+                                        series.problem().isEmpty() ? null : series.problem()),
+                () -> "  " + source + text(series));
+    }
+
+    private static String text(Entry series) {
+        return "\n    covers:  "
+                + series.first()
+                        .map(first -> point(first) + " to " + point(series.last().orElseThrow()))
+                        .orElse("not its end")
+                + "\n    age:     "
+                + series.completeAt().map(time -> MaxAge.text(MaxAge.since(time))).orElse("unknown")
+                + "\n    size:    "
+                + Sizes.text((double) series.bytes())
+                + "; objects: "
+                + series.objects()
+                + "; snapshots: "
+                + series.snapshots()
+                + "\n    key:     "
+                + (series.keyId().isEmpty() ? "none" : series.keyId())
+                + (series.problem().isEmpty() ? "" : "\n    problem: " + series.problem());
+    }
+
+    private static Point point(Place place) {
+        return new Point(place.zxid(), place.timeMillis());
+    }
+}

@@ -1,0 +1,43 @@
+package zabra.cli.history;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+import zabra.tools.keys.BackupKeys;
+
+/**
+ * The options that give the key of an encrypted backup. A group of options extends it, because it
+ * cannot have a mixin.
+ */
+public class KeyOptions {
+    @Option(
+            names = "--key-file",
+            paramLabel = "FILE",
+            description =
+                    "The keys of an encrypted backup, from zabra backup-key. The default is the"
+                            + " variable "
+                            + BackupKeys.FILE_VARIABLE
+                            + " or "
+                            + BackupKeys.VARIABLE
+                            + ".")
+    private Path file;
+
+    @Option(names = "--no-key", description = "Ignore these variables.")
+    private boolean none;
+
+    @Spec private CommandSpec spec;
+
+    public final BackupKeys keys() throws IOException {
+        if (none && file != null) {
+            throw new ParameterException(
+                    spec.commandLine(), "Give only one of --key-file and --no-key");
+        }
+        if (none) {
+            return BackupKeys.NONE;
+        }
+        return file == null ? BackupKeys.of(System.getenv()) : BackupKeys.read(file);
+    }
+}

@@ -1,0 +1,85 @@
+package zabra.cli.history;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
+import zabra.cli.terminal.Report;
+import zabra.json.JsonObject;
+import zabra.tools.text.Dates;
+import zabra.tools.text.Periods;
+
+/** The option {@code --max-age}. */
+final class MaxAge {
+    /** Refuses a bare number, which could mean seconds or days. */
+    static final class Converter implements ITypeConverter<Duration> {
+        @Override
+        public Duration convert(String text) {
+            return Periods.parse(text)
+                    .filter(Duration::isPositive)
+                    .orElseThrow(() ->
+                            new TypeConversionException(
+                                    "'" + text + "' is not a period, such as 15m or 1d"));
+        }
+    }
+
+    @Option(
+            names = "--max-age",
+            paramLabel = "DURATION",
+            converter = Converter.class,
+            description =
+                    "Exit with 1 if the backup was last complete longer ago. The backup of an idle"
+                            + " server renews its age every ten minutes.")
+    private Duration limit;
+
+    static Duration since(Instant time) {
+        Duration age = Duration.between(time, Instant.now());
+        return age.isNegative() ? Duration.ZERO : age;
+    }
+
+    /** The two largest units, such as {@code 3d 4h}. */
+    static String text(Duration age) {
+        if (age.toDays() > 0) {
+            return age.toDays() + "d " + age.toHoursPart() + "h";
+        }
+        if (age.toHours() > 0) {
+            return age.toHours() + "h " + age.toMinutesPart() + "m";
+        }
+        return (age.toMinutes() > 0 ? age.toMinutes() + "m " : "") + age.toSecondsPart() + "s";
+    }
+
+    /**
+     * Prints the finding, if the option is given.
+     *
+     * @param completeAt empty if nothing can be restored, or if its time is unknown
+     * @return false if the backup is stale
+     */
+    boolean check(String name, Optional<Instant> completeAt, Report report) {
+        if (limit == null) {
+            return true;
+        }
+        Optional<Duration> age = completeAt.map(MaxAge::since);
+        boolean fresh = age.filter(value -> value.compareTo(limit) <= 0).isPresent();
+        report.result(
+                () ->
+                        new JsonObject()
+                                .put("source", name)
+                                .put("good", fresh)
+                                .put("stale", !fresh)
+                                .put("ageSeconds", age.map(Duration::toSeconds).orElse(null))
+                                .put("maxAgeSeconds", limit.toSeconds()),
+                () ->
+                        name
+                                + (fresh ? " is fresh: " : " is stale: ")
+                                + (age.isEmpty()
+                                        ? "it has no end with a known time that can be restored."
+                                        : "it was last complete "
+                                                + text(age.get())
+                                                + " ago, at "
+                                                + Dates.ISO.text(completeAt.get().toEpochMilli())
+                                                + "."));
+        return fresh;
+    }
+}

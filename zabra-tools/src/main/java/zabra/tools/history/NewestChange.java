@@ -1,0 +1,29 @@
+package zabra.tools.history;
+
+import zabra.protocol.snapshot.DelegatingVisitor;
+import zabra.protocol.snapshot.StateVisitor;
+import zabra.protocol.snapshot.ZnodeRecord;
+import zabra.storage.SnapshotReader;
+
+/** Finds the last transaction that shows in a snapshot, while another visitor reads it. */
+final class NewestChange extends DelegatingVisitor {
+    private long zxid;
+
+    NewestChange(StateVisitor visitor) {
+        super(visitor);
+    }
+
+    @Override
+    public void znode(ZnodeRecord znode) {
+        long changed = Math.max(znode.mzxid, znode.pzxid);
+        // Servers change their own znodes without transactions.
+        if (changed > zxid && !znode.path().startsWith("/zookeeper/")) {
+            zxid = changed;
+        }
+        super.znode(znode);
+    }
+
+    long zxid(SnapshotReader.Summary summary) {
+        return Math.max(zxid, Math.max(summary.lastZxid(), summary.digestZxid()));
+    }
+}

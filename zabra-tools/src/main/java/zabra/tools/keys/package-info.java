@@ -1,0 +1,2 @@
+/** The keys of backups, and their encryption. */
+package zabra.tools.keys;

@@ -1,0 +1,91 @@
+package zabra.tools.backup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import zabra.tools.history.ScriptedServer;
+import zabra.tools.keys.BackupKeys;
+
+/** The server writes a transaction each second. Its snapshot is copied after the second one. */
+final class InventoryTest {
+    @TempDir Path home;
+    private final MemoryStore store = new MemoryStore(new TreeMap<>());
+    private ContinuousBackup backup;
+
+    @BeforeEach
+    void fivePieces() throws IOException {
+        backup = backup("data", 0);
+        for (long zxid = 1; zxid <= 5; zxid++) {
+            backup.copy(zxid, "prod", Instant.ofEpochMilli(2500));
+        }
+    }
+
+    private ContinuousBackup backup(String name, long startMillis) throws IOException {
+        ScriptedServer server = new ScriptedServer(home.resolve(name), startMillis);
+        server.commit(1, 5);
+        return new ContinuousBackup(
+                server.files(),
+                new ContinuousBackup.Settings(store, name, Optional.of(Duration.ofDays(9))),
+                Runnable::run,
+                _ -> {},
+                new BackupMetrics(() -> Instant.EPOCH, _ -> {}));
+    }
+
+    private Inventory list() throws IOException {
+        store.hook = (step, key) -> assertThat(step + " " + key).doesNotMatch("get.*v1_snapshot.*");
+        Inventory inventory = Inventory.of(new PieceStore(store, BackupKeys.NONE));
+        store.hook = (_, _) -> {};
+        return inventory;
+    }
+
+    private Inventory.Entry series() throws IOException {
+        return list().histories().getFirst().series().getFirst();
+    }
+
+    @Test
+    void showsTheMomentsTheSizeAndTheAge() throws IOException {
+        Inventory.Entry series = series();
+        assertThat(series.first().orElseThrow().zxid()).isEqualTo(3);
+        assertThat(series.last().orElseThrow().zxid()).isEqualTo(5);
+        assertThat(series.completeAt()).contains(Instant.ofEpochSecond(5));
+        assertThat(series.objects()).isEqualTo(store.objects.size());
+        assertThat(series.bytes())
+                .isEqualTo(store.objects.values().stream().mapToLong(one -> one.length).sum());
+    }
+
+    @Test
+    void anIdleServerStaysFreshButOneThatIsAheadOfItsLogDoesNot() throws IOException {
+        for (int minutes : new int[] {10, 20}) {
+            backup.copy(5, "prod", Instant.ofEpochSecond(60L * minutes));
+        }
+        backup.copy(6, "prod", Instant.ofEpochSecond(1800));
+        assertThat(series().completeAt()).contains(Instant.ofEpochSecond(1200));
+        assertThat(store.objects.keySet()).filteredOn(key -> key.contains("idle")).hasSize(1);
+    }
+
+    @Test
+    void aSeriesWithAHolePromisesNothing() throws IOException {
+        store.objects.keySet().removeIf(key -> key.contains("v1_log_0000000000000002"));
+        assertThat(series().first()).isEmpty();
+        assertThat(series().completeAt()).isEmpty();
+        assertThat(series().problem()).contains("missing");
+    }
+
+    @Test
+    void tellsHistoriesApartAlsoWithoutTheirRecords() throws IOException {
+        backup("empty", 500_000).copy(5, "", Instant.ofEpochSecond(600));
+        assertThat(list().histories())
+                .extracting(Inventory.History::cluster)
+                .containsExactly("prod", "");
+        store.objects.keySet().removeIf(key -> key.contains("v1_history"));
+        assertThat(list().histories()).hasSize(2);
+    }
+}
