@@ -6,6 +6,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,9 +28,11 @@ import zabra.tools.backup.ContinuousBackup;
 import zabra.tools.backup.LocalServer;
 import zabra.tools.backup.ObjectStore;
 import zabra.tools.backup.Supervisor;
+import zabra.tools.backup.WriteCheck;
 import zabra.tools.data.DataLocation;
 import zabra.tools.data.Ticker;
 import zabra.tools.keys.BackupKeys;
+import zabra.tools.s3.Retries;
 import zabra.tools.text.Dates;
 import zabra.tools.text.Periods;
 
@@ -41,7 +44,7 @@ final class ContinuousOptions {
             paramLabel = "STORE",
             description =
                     "Keep copying to this directory or s3://BUCKET/PREFIX. S3 needs"
-                            + " AWS_ENDPOINT_URL, AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY.")
+                            + " AWS_ENDPOINT_URL or AWS_REGION, and a key or a role (docs/s3.md).")
     private String place;
 
     @Option(
@@ -76,7 +79,8 @@ final class ContinuousOptions {
     @Option(
             names = "--dry-run",
             description =
-                    "Check that the server answers and the store can be listed. Change nothing.")
+                    "Check that the server answers, and try the store with a small object that is"
+                            + " deleted again.")
     private boolean dryRun;
 
     @Spec private CommandSpec spec;
@@ -106,21 +110,15 @@ final class ContinuousOptions {
                                 connection.settings()::sockets)
                         : LocalServer.configured(location, connection.settings());
         server.checkOutside(place);
+        Retries retries = once && !dryRun ? Retries.forTwoMinutes(report::note) : Retries.few();
         ContinuousBackup.Settings settings =
                 new ContinuousBackup.Settings(
-                        ObjectStore.open(place, System.getenv()),
+                        ObjectStore.open(place, System.getenv(), retries),
                         name == null ? server.name() : name,
                         period,
                         keysOutsideTheStore(key));
         if (dryRun) {
-            server.files().snapshots();
-            ContinuousBackup.check(settings);
-            notes.accept(
-                    "The backup would copy up to "
-                            + Zxid.toString(server.committed())
-                            + " into "
-                            + place
-                            + ". Nothing was changed");
+            check(server, settings, report);
             return;
         }
         BackupLoop loop =
@@ -143,6 +141,21 @@ final class ContinuousOptions {
         try (var _ = metricsPort == 0 || supervised ? null : loop.metrics().serve(metrics)) {
             loop.run(ticker);
         }
+    }
+
+    private void check(LocalServer server, ContinuousBackup.Settings settings, Report report)
+            throws IOException {
+        server.files().snapshots();
+        ContinuousBackup.check(settings);
+        String committed = Zxid.toString(server.committed());
+        WriteCheck.run(settings.store(), settings.server(), Instant.now(), report::warn);
+        notes(report)
+                .accept(
+                        "The backup would copy up to "
+                                + committed
+                                + " into "
+                                + place
+                                + ". Nothing was changed");
     }
 
     private void checkOptions(Report report) {

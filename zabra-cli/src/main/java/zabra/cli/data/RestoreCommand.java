@@ -33,6 +33,7 @@ import zabra.tools.history.Moment;
 import zabra.tools.history.Replay;
 import zabra.tools.history.Scratch;
 import zabra.tools.history.Source;
+import zabra.tools.keys.BackupKeys;
 import zabra.tools.recovery.NewStart;
 import zabra.tools.recovery.Rewind;
 import zabra.tools.recovery.Rewind.Choice;
@@ -398,6 +399,10 @@ public final class RestoreCommand extends Subcommand {
         return place == null
                 ? Source.read(input, scratch())
                 : Source.open(
-                        place, place.equals(own.place().toString()) ? own.log() : null, scratch());
+                        place,
+                        place.equals(own.place().toString()) ? own.log() : null,
+                        scratch(),
+                        BackupKeys.NONE,
+                        report::note);
     }
 }

@@ -117,7 +117,12 @@ final class SearchOptions {
                         kinds);
         try (Source source =
                 places.size() == 1
-                        ? Source.open(places.getFirst(), log, SourceOptions.scratch(), key.keys())
+                        ? Source.open(
+                                places.getFirst(),
+                                log,
+                                SourceOptions.scratch(),
+                                key.keys(),
+                                report::note)
                         : Source.ofLogs(places.stream().map(Path::of).toList())) {
             if (follow && source.directory().isEmpty()) {
                 throw report.usage("--follow needs a zoo.cfg or a data directory");

@@ -44,7 +44,7 @@ public final class BackupsCommand extends Subcommand {
 
     @Override
     protected int run() throws IOException {
-        PieceStore store = Source.store(place, key.keys());
+        PieceStore store = Source.store(place, key.keys(), report::note);
         Inventory inventory = Inventory.of(store);
         List<Inventory.History> histories = inventory.histories();
         if (histories.isEmpty() && inventory.unsorted().isEmpty()) {

@@ -57,13 +57,13 @@ public final class SourceOptions extends KeyOptions implements Closeable {
         }
     }
 
-    Source open() throws IOException {
-        return Source.open(place, log, scratch(), keys());
+    Source open(Report report) throws IOException {
+        return Source.open(place, log, scratch(), keys(), report::note);
     }
 
     /** Builds the tree, and says which transaction the moment means. */
     PastTree<SortedTree> treeAt(Moment moment, Report report) throws IOException {
-        try (Source source = open()) {
+        try (Source source = open(report)) {
             return treeAt(source, moment, report);
         }
     }

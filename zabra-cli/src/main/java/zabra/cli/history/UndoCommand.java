@@ -81,7 +81,7 @@ public final class UndoCommand extends Subcommand {
     private int takeBack(SourceOptions source) throws IOException, InterruptedException {
         String servers = connection.describe();
         String root = subtree.path();
-        try (Source files = source.open();
+        try (Source files = source.open(report);
                 SortedChanges changes = new SortedChanges(root, SourceOptions.room(files))) {
             Mistake mistake = choice.find(files, root, report);
             PastTree<SortedTree> tree = source.treeAt(files, mistake.before(files), report);

@@ -38,7 +38,8 @@ public final class VerifyCommand extends Subcommand {
 
     @Override
     protected int run() throws IOException {
-        try (Source source = Source.open(place, log, SourceOptions.scratch(), key.keys())) {
+        try (Source source =
+                Source.open(place, log, SourceOptions.scratch(), key.keys(), report::note)) {
             source.leftOut()
                     .forEach(name ->
                             report.warn(

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import zabra.protocol.Zxid;
@@ -32,6 +33,7 @@ import zabra.tools.data.DataLocation;
 import zabra.tools.data.DirectorySwap;
 import zabra.tools.data.RestoreTool;
 import zabra.tools.keys.BackupKeys;
+import zabra.tools.s3.Retries;
 import zabra.tree.DataTree;
 
 /**
@@ -63,20 +65,24 @@ public final class Source implements Closeable {
      *
      * @param log the dataLogDir; null if it was not given
      * @param scratch where a zip archive may be unpacked
+     * @param notes is told when a read waits for a store that is away
      */
-    public static Source open(String place, Path log, Path scratch, BackupKeys keys)
+    public static Source open(
+            String place, Path log, Path scratch, BackupKeys keys, Consumer<String> notes)
             throws IOException {
-        return opened(scratch, keys, source -> source.add(place, log));
+        return opened(scratch, keys, source -> source.add(place, log, notes));
     }
 
     /** The same for a source that is not encrypted, such as a server's own files. */
     public static Source open(String place, Path log, Path scratch) throws IOException {
-        return open(place, log, scratch, BackupKeys.NONE);
+        return open(place, log, scratch, BackupKeys.NONE, _ -> {});
     }
 
-    /** Opens the store of a continuous backup for reading. */
-    public static PieceStore store(String place, BackupKeys keys) throws IOException {
-        return new PieceStore(ObjectStore.open(place, System.getenv()), keys);
+    /** Opens the store of a continuous backup for reading. It waits if the store is away. */
+    public static PieceStore store(String place, BackupKeys keys, Consumer<String> notes)
+            throws IOException {
+        return new PieceStore(
+                ObjectStore.open(place, System.getenv(), Retries.forTwoMinutes(notes)), keys);
     }
 
     /** Opens log files of one directory. */
@@ -105,14 +111,14 @@ public final class Source implements Closeable {
         }
     }
 
-    private void add(String place, Path log) throws IOException {
+    private void add(String place, Path log, Consumer<String> notes) throws IOException {
         if (ObjectStore.isRemote(place)) {
-            addSeries(place);
+            addSeries(place, notes);
             return;
         }
         Path path = Path.of(place);
         if (Files.isDirectory(path)) {
-            addDirectory(path, log);
+            addDirectory(path, log, notes);
             return;
         }
         byte[] head = FileKind.head(path);
@@ -139,11 +145,11 @@ public final class Source implements Closeable {
         }
     }
 
-    private void addDirectory(Path path, Path log) throws IOException {
+    private void addDirectory(Path path, Path log, Consumer<String> notes) throws IOException {
         Path absolute = path.toAbsolutePath().normalize();
         // Files that somebody has put into an encrypted store must not pass for a server's own.
         if (!keys.isEmpty() && ObjectStore.isStore(path)) {
-            addSeries(path.toString());
+            addSeries(path.toString(), notes);
         } else if (Files.isDirectory(path.resolve("version-2"))) {
             addServer(new DataLocation(path, log));
         } else if (absolute.endsWith("version-2")) {
@@ -152,7 +158,7 @@ public final class Source implements Closeable {
             Disk disk = FileSystemDisk.forReading(path);
             addFiles(path, new StoredHistory(disk, disk));
         } else {
-            addSeries(path.toString());
+            addSeries(path.toString(), notes);
         }
     }
 
@@ -169,8 +175,8 @@ public final class Source implements Closeable {
         histories.add(new History(path.toString(), files));
     }
 
-    private void addSeries(String place) throws IOException {
-        store = store(place, keys);
+    private void addSeries(String place, Consumer<String> notes) throws IOException {
+        store = store(place, keys, notes);
         Histories found = Histories.of(store);
         if (found.all().size() > 1) {
             throw new IOException(HistoryList.text(store, found));

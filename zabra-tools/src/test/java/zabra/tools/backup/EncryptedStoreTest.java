@@ -53,7 +53,7 @@ final class EncryptedStoreTest {
     }
 
     private static long end(Path source, BackupKeys with) throws IOException {
-        try (Source opened = Source.open(source.toString(), null, null, with)) {
+        try (Source opened = Source.open(source.toString(), null, null, with, _ -> {})) {
             return opened.treeAt(Moment.END, new Replay(false, _ -> {}, _ -> {})).point().zxid();
         }
     }
@@ -131,7 +131,7 @@ final class EncryptedStoreTest {
         copy("one", keys, 3);
         assertThatThrownBy(() -> end(place, keys)).hasMessageContainingAll("two-", "--no-key");
         copy("one", keys, 6);
-        try (Source source = Source.open(place.toString(), null, null, keys)) {
+        try (Source source = Source.open(place.toString(), null, null, keys, _ -> {})) {
             assertThat(source.leftOut()).singleElement().asString().contains("two-");
         }
     }
