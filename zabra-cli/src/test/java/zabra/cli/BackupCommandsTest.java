@@ -69,6 +69,7 @@ final class BackupCommandsTest {
                 "export /secret --from SOURCE --at end -o SOURCE.jsonl",
                 "diff /secret --from SOURCE --since 0x1",
                 "undo /secret --from SOURCE --at end --dry-run -s SERVER",
+                "restore ~/none --log ~/none --create --plan --from SOURCE",
             })
     void eachReaderNeedsTheKey(String command) {
         for (String source : new String[] {"~/store", "~/zip.age"}) {
@@ -77,6 +78,38 @@ final class BackupCommandsTest {
             assertThat(run(1, line + " --key-file ~/wrong").err()).contains("is encrypted with");
             run(0, line + " --key-file ~/key");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"store", "zip.age"})
+    void thePlanOfARestoreNamesTheKey(String source) {
+        String target = "~/from-" + source;
+        String plan =
+                run(
+                                0,
+                                "restore %s --log %s --create --plan --key-file ~/key --from ~/%s"
+                                        .formatted(target, target, source))
+                        .out();
+        run(0, plan.substring(plan.indexOf("zabra restore") + "zabra ".length()).strip());
+        assertHasTheSecret(target);
+    }
+
+    @Test
+    void anExactRestoreDecrypts() {
+        String line = "restore ~/exact --log ~/exact --create --mode exact --from ~/zip.age";
+        assertThat(run(1, line).err()).contains("zip.age is encrypted", "--key-file");
+        run(0, line + " --key-file ~/key");
+        assertHasTheSecret("~/exact");
+    }
+
+    private void assertHasTheSecret(String data) {
+        run(
+                0,
+                "export /secret --from %s --log %s --at end -o %s.jsonl"
+                        .formatted(data, data, data));
+        assertThat(Path.of(data.replace("~", home.toString()) + ".jsonl"))
+                .content()
+                .contains("hidden");
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.util.OptionalLong;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import zabra.cli.history.KeyOptions;
 import zabra.cli.history.MomentConverter;
 import zabra.cli.history.SourceOptions;
 import zabra.cli.terminal.Failure;
@@ -33,7 +34,6 @@ import zabra.tools.history.Moment;
 import zabra.tools.history.Replay;
 import zabra.tools.history.Scratch;
 import zabra.tools.history.Source;
-import zabra.tools.keys.BackupKeys;
 import zabra.tools.recovery.NewStart;
 import zabra.tools.recovery.Rewind;
 import zabra.tools.recovery.Rewind.Choice;
@@ -78,6 +78,8 @@ public final class RestoreCommand extends Subcommand {
     }
 
     @Mixin private DataOptions directories;
+
+    @Mixin private KeyOptions key;
 
     @Option(
             names = "--plan",
@@ -173,6 +175,9 @@ public final class RestoreCommand extends Subcommand {
                     new BufferedInputStream(progress.watch(file == null ? in : file, "Read"));
             if (!dryRun && !plan) {
                 tool.putBack();
+            }
+            if (file != null || place() == null) {
+                input = key.keys().decrypted(file == null ? "standard input" : place(), input);
             }
             if (startsNewEpoch(input)) {
                 rewind(tool, text, input);
@@ -385,6 +390,7 @@ public final class RestoreCommand extends Subcommand {
         if (place() != null) {
             line.add("--from", place());
         }
+        line.add(key.words().toArray());
         if (unverified) {
             line.add("--unverified");
         }
@@ -396,13 +402,11 @@ public final class RestoreCommand extends Subcommand {
     private Source open(InputStream input) throws IOException {
         DataLocation own = directories.location();
         String place = place();
-        return place == null
-                ? Source.read(input, scratch())
-                : Source.open(
-                        place,
-                        place.equals(own.place().toString()) ? own.log() : null,
-                        scratch(),
-                        BackupKeys.NONE,
-                        report::note);
+        if (place == null) {
+            return Source.read(input, scratch());
+        }
+        return place.equals(own.place().toString())
+                ? Source.open(place, own.log(), scratch())
+                : Source.open(place, null, scratch(), key.keys(), report::note);
     }
 }

@@ -2,6 +2,7 @@ package zabra.cli.history;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -39,5 +40,13 @@ public class KeyOptions {
             return BackupKeys.NONE;
         }
         return file == null ? BackupKeys.of(System.getenv()) : BackupKeys.read(file);
+    }
+
+    /** These options as the user has given them, for a command that is printed. */
+    public final List<String> words() {
+        if (none) {
+            return List.of("--no-key");
+        }
+        return file == null ? List.of() : List.of("--key-file", file.toString());
     }
 }

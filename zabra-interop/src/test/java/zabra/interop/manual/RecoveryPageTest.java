@@ -25,7 +25,7 @@ import zabra.interop.server.ServerOptions;
 import zabra.network.http.HttpClient;
 import zabra.protocol.Zxid;
 
-/** Types the commands of recovery.md. */
+/** Types the commands of recovery.md and backup.md. */
 final class RecoveryPageTest extends ThreeServers {
     private static final String SUPER_USER =
             "DigestAuthenticationProvider.superDigest=super:"
@@ -220,7 +220,7 @@ final class RecoveryPageTest extends ThreeServers {
                 List.of(
                         "bash",
                         "-c",
-                        variables + "exec " + Shell.commands("recovery.md").get("backup")));
+                        variables + "exec " + Shell.commands("backup.md").get("backup")));
         Await.until(
                 "the first backup",
                 TIMEOUT,
@@ -230,7 +230,8 @@ final class RecoveryPageTest extends ThreeServers {
                                 .orElseThrow()
                                 .text()
                                 .matches("(?s).*\nbackup_age_seconds \\d.*"));
-        assertThat(type(1, "verify")).contains("is good");
+        assertThat(shell.type(place(1), variables + Shell.commands("backup.md").get("verify")))
+                .contains("is good");
         stopAll();
         for (int sid = 1; sid <= 3; sid++) {
             loseDisk(sid);
