@@ -115,7 +115,13 @@ public final class ChangeRunner {
         if (change.newcomer().isPresent()) {
             Member newcomer = change.newcomer().get();
             Map<Long, Integer> ports = missingClientPorts(change, before);
-            change = observerFirst ? addObserver(change, ports) : change.withClientPorts(ports);
+            if (!observerFirst) {
+                change = change.withClientPorts(ports);
+            } else if (change.next().quorums().containsQuorum(before.servingVoters())) {
+                change = addObserver(change, ports);
+            } else {
+                change = addPlaceholder(change).withClientPorts(ports);
+            }
             awaitNewcomer(asked, newcomer, before);
         }
         if (change.joining().filter(Member::isParticipant).isPresent()) {
@@ -224,6 +230,27 @@ public final class ChangeRunner {
         steps.accept("Server " + sid + " is an observer now.");
         return change.after(
                 await(Optional.empty(), seen -> first.isIn(seen.membership()), state).membership());
+    }
+
+    /**
+     * The change needs the new server's vote, and the leader counts no observer. So another
+     * observer makes its host known. Returns the rest of the change.
+     */
+    private MembershipChange addPlaceholder(MembershipChange change)
+            throws IOException, InterruptedException {
+        Member placeholder = change.placeholder();
+        String name = "Observer " + placeholder.sid();
+        Optional<MembershipChange> first = MembershipChange.add(placeholder, change.present());
+        if (first.isPresent()) {
+            state = name + " may be a member now: see zabra ensemble.";
+            commit(first.get());
+        }
+        unchanged = name + " was added. Run this command again, or remove that observer";
+        state = unchanged + ".";
+        steps.accept(name + " stands for the new server's host, until that server votes.");
+        EnsembleStatus observed =
+                await(Optional.empty(), seen -> seen.isMember(placeholder.sid()), state);
+        return change.after(observed.membership()).without(placeholder);
     }
 
     private void awaitReachable(MembershipChange change) throws IOException, InterruptedException {

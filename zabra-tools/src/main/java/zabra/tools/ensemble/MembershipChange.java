@@ -24,6 +24,8 @@ import zabra.consensus.quorum.MembershipRequest;
  */
 public record MembershipChange(
         Membership present, Membership next, Optional<Member> joining, long leaving, String text) {
+    /** High enough to be rarely in use, and low enough for servers with TTL znodes. */
+    private static final long PLACEHOLDER_SID = 250;
 
     /**
      * Finds out what has to change.
@@ -47,8 +49,8 @@ public record MembershipChange(
         };
     }
 
-    private static Optional<MembershipChange> add(Member newcomer, Membership present)
-            throws IOException {
+    /** Empty if that server is already a member. */
+    static Optional<MembershipChange> add(Member newcomer, Membership present) throws IOException {
         Member known = present.members().get(newcomer.sid());
         if (known == null) {
             return change(present, newcomer, -1, "Add server " + describe(newcomer));
@@ -171,6 +173,35 @@ public record MembershipChange(
     /** The second half, for the members after the first. */
     MembershipChange after(Membership observed) throws IOException {
         return change(observed, joining.orElseThrow(), leaving, text).orElseThrow();
+    }
+
+    /**
+     * An observer that never runs, on the hosts of the new server. It may be left from an earlier
+     * attempt.
+     */
+    Member placeholder() {
+        List<Member.Endpoint> unused =
+                newcomer().orElseThrow().endpoints().stream()
+                        .map(at -> new Member.Endpoint(at.host(), 1, 2))
+                        .distinct()
+                        .toList();
+        for (long sid = PLACEHOLDER_SID; ; sid++) {
+            Member observer = new Member(sid, unused, Role.OBSERVER, Optional.empty());
+            if (observer.equals(present.members().get(sid))
+                    || !(present.members().containsKey(sid) || next.members().containsKey(sid))) {
+                return observer;
+            }
+        }
+    }
+
+    /** The same change, which also removes this observer. */
+    MembershipChange without(Member observer) {
+        List<Member> members =
+                next.members().values().stream()
+                        .filter(each -> each.sid() != observer.sid())
+                        .toList();
+        return new MembershipChange(
+                present, Membership.majority(next.version(), members), joining, leaving, text);
     }
 
     /** Says that a server is no member. */

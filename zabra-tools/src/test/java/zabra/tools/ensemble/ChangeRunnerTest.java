@@ -8,6 +8,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import zabra.consensus.quorum.Membership;
 import zabra.protocol.ErrorCode;
 import zabra.tools.ensemble.ChangeRequest.Action;
@@ -185,6 +187,31 @@ class ChangeRunnerTest {
                 .map(each -> each.next().voters().toString())
                 .containsExactly("[1, 2, 3]", "[1, 2, 4]");
         assertThat(servers.changes.getLast().present()).isEqualTo(observing.membership());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aPlaceholderObservesIfTheChangeNeedsTheNewVote(boolean wasInterrupted) throws Exception {
+        observerFirst = true;
+        ChangeRequest request = ChangeRequest.parse(Action.ADD, List.of("2=zk2:2888:3888;2181"));
+        Membership one = FakeEnsemble.members(1);
+        Membership observed =
+                Membership.parse(one.lines() + "\nserver.250=zk2:1:2:observer\nversion=100000001");
+        EnsembleStatus joined =
+                FakeEnsemble.with(
+                        FakeEnsemble.healthy(observed), FakeEnsemble.server(2, Mode.FOLLOWING, 0));
+
+        servers.sees(joined).sees(joined).sees(FakeEnsemble.healthy(FakeEnsemble.members(2)));
+        Membership present = wasInterrupted ? observed : one;
+
+        run(MembershipChange.of(request, present).orElseThrow(), FakeEnsemble.healthy(present));
+
+        assertThat(servers.changes).hasSize(wasInterrupted ? 1 : 2);
+        assertThat(servers.changes.getLast().present()).isEqualTo(observed);
+        assertThat(servers.changes.getLast().next().members()).containsOnlyKeys(1L, 2L);
+        if (!wasInterrupted) {
+            assertThat(servers.changes.getFirst().next().members()).isEqualTo(observed.members());
+        }
     }
 
     @Test
