@@ -87,9 +87,14 @@ public final class RescueCommand extends Subcommand {
         StringBuilder text = new StringBuilder(".\nStart this server, as its service or with:\n  ");
         text.append(rescue.startCommand());
         if (!rescue.addCommands().isEmpty()) {
-            text.append("\nThen add the other servers, one at a time. Start each with its zoo.cfg")
-                    .append(" and myid, but without version-2.\nRun its command here, as this")
-                    .append(" server's system user. Change the address if the machine is new:");
+            text.append(
+                    """
+
+                    Then add the other servers, one at a time. Do not start them with their old
+                    zoo.cfg: two of them would serve another tree. Run each command here, as this
+                    server's system user. It says how to start that server, and waits for it.
+                    Change the address or the ports if they differ:\
+                    """);
             rescue.addCommands().forEach(command -> text.append("\n  ").append(command));
         }
         return text.toString();

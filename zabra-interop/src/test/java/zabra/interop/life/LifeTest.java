@@ -107,7 +107,7 @@ final class LifeTest {
             site.configure(id, members);
             start(id, ServerKind.ZABRA);
         }
-        await("a leader serves", () -> leader() > 0);
+        await("server 1 serves", () -> site.srvr(1).contains("Mode: "));
         type(1, "zabra create /kept --local zoo.cfg");
         for (int id : members) {
             running.remove(id).destroyForcibly().waitFor();

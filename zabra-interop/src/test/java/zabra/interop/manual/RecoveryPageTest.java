@@ -197,7 +197,7 @@ final class RecoveryPageTest extends ThreeServers {
         create(1, "/after");
         stopAll();
         loseDisk(2);
-        configure(2, login + line(1) + line(2) + (zooKeeper ? "" : line(3)));
+        configure(2, login + line(1) + line(2));
         run(1, 2);
         String remote = "-s " + address(1) + " --auth digest:" + ServerOptions.SUPER_AUTH;
         String add = printed("add '2=", rescued);

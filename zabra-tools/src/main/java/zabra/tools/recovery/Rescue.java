@@ -12,6 +12,7 @@ import zabra.consensus.quorum.Membership;
 import zabra.protocol.Zxid;
 import zabra.server.config.ConfigUpdate;
 import zabra.server.config.EnsembleConfig;
+import zabra.server.config.ServerConfig;
 import zabra.server.ensemble.StoredMembership;
 import zabra.storage.DurableFiles;
 import zabra.storage.FileSystemDisk;
@@ -34,6 +35,7 @@ import zabra.tree.DataTree;
 public final class Rescue {
     private final Path file;
     private final RestoreTool target;
+    private final ServerConfig config;
     private final EnsembleConfig ensemble;
     private final OtherMembers others;
     private final Optional<LastWrite> present;
@@ -50,8 +52,9 @@ public final class Rescue {
     public Rescue(Path file, Moment moment, Replay replay) throws IOException {
         this.file = file;
         DataLocation location = new DataLocation(file, null);
+        config = location.config();
         ensemble =
-                StoredMembership.choose(location.config(), FileSystemDisk::new, _ -> {}, _ -> {})
+                StoredMembership.choose(config, FileSystemDisk::new, _ -> {}, _ -> {})
                         .ensemble()
                         .orElseThrow(() ->
                                 new IOException(
@@ -216,11 +219,26 @@ public final class Rescue {
     public List<String> addCommands() {
         return others.all().stream()
                 .sorted(Comparator.comparing(member -> !member.isParticipant()))
+                .map(this::withClientAddress)
                 .map(this::addCommand)
                 .toList();
     }
 
+    /** A new member's line needs a client port. If it had none, it gets that of this server. */
+    private Member withClientAddress(Member member) {
+        if (member.hasClientAddress()) {
+            return member;
+        }
+        return Member.parse(
+                member.sid(),
+                config.clientPort().isListening()
+                        ? member + ";" + config.clientPort().port()
+                        : member + ";;" + config.tls().securePort().port());
+    }
+
     private String addCommand(Member member) {
-        return new ShellLine("ensemble").add("add", member.sid() + "=" + member, file).toString();
+        ShellLine line = new ShellLine("ensemble").add("add", member.sid() + "=" + member, file);
+        // With Kerberos, and with some certificates, a server accepts only the hosts of members.
+        return (member.isParticipant() ? line.add("--observer-first") : line).toString();
     }
 }

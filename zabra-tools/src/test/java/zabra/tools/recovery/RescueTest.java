@@ -113,8 +113,16 @@ final class RescueTest {
         String file = " " + home.resolve("zoo.cfg");
         assertThat(plan(others).addCommands())
                 .containsExactly(
-                        "zabra ensemble add '3=127.0.0.1:7:8:participant;0.0.0.0:9'" + file,
+                        "zabra ensemble add '3=127.0.0.1:7:8:participant;0.0.0.0:9'"
+                                + file
+                                + " --observer-first",
                         "zabra ensemble add '2=127.0.0.1:4:5:observer;0.0.0.0:6'" + file);
+    }
+
+    @Test
+    void aLineWithoutAClientPortGetsThatOfTheSurvivor() throws IOException {
+        String line = plan("server.2=127.0.0.2:1:2\n").addCommands().getFirst();
+        assertThat(line).contains("'2=127.0.0.2:1:2:participant;0.0.0.0:3'");
     }
 
     @Test
