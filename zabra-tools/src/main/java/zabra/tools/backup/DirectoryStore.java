@@ -20,8 +20,16 @@ import zabra.storage.DurableFiles;
  * @param pageNames a directory has no order, so a listing reads it once for each so many names
  */
 record DirectoryStore(Path root, int pageNames) implements ObjectStore {
+    /** A name needs up to 200 bytes, so a large page takes less than a tenth of the heap. */
+    private static final int HEAP_BYTES_FOR_A_NAME = 2500;
+
     DirectoryStore(Path root) {
-        this(root, 50_000);
+        this(
+                root,
+                Math.clamp(
+                        Runtime.getRuntime().maxMemory() / HEAP_BYTES_FOR_A_NAME,
+                        50_000,
+                        2_000_000));
     }
 
     @Override

@@ -67,6 +67,10 @@ final class SeriesDisk implements Disk {
     }
 
     private DiskFile snapshot(Piece last) throws IOException {
+        // To find other parts, a directory store must read all names of the series.
+        if (last.from() == 0 && store.objects().exists(last.key())) {
+            return new Content(last.to(), Piece.BYTES, _ -> store.read(last));
+        }
         List<Piece> parts = new ArrayList<>();
         series.scan(
                 store,
