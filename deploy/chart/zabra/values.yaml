@@ -107,7 +107,7 @@ startupMinutes: 30
 maintenance: false
 
 backup:
-  # -- s3://BUCKET/PREFIX: each voter copies its snapshots and committed log there (docs/recovery.md).
+  # -- s3://BUCKET/PREFIX: each voter copies its snapshots and committed log there (docs/backup.md).
   to: ""
   # -- A secret with the variables for S3 (docs/s3.md); empty: NAME-backup. A new access key in it needs no restart.
   secret: ""
