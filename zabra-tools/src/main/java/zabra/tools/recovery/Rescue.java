@@ -1,6 +1,7 @@
 package zabra.tools.recovery;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -38,6 +39,10 @@ public final class Rescue {
     private final ServerConfig config;
     private final EnsembleConfig ensemble;
     private final OtherMembers others;
+
+    /** With Kerberos, and with some certificates, a server accepts only the hosts of members. */
+    private final boolean checksHosts;
+
     private final Optional<LastWrite> present;
     private final NewStart start;
     private final long acceptedEpoch;
@@ -62,6 +67,7 @@ public final class Rescue {
                                                 + " describes a standalone server, which needs no"
                                                 + " quorum"));
         others = OtherMembers.of(ensemble);
+        checksHosts = ensemble.ports().tls().isPresent() || hasQuorumLogins(file);
         target = new RestoreTool(location, true, false);
         present = target.present();
         try (Source source = Source.open(file.toString(), null, null)) {
@@ -93,6 +99,13 @@ public final class Rescue {
                                             acceptedEpoch,
                                             Zxid.epoch(ensemble.membership().version()))));
         }
+    }
+
+    /** The tools read a configuration without these logins, so that they need no JAAS file. */
+    private static boolean hasQuorumLogins(Path file) throws IOException {
+        return Files.readAllLines(file, StandardCharsets.ISO_8859_1).stream()
+                .anyMatch(
+                        line -> line.matches("(?i)\\s*quorum\\.auth\\.enableSasl[\\s=:]+true\\s*"));
     }
 
     /** Whether the files are the result of a rescue, and the server has logged nothing since. */
@@ -238,7 +251,7 @@ public final class Rescue {
 
     private String addCommand(Member member) {
         ShellLine line = new ShellLine("ensemble").add("add", member.sid() + "=" + member, file);
-        // With Kerberos, and with some certificates, a server accepts only the hosts of members.
-        return (member.isParticipant() ? line.add("--observer-first") : line).toString();
+        return (checksHosts && member.isParticipant() ? line.add("--observer-first") : line)
+                .toString();
     }
 }

@@ -113,10 +113,14 @@ final class RescueTest {
         String file = " " + home.resolve("zoo.cfg");
         assertThat(plan(others).addCommands())
                 .containsExactly(
-                        "zabra ensemble add '3=127.0.0.1:7:8:participant;0.0.0.0:9'"
-                                + file
-                                + " --observer-first",
+                        "zabra ensemble add '3=127.0.0.1:7:8:participant;0.0.0.0:9'" + file,
                         "zabra ensemble add '2=127.0.0.1:4:5:observer;0.0.0.0:6'" + file);
+    }
+
+    @Test
+    void withQuorumLoginsAVoterIsAddedAsAnObserverFirst() throws IOException {
+        String settings = "server.2=127.0.0.1:4:5;6\nquorum.auth.enableSasl=true\n";
+        assertThat(plan(settings).addCommands().getFirst()).endsWith(" --observer-first");
     }
 
     @Test
