@@ -60,6 +60,8 @@ final class S3StoreTest {
         assertThat(ObjectStore.open(SeaweedFs.STORE, environment).exists("a/1")).isTrue();
 
         Files.delete(config);
+        // The key of a role always has an end.
+        String ofRole = key.replace("}", ", \"Expiration\": \"2999-01-01T00:00:00Z\"}");
         HttpServer metadata =
                 HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0), 0);
         metadata.createContext(
@@ -67,7 +69,7 @@ final class S3StoreTest {
                 exchange -> {
                     boolean wantsKey = exchange.getRequestURI().getPath().endsWith("/role");
                     exchange.sendResponseHeaders(200, 0);
-                    exchange.getResponseBody().write((wantsKey ? key : "role").getBytes(UTF_8));
+                    exchange.getResponseBody().write((wantsKey ? ofRole : "role").getBytes(UTF_8));
                     exchange.close();
                 });
         metadata.start();
