@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -160,6 +161,21 @@ class TxnLogTest {
             log.sync();
         }
         assertThat(Histories.recover(disk).zxids).hasSize(31);
+    }
+
+    @Test
+    void batchesShareOneBufferUnlessItHasGrownForAHugeRecord() throws IOException {
+        WatchedDisk watched = new WatchedDisk(disk);
+        List<byte[]> buffers = new ArrayList<>();
+        try (TxnLog log = new TxnLog(watched, new TxnLogOptions(0, 0, true))) {
+            for (int length : new int[] {20, 20, 1_100_000, 20}) {
+                Histories.append(log, buffers.size() + 1, length);
+                log.sync();
+                buffers.add((byte[]) watched.calls("write").getLast().get(1));
+            }
+        }
+        assertThat(buffers.get(1)).isSameAs(buffers.get(0));
+        assertThat(buffers.get(3).length).isEqualTo(buffers.get(0).length);
     }
 
     @Test
