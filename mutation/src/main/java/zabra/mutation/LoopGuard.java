@@ -19,7 +19,10 @@ import org.junit.platform.launcher.TestIdentifier;
  */
 public final class LoopGuard implements TestExecutionListener {
     private static final ClassFile FILES = ClassFile.of();
-    private static final int FACTOR = 4;
+
+    /** The calls of {@link #check} alone make some tests three times as slow. */
+    static final int FACTOR = 10;
+
     private static final long SPARE_NANOS = 500_000_000;
     private static final int CHECK_EVERY = 1024;
 
@@ -30,6 +33,9 @@ public final class LoopGuard implements TestExecutionListener {
     private static long startNanos;
     private static long limitNanos;
     private static int calls;
+
+    /** The limit cannot be reached sooner. Reading the processor time would slow tight loops. */
+    private static long nextLookNanos;
 
     /** Makes a class call {@link #check} before each jump and return. */
     static byte[] addTo(byte[] bytes) {
@@ -49,9 +55,17 @@ public final class LoopGuard implements TestExecutionListener {
     public static void check() {
         if (++calls % CHECK_EVERY == 0
                 && Thread.currentThread().equals(thread)
-                && nanos() - startNanos > limitNanos) {
+                && System.nanoTime() - nextLookNanos > 0) {
+            look();
+        }
+    }
+
+    private static void look() {
+        long leftNanos = limitNanos - (nanos() - startNanos);
+        if (leftNanos < 0) {
             throw new AssertionError("the mutant keeps this test in a loop");
         }
+        nextLookNanos = System.nanoTime() + leftNanos;
     }
 
     private static long nanos() {
@@ -66,6 +80,7 @@ public final class LoopGuard implements TestExecutionListener {
                 FACTOR * NORMAL_NANOS.getOrDefault(test.getUniqueId(), SPARE_NANOS / FACTOR)
                         + SPARE_NANOS;
         startNanos = nanos();
+        nextLookNanos = System.nanoTime() + limitNanos;
     }
 
     @Override

@@ -30,7 +30,8 @@ record Mutant(
                         classVersion,
                         details.getMethod() + details.getId().getLocation().getMethodDesc(),
                         details.getMutator().replaceFirst(".*\\.", ""),
-                        details.getId().getIndexes().toString());
+                        // The copies of a finally block come in any order.
+                        details.getId().getIndexes().stream().sorted().toList().toString());
         return new Mutant(
                 id,
                 details.getClassName().asJavaName(),
@@ -84,8 +85,9 @@ record Mutant(
         return status != DetectionStatus.NOT_STARTED;
     }
 
+    /** A memory error does not count, because the garbage of earlier mutants can cause it. */
     boolean isNoticed() {
-        return status.isDetected();
+        return status.isDetected() && status != DetectionStatus.MEMORY_ERROR;
     }
 
     /** How verdicts name it, such as {@code zab.Tally.reach boundary}. */

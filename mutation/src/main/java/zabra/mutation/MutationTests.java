@@ -133,7 +133,7 @@ public final class MutationTests {
                     "--sourceDirs=" + directory,
                     "--threads=" + Integer.getInteger("mutation.threads", 1),
                     "--timeoutConst=6000",
-                    "--timeoutFactor=4",
+                    "--timeoutFactor=" + LoopGuard.FACTOR,
                     "--failWhenNoMutations=false",
                     "--verbosity=" + System.getProperty("mutation.verbosity", "SILENT"),
                     "--jvmArgs=-ea,-Xmx1g,-XX:TieredStopAtLevel=1,-XX:+UseSerialGC,"

@@ -5,7 +5,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import org.pitest.mutationtest.DetectionStatus;
 
 /** Prints the survivors without a verdict, and the score of each part. */
 final class Report {
@@ -24,7 +23,11 @@ final class Report {
                     mutant.place(),
                     mutant.line(),
                     mutant.description(),
-                    mutant.status() == DetectionStatus.SURVIVED ? "" : " (no test reaches it)");
+                    switch (mutant.status()) {
+                        case SURVIVED -> "";
+                        case MEMORY_ERROR -> " (the heap was full; try again with --continue)";
+                        default -> " (no test reaches it)";
+                    });
         }
         out.printf(
                 "%n%-10s %8s %8s %7s %9s %6s%n",
