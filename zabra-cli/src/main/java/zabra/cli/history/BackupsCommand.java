@@ -3,9 +3,7 @@ package zabra.cli.history;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -42,8 +40,11 @@ public final class BackupsCommand extends Subcommand {
     @Mixin private KeyOptions key;
     @Mixin private MaxAge maxAge;
 
+    private Instant start;
+
     @Override
     protected int run() throws IOException {
+        start = Instant.now();
         PieceStore store = Source.store(place, key.keys(), report::note);
         Inventory inventory = Inventory.of(store);
         List<Inventory.History> histories = inventory.histories();
@@ -101,24 +102,25 @@ public final class BackupsCommand extends Subcommand {
             if (histories.isEmpty() || locked) {
                 all.addAll(inventory.unsorted());
             }
-            return maxAge.check(place, newest(all, store), report);
+            return maxAge.check(place, times(all, store), start, report);
         }
         boolean fresh = true;
         for (int number = 1; number <= histories.size(); number++) {
             fresh &=
                     maxAge.check(
                             "History " + number + " of " + place,
-                            newest(histories.get(number - 1).series(), store),
+                            times(histories.get(number - 1).series(), store),
+ start,
                             report);
         }
         return fresh;
     }
 
-    private static Optional<Instant> newest(List<Entry> all, PieceStore store) {
+    private static List<Instant> times(List<Entry> all, PieceStore store) {
         return all.stream()
                 .filter(series -> store.keys().isEmpty() || !series.keyId().isEmpty())
                 .flatMap(series -> series.completeAt().stream())
-                .max(Comparator.naturalOrder());
+                .toList();
     }
 
     private void print(PieceStore store, Entry series, Integer history, String cluster) {
@@ -137,7 +139,7 @@ public final class BackupsCommand extends Subcommand {
                                 .put(
                                         "ageSeconds",
                                         series.completeAt()
-                                                .map(time -> MaxAge.since(time).toSeconds())
+                                                .map(time -> MaxAge.since(time, start).toSeconds())
                                                 .orElse(null))
                                 .put("snapshots", series.snapshots())
                                 .put("objects", series.objects())
@@ -149,13 +151,13 @@ public final class BackupsCommand extends Subcommand {
                 () -> "  " + source + text(series));
     }
 
-    private static String text(Entry series) {
+    private String text(Entry series) {
         return "\n    covers:  "
                 + series.first()
                         .map(first -> point(first) + " to " + point(series.last().orElseThrow()))
                         .orElse("not its end")
                 + "\n    age:     "
-                + series.completeAt().map(time -> MaxAge.text(MaxAge.since(time))).orElse("unknown")
+                + series.completeAt().map(time -> MaxAge.text(MaxAge.since(time, start))).orElse("unknown")
                 + "\n    size:    "
                 + Sizes.text((double) series.bytes())
                 + "; objects: "

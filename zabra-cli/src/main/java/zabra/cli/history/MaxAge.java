@@ -1,5 +1,7 @@
 package zabra.cli.history;
 
+import java.util.Comparator;
+import java.util.List;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -13,6 +15,8 @@ import zabra.tools.text.Periods;
 
 /** The option {@code --max-age}. */
 final class MaxAge {
+    private static final Duration CLOCK_SKEW = Duration.ofMinutes(15);
+
     /** Refuses a bare number, which could mean seconds or days. */
     static final class Converter implements ITypeConverter<Duration> {
         @Override
@@ -34,8 +38,9 @@ final class MaxAge {
                             + " server renews its age every ten minutes.")
     private Duration limit;
 
-    static Duration since(Instant time) {
-        Duration age = Duration.between(time, Instant.now());
+    /** {@code start} is when the command began: what it has read is not older because it is slow. */
+    static Duration since(Instant time, Instant start) {
+        Duration age = Duration.between(time, start);
         return age.isNegative() ? Duration.ZERO : age;
     }
 
@@ -53,14 +58,23 @@ final class MaxAge {
     /**
      * Prints the finding, if the option is given.
      *
-     * @param completeAt empty if nothing can be restored, or if its time is unknown
+     * @param times when each series was last complete, if it can be restored and that is known
+     * @param start when the command began
      * @return false if the backup is stale
      */
-    boolean check(String name, Optional<Instant> completeAt, Report report) {
+    boolean check(String name, List<Instant> times, Instant start, Report report) {
         if (limit == null) {
             return true;
         }
-        Optional<Duration> age = completeAt.map(MaxAge::since);
+        // A time from a wrong clock would stay fresh until it has come.
+        Instant latest = Instant.now().plus(CLOCK_SKEW);
+        Optional<Instant> completeAt =
+                times.stream().filter(latest::isAfter).max(Comparator.naturalOrder());
+        Optional<Duration> age = completeAt.map(time -> since(time, start));
+        String unknown =
+                times.isEmpty()
+                        ? "it has no end with a known time that can be restored."
+                        : "its end lies in the future. Check the clocks.";
         boolean fresh = age.filter(value -> value.compareTo(limit) <= 0).isPresent();
         report.result(
                 () ->
@@ -74,7 +88,7 @@ final class MaxAge {
                         name
                                 + (fresh ? " is fresh: " : " is stale: ")
                                 + (age.isEmpty()
-                                        ? "it has no end with a known time that can be restored."
+                                        ? unknown
                                         : "it was last complete "
                                                 + text(age.get())
                                                 + " ago, at "

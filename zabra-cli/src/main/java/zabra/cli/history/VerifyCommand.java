@@ -1,8 +1,8 @@
 package zabra.cli.history;
 
+import java.time.Instant;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -38,6 +38,7 @@ public final class VerifyCommand extends Subcommand {
 
     @Override
     protected int run() throws IOException {
+        Instant start = Instant.now();
         try (Source source =
                 Source.open(place, log, SourceOptions.scratch(), key.keys(), report::note)) {
             source.leftOut()
@@ -53,7 +54,8 @@ public final class VerifyCommand extends Subcommand {
                             place,
                             results.stream()
                                     .flatMap(result -> result.completeAt().stream())
-                                    .max(Comparator.naturalOrder()),
+                                    .toList(),
+                            start,
                             report);
             return fresh && results.stream().allMatch(Verification::isGood) ? 0 : 1;
         }

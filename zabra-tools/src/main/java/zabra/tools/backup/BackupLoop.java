@@ -68,7 +68,7 @@ public final class BackupLoop {
         }
         long stored = backup.copy(committed, server.cluster(), now);
         // Another backup of this server may have copied more in the meantime.
-        if (stored > committed && Zxid.counter(stored) != 0 && stored > server.committed()) {
+        if (ContinuousBackup.isAhead(stored, committed) && stored > server.committed()) {
             throw new IOException(
                     "the server is at "
                             + Zxid.toString(committed)
@@ -76,8 +76,7 @@ public final class BackupLoop {
                             + Zxid.toString(stored)
                             + ". Does this server own the files?");
         }
-        // A new leader reports the start of its epoch, which is not a transaction.
-        if (stored >= committed || Zxid.counter(committed) == 0) {
+        if (ContinuousBackup.reaches(stored, committed)) {
             metrics.completeAt(now);
             awaited = Long.MAX_VALUE;
             return stored;

@@ -1,9 +1,9 @@
 package zabra.tools.backup;
 
+import java.util.concurrent.ConcurrentHashMap;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,9 +62,10 @@ public final class ContinuousBackup {
     private final BackupMetrics metrics;
     private final Retention retention;
     private final Merger merger;
+    private final IdleMarks marks;
 
-    /** The last failure of each chore. Only the background uses it. */
-    private final Map<String, String> choreFailures = new HashMap<>();
+    /** The last failure of each chore. */
+    private final Map<String, String> choreFailures = new ConcurrentHashMap<>();
 
     private final PieceBuffer buffer = new PieceBuffer();
     private SeriesWriter writer;
@@ -103,6 +104,7 @@ public final class ContinuousBackup {
         store = settings.pieces();
         snapshots = new SnapshotUpload(files, store);
         retention = new Retention(settings, notes, metrics);
+        marks = new IdleMarks(store, settings.keep().isPresent());
         merger =
                 new Merger(
                         store,
@@ -153,9 +155,22 @@ public final class ContinuousBackup {
             startDeletion(now);
             throw e;
         }
-        // A new leader reports the start of its epoch, which is not a transaction.
-        startUpkeep(now, writer.zxid() >= committed || Zxid.counter(committed) == 0);
-        return writer.zxid();
+        long stored = writer.zxid();
+        if (reaches(stored, committed) && !isAhead(stored, committed) && marks.isDue(writer, now)) {
+            attempt("Cannot replace the mark of an idle server", () -> marks.write(writer, now));
+        }
+        startUpkeep(now);
+        return stored;
+    }
+
+    /** A new leader reports the start of its epoch, which is not a transaction. */
+    static boolean reaches(long stored, long committed) {
+        return stored >= committed || Zxid.counter(committed) == 0;
+    }
+
+    /** Whether the store has a transaction that the server has not reported. */
+    static boolean isAhead(long stored, long committed) {
+        return stored > committed && Zxid.counter(stored) != 0;
     }
 
     /** An idle server causes no upload, and an upload does not show that a bucket was emptied. */
@@ -228,7 +243,7 @@ public final class ContinuousBackup {
         notes.accept("Began " + store.describe(name) + " with " + snapshot.file() + ": " + why);
     }
 
-    private void startUpkeep(Instant now, boolean complete) {
+    private void startUpkeep(Instant now) {
         boolean muchLog = writer.bytes() - bytesAtSnapshot >= SNAPSHOT_LOG_BYTES;
         boolean due = muchLog || !now.isBefore(nextUpkeep);
         if (!upkeep.isDone() || (!due && merged && now.isBefore(nextMerge))) {
@@ -244,7 +259,6 @@ public final class ContinuousBackup {
         }
         SeriesWriter end = writer.copy();
         String clusterName = cluster;
-        boolean deletes = settings.keep().isPresent();
         inBackground(
                 reason -> {
                     metrics.failed();
@@ -254,15 +268,10 @@ public final class ContinuousBackup {
                     if (due) {
                         choreFailures.clear();
                     }
-                    if (complete) {
-                        attempt(
-                                "Cannot renew the mark of an idle server",
-                                () -> new IdleMarks(store).write(end, now, deletes));
-                    }
                     if (due && !upkeep(end, clusterName, muchLog, now)) {
                         return false;
                     }
-                    if (deletes) {
+                    if (settings.keep().isPresent()) {
                         attempt(
                                 "Cannot merge the small pieces of the log",
                                 () -> merged = merger.merge(end.series(), end.zxid()));

@@ -41,7 +41,8 @@ record DirectoryStore(Path root, int pageNames) implements ObjectStore {
                     try {
                         bytes = Files.size(root.resolve(key));
                     } catch (NoSuchFileException e) {
-                        return;
+                        // The names are older, and lack the piece that it was merged into.
+                        bytes = 0;
                     }
                     visitor.visit(new Entry(key, bytes));
                 });
@@ -157,5 +158,12 @@ record DirectoryStore(Path root, int pageNames) implements ObjectStore {
     @Override
     public String describe(String key) {
         return root.resolve(key).toString();
+    }
+
+    /** The user may have given {@code .} or a link. */
+    @Override
+    public String name() throws IOException {
+        String given = String.valueOf(root.toAbsolutePath().normalize().getFileName());
+        return Series.isName(given) ? given : String.valueOf(root.toRealPath().getFileName());
     }
 }

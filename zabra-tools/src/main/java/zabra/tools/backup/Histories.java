@@ -1,5 +1,6 @@
 package zabra.tools.backup;
 
+import java.nio.file.NoSuchFileException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -116,7 +117,7 @@ public final class Histories {
         return "";
     }
 
-    /** Says which records of the history of a series are damaged. */
+    /** Says which records of the history of a series are damaged, and if its end is lost. */
     public List<String> damagedRecords(Series series) throws IOException {
         List<String> problems = new ArrayList<>();
         for (Piece piece : series.origins()) {
@@ -124,8 +125,11 @@ public final class Histories {
                 store.read(piece);
             } catch (StorageException e) {
                 problems.add(e.getMessage());
+            } catch (NoSuchFileException e) {
+                // It has expired since the listing.
             }
         }
+        series.lostEnd().ifPresent(text -> problems.add(store.describe(series.name()) + ": " + text));
         return problems;
     }
 

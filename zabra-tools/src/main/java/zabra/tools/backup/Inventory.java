@@ -101,7 +101,7 @@ public record Inventory(List<History> histories, List<Entry> unsorted) {
         if (series.snapshots().isEmpty()) {
             return "it has no complete snapshot";
         }
-        return series.isWhole() ? "" : "a part of its log is missing";
+        return series.isWhole() ? series.lostEnd().orElse("") : "a part of its log is missing";
     }
 
     /** A snapshot of ZooKeeper can contain later changes, but none from after its upload. */
@@ -141,13 +141,9 @@ public record Inventory(List<History> histories, List<Entry> unsorted) {
         if (series.isMixed() || series.firstUsableSnapshot().isEmpty()) {
             return Optional.empty();
         }
-        Optional<Piece> newest = series.lastLog();
-        Piece mark = series.lastIdle().orElse(null);
-        if (mark != null
-                && newest.filter(log -> log.timeMillis() >= mark.timeMillis()).isEmpty()
-                && isAuthentic(store, mark)) {
-            newest = Optional.of(mark);
-        }
+        Optional<Piece> mark = series.lastIdle();
+        Optional<Piece> newest =
+                mark.isPresent() && isAuthentic(store, mark.get()) ? mark : series.lastLog();
         return newest.map(piece -> Instant.ofEpochMilli(piece.timeMillis()));
     }
 

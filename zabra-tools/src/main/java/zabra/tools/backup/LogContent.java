@@ -58,12 +58,12 @@ final class LogContent {
         offsets = starts.add(bytes.length).build().toArray();
     }
 
-    /** One log file from pieces without a hole between them, in the order of their keys. */
+    /** One log file from pieces without a hole between them. */
     static byte[] join(List<Piece> pieces, long after, Reader reader) throws IOException {
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         LogRecords.begin(file);
         long reached = after;
-        for (Piece piece : pieces) {
+        for (Piece piece : pieces.stream().sorted(Piece.LONGEST_FIRST).toList()) {
             if (piece.to() > reached) {
                 LogContent content = reader.read(piece);
                 ByteBuffer records = content.records(reached, piece.to());

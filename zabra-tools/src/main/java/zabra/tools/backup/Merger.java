@@ -1,5 +1,6 @@
 package zabra.tools.backup;
 
+import java.util.Arrays;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
@@ -112,40 +113,44 @@ final class Merger {
                 run.stream()
                         .filter(piece -> piece.from() == from && piece.to() == last.to())
                         .max(Comparator.comparing(Piece::key));
-        List<Piece> unread = new ArrayList<>();
-        Piece merged;
-        LogContent content;
         if (existing.isPresent()) {
-            merged = existing.get();
-            content = read(merged);
-            run.remove(merged);
-            unread.addAll(run);
+            run.remove(existing.get());
+            compare(run, read(existing.get()));
         } else {
-            byte[] bytes = LogContent.join(run, from, this::read);
-            unread.addAll(overlapping());
-            merged =
-                    store.write(
-                            last.series(),
-                            Piece.LOG,
-                            from,
-                            last.to(),
-                            last.timeMillis(),
-                            ByteBuffer.wrap(bytes));
-            content = readBack(merged, bytes);
+            write(from);
         }
-        for (Piece piece : unread) {
-            if (!read(piece)
-                    .records(piece.from(), piece.to())
-                    .equals(content.records(piece.from(), piece.to()))) {
-                damaged.add(piece.key());
-                throw new StorageException(
-                        store.describe(piece.key()) + " contradicts " + merged.key());
-            }
-        }
-        store.objects().sync(merged.series());
+        store.objects().sync(last.series());
         for (Piece piece : run) {
             store.objects().delete(piece.key());
             replaced++;
+        }
+    }
+
+    /** A reader would prefer the merged piece, so the comparison comes before the upload. */
+    private void write(long from) throws IOException {
+        byte[] bytes = LogContent.join(run, from, this::read);
+        Piece whole = new Piece(last.series(), Piece.LOG, from, last.to(), last.timeMillis(), 0);
+        compare(overlapping(), new LogContent(whole, bytes, store.describe(whole.key())));
+        readBack(
+                store.write(
+                        whole.series(),
+                        Piece.LOG,
+                        from,
+                        whole.to(),
+                        whole.timeMillis(),
+                        ByteBuffer.wrap(bytes)),
+                bytes);
+    }
+
+    private void compare(List<Piece> pieces, LogContent merged) throws IOException {
+        for (Piece piece : pieces) {
+            if (!read(piece)
+                    .records(piece.from(), piece.to())
+                    .equals(merged.records(piece.from(), piece.to()))) {
+                damaged.add(piece.key());
+                throw new StorageException(
+                        store.describe(piece.key()) + " contradicts a piece that it overlaps");
+            }
         }
     }
 
@@ -153,7 +158,7 @@ final class Merger {
     private List<Piece> overlapping() {
         List<Piece> overlapping = new ArrayList<>();
         long reached = run.getFirst().from();
-        for (Piece piece : run) {
+        for (Piece piece : run.stream().sorted(Piece.LONGEST_FIRST).toList()) {
             if (piece.from() < reached) {
                 overlapping.add(piece);
             }
@@ -163,17 +168,16 @@ final class Merger {
     }
 
     /** A store that changes what it gets must not be given one hour after the other. */
-    private LogContent readBack(Piece merged, byte[] bytes) throws IOException {
-        String name = store.describe(merged.key());
+    private void readBack(Piece merged, byte[] bytes) throws IOException {
         try {
-            if (ByteBuffer.wrap(store.read(merged)).equals(ByteBuffer.wrap(bytes))) {
-                return new LogContent(merged, bytes, name);
+            if (Arrays.equals(store.read(merged), bytes)) {
+                return;
             }
         } catch (StorageException e) {
             // The message follows.
         }
         // It stays: another process may have written the same key, and deleted the parts.
-        throw new IOException(name + " did not come back as it was written");
+        throw new IOException(store.describe(merged.key()) + " did not come back as it was written");
     }
 
     private LogContent read(Piece piece) throws IOException {

@@ -83,4 +83,9 @@ public interface ObjectStore {
 
     /** The full name of an object, for messages. */
     String describe(String key);
+
+    /** The last part of its address. That names the series, if the store is only one series. */
+    default String name() throws IOException {
+        return describe("").replaceAll("/$|^.*/(?=.)", "");
+    }
 }

@@ -1,5 +1,6 @@
 package zabra.tools.backup;
 
+import java.nio.file.NoSuchFileException;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -9,7 +10,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import zabra.storage.StorageException;
 
-/** Reads the origins of the series in a store, and remembers them. One thread at a time. */
+/**
+ * Reads the origins of the series in a store, and remembers them. An object may be damaged, or have
+ * expired since the listing. One thread at a time.
+ */
 final class Origins {
     private final PieceStore store;
     private final Map<Piece, Origin> known = new HashMap<>();
@@ -40,7 +44,7 @@ final class Origins {
         for (Piece piece : series.origins().reversed()) {
             try {
                 return read(piece);
-            } catch (StorageException e) {
+            } catch (StorageException | NoSuchFileException e) {
                 // An older one has the name of the cluster, too. Verify reports the damage.
             }
         }
@@ -58,7 +62,7 @@ final class Origins {
                     known.put(snapshot, of(series, snapshot));
                 }
                 return Optional.of(known.get(snapshot));
-            } catch (StorageException e) {
+            } catch (StorageException | NoSuchFileException e) {
                 // The command that needs this snapshot reports the damage.
             }
         }
@@ -79,7 +83,7 @@ final class Origins {
                 if (piece.zxid() == snapshot.zxid()) {
                     return Optional.of(read(piece));
                 }
-            } catch (StorageException e) {
+            } catch (StorageException | NoSuchFileException e) {
                 // The snapshot has the same znodes.
             }
         }

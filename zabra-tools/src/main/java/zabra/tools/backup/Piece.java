@@ -1,5 +1,6 @@
 package zabra.tools.backup;
 
+import java.util.Comparator;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.Objects;
@@ -43,6 +44,11 @@ record Piece(
      * The length of each piece of a snapshot but the last. A piece of the log ends soon after it.
      */
     static final int BYTES = 8 << 20;
+
+    /** The order of a log. Of two pieces with the same transaction, the first one counts. */
+    static final Comparator<Piece> LONGEST_FIRST =
+            Comparator.comparingLong(Piece::from)
+                    .thenComparing(Comparator.comparingLong(Piece::to).reversed());
 
     private static final long GUARD_ZXID = Long.MAX_VALUE - 1;
 
@@ -140,6 +146,11 @@ record Piece(
 
     boolean isIdle() {
         return file.equals(IDLE);
+    }
+
+    /** Whether its content can have this length. Only that of a log is not given by its place. */
+    boolean fits(int length) {
+        return file.equals(LOG) || length == Math.min(BYTES, to - from);
     }
 
     /** Whether this piece of the log reaches over a zxid. */

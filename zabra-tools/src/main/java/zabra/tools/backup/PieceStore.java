@@ -71,7 +71,11 @@ public record PieceStore(ObjectStore objects, BackupKeys keys) {
         if (Piece.checksumOf(stored) != piece.checksum()) {
             throw new StorageException(name + ": the checksum is wrong");
         }
-        if (piece.contentBytes() == Piece.UNCOMPRESSED) {
+        boolean compressed = piece.contentBytes() != Piece.UNCOMPRESSED;
+        if (!piece.fits(compressed ? piece.contentBytes() : stored.length)) {
+            throw new StorageException(name + ": the length is wrong");
+        }
+        if (!compressed) {
             return stored;
         }
         InputStream in = new ByteArrayInputStream(stored);
@@ -110,11 +114,8 @@ public record PieceStore(ObjectStore objects, BackupKeys keys) {
      * An empty gzip member with the name of the object. It is encrypted with the content, so nobody
      * without the key can put one object in the place of another.
      */
-    private byte[] label(Piece piece) {
-        String series =
-                piece.series().isEmpty()
-                        ? describe("").replaceAll("[/\\\\.]+$|^.*[/\\\\](?=\\w)", "")
-                        : piece.series();
+    private byte[] label(Piece piece) throws IOException {
+        String series = piece.series().isEmpty() ? objects.name() : piece.series();
         ByteArrayOutputStream label = new ByteArrayOutputStream();
         label.writeBytes(LABEL_START);
         label.writeBytes(

@@ -1,5 +1,6 @@
 package zabra.tools.backup;
 
+import zabra.protocol.Zxid;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -124,6 +125,10 @@ public final class Series {
             throws IOException {
         for (Series series : all.values()) {
             series.finish();
+            if (series.lostEnd().isPresent()) {
+                // A listing can miss a piece that was written just before the mark.
+                series.addLog(store, series.logged, series::add);
+            }
             series.closeHoles(store, series.logged, series::add);
         }
         return List.copyOf(all.values());
@@ -293,7 +298,14 @@ public final class Series {
 
     /** The newest mark that the server had nothing after the end of this series. */
     Optional<Piece> lastIdle() {
-        return Optional.ofNullable(lastIdle).filter(mark -> mark.to() <= lastZxid());
+        return Optional.ofNullable(lastIdle).filter(mark -> mark.to() == lastZxid());
+    }
+
+    /** Describes the loss, if a mark shows that the series has reached further. */
+    Optional<String> lostEnd() {
+        return Optional.ofNullable(lastIdle)
+                .filter(mark -> mark.to() > lastZxid())
+                .map(mark -> "the end of its log is missing, up to " + Zxid.toString(mark.to()));
     }
 
     /** The oldest snapshot from which the log leads to the end. */

@@ -3,7 +3,6 @@ package zabra.tools.backup;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -41,10 +40,7 @@ final class SeriesDisk implements Disk {
                                 log.stream().map(Piece::from))
                         .min(Long::compare)
                         .orElse(0L);
-        Comparator<Piece> longestFirst =
-                Comparator.comparingLong(Piece::from)
-                        .thenComparing(Comparator.comparingLong(Piece::to).reversed());
-        for (Piece piece : log.stream().sorted(longestFirst).toList()) {
+        for (Piece piece : log.stream().sorted(Piece.LONGEST_FIRST).toList()) {
             if (piece.from() > reached) {
                 String text =
                         describe("")

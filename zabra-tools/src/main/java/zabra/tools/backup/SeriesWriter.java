@@ -63,7 +63,6 @@ final class SeriesWriter {
     SeriesWriter copy() {
         SeriesWriter copy = new SeriesWriter(files, store, snapshot);
         copy.last = last;
-        copy.timeMillis = timeMillis;
         copy.snapshotChecksum = snapshotChecksum;
         return copy;
     }

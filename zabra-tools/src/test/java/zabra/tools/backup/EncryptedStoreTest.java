@@ -170,4 +170,11 @@ final class EncryptedStoreTest {
                     .hasMessageContaining("written under another name");
         }
     }
+
+    @Test
+    void aSeriesCanBeNamedByALink() throws IOException {
+        copy("one", keys, 6);
+        Path series = place.resolve(series().getFirst().name());
+        assertThat(end(Files.createSymbolicLink(home.resolve("latest"), series), keys)).isEqualTo(6);
+    }
 }

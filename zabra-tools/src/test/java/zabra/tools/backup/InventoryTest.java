@@ -1,5 +1,9 @@
 package zabra.tools.backup;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
+import java.util.concurrent.Executor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -19,6 +23,7 @@ final class InventoryTest {
     @TempDir Path home;
     private final MemoryStore store = new MemoryStore(new TreeMap<>());
     private ContinuousBackup backup;
+    private Executor background = Runnable::run;
 
     @BeforeEach
     void fivePieces() throws IOException {
@@ -34,7 +39,7 @@ final class InventoryTest {
         return new ContinuousBackup(
                 server.files(),
                 new ContinuousBackup.Settings(store, name, Optional.of(Duration.ofDays(9))),
-                Runnable::run,
+                work -> background.execute(work),
                 _ -> {},
                 new BackupMetrics(() -> Instant.EPOCH, _ -> {}));
     }
@@ -87,5 +92,76 @@ final class InventoryTest {
                 .containsExactly("prod", "");
         store.objects.keySet().removeIf(key -> key.contains("v1_history"));
         assertThat(list().histories()).hasSize(2);
+    }
+
+    @Test
+    void filesThatAreAheadOfTheServerAreNotFresh() throws IOException {
+        backup.copy(2, "prod", Instant.ofEpochSecond(700));
+        backup.copy(0, "prod", Instant.ofEpochSecond(1400));
+        assertThat(series().completeAt()).contains(Instant.ofEpochSecond(5));
+    }
+
+    @Test
+    void anIdleServerStaysFreshDuringALongMerge() throws IOException {
+        background = _ -> {};
+        backup.copy(5, "prod", Instant.ofEpochSecond(700));
+        backup.copy(5, "prod", Instant.ofEpochSecond(1400));
+        assertThat(series().completeAt()).contains(Instant.ofEpochSecond(1400));
+    }
+
+    @Test
+    void aMarkThatFailsIsSoonTriedAgain() throws IOException {
+        store.hook =
+                (step, _) -> {
+                    if (step.equals("put")) {
+                        throw new IOException("away");
+                    }
+                };
+        backup.copy(5, "prod", Instant.ofEpochSecond(700));
+        store.hook = (_, _) -> {};
+        backup.copy(5, "prod", Instant.ofEpochSecond(730));
+        assertThat(series().completeAt()).contains(Instant.ofEpochSecond(730));
+    }
+
+    @Test
+    void theMarkOutweighsATransactionFromAWrongClock() throws IOException {
+        store.objects.clear();
+        backup("ahead", Duration.ofDays(365).toMillis()).copy(5, "", Instant.ofEpochSecond(700));
+        assertThat(series().completeAt()).contains(Instant.ofEpochSecond(700));
+    }
+
+    @Test
+    void aMarkShowsThatTheEndIsLost() throws IOException {
+        backup.copy(5, "prod", Instant.ofEpochSecond(700));
+        store.objects.keySet().removeIf(key -> key.contains("v1_log_0000000000000004"));
+        assertThat(series().problem()).contains("missing, up to 0x5");
+        Histories histories = Histories.of(new PieceStore(store, BackupKeys.NONE));
+        assertThat(histories.damagedRecords(histories.all().getFirst().getFirst()))
+                .singleElement()
+                .asString()
+                .contains("missing, up to 0x5");
+    }
+
+    @Test
+    void aRecordThatExpiresAfterTheListingStopsNoReader() throws IOException {
+        store.hook =
+                (step, key) -> {
+                    if (step.equals("get") && key.contains("v1_history")) {
+                        throw new NoSuchFileException(key);
+                    }
+                };
+        PieceStore pieces = new PieceStore(store, BackupKeys.NONE);
+        assertThat(Inventory.of(pieces).histories()).hasSize(1);
+        Histories histories = Histories.of(pieces);
+        assertThat(histories.damagedRecords(histories.all().getFirst().getFirst())).isEmpty();
+    }
+
+    @Test
+    void aPartOfASnapshotMustHaveTheLengthOfItsPlace() throws IOException {
+        PieceStore pieces = new PieceStore(store, BackupKeys.NONE);
+        for (int length : new int[] {9, 11}) {
+            Piece part = pieces.write("", "snapshot.1", 0, 10, 0, ByteBuffer.allocate(length));
+            assertThatThrownBy(() -> pieces.read(part)).hasMessageContaining("length is wrong");
+        }
     }
 }

@@ -1,5 +1,6 @@
 package zabra.tools.backup;
 
+import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -217,7 +218,7 @@ final class MergerTest {
         for (int minutes = 0; minutes < 40; minutes += 10) {
             assertThat(backup.copy(LAST, "", Instant.ofEpochSecond(60L * minutes))).isEqualTo(LAST);
         }
-        assertThat(notes).containsExactly("Cannot merge the small pieces of the log: refused");
+        assertThat(notes).containsExactly("Cannot merge the small pieces of the log: refused", "Cannot replace the mark of an idle server: refused");
         assertThat(log(store)).hasSize(LAST + 1);
         assertComplete(store);
     }
@@ -265,5 +266,41 @@ final class MergerTest {
         putReleased(server, 1, 2);
         merge(store, LAST);
         assertThat(ranges(store)).containsExactly("0-1", "1-2", "2-4", "4-7", "7-8");
+    }
+
+    /** A reader takes the longer one of two pieces that begin together. */
+    @Test
+    void aLatePieceWithOtherTransactionsNeverEntersAMergedOne() throws IOException {
+        ScriptedServer other = new ScriptedServer(home.resolve("other"), 7);
+        other.commit(1, 2);
+        store.objects.keySet().removeAll(log(store).subList(1, 3).stream().map(Piece::key).toList());
+        putReleased(server, 1, 3);
+        putReleased(other, 1, 2);
+        Merger merger = new Merger(new PieceStore(store, keys), notes::add);
+        for (int pass = 0; pass < 3; pass++) {
+            merger.merge(SERIES, LAST);
+            PieceStore pieces = new PieceStore(store, keys);
+            try (LogCursor cursor = Series.list(pieces, "").getFirst().history(pieces).after(1)) {
+                assertThat(cursor.next()).isTrue();
+                assertThat(cursor.timeMillis()).isEqualTo(2000);
+            }
+        }
+        assertThat(ranges(store)).containsExactly("0-4", "1-2", "4-7", "7-8");
+    }
+
+    @Test
+    void aDirectoryThatIsMergedWhileItsSizesAreReadKeepsItsEnd() throws IOException {
+        ObjectStore directory = new DirectoryStore(Files.createDirectory(home.resolve("store")));
+        for (String key : store.objects.reversed().keySet()) {
+            directory.put(key, store.get(key));
+        }
+        List<String> listed = new ArrayList<>();
+        directory.scanSizes(
+                "",
+                entry -> {
+                    listed.add(entry.key());
+                    new Merger(new PieceStore(directory, keys), notes::add).merge(SERIES, LAST + 1);
+                });
+        assertThat(listed).contains(log(store).getLast().key());
     }
 }

@@ -1,5 +1,6 @@
 package zabra.tools.keys;
 
+import java.io.InputStream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -148,5 +149,24 @@ final class BackupKeysTest {
         }
         Files.writeString(file, "\ufeff# saved by an editor\r\n" + secret + "\r\n\r\n");
         assertThat(BackupKeys.read(file).id()).isEqualTo(keys.id());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 100, 5000})
+    void readsFromAPipeThatGivesFewBytesAtATime(int count) throws IOException {
+        byte[] plain = new byte[2 * CHUNK + 1];
+        InputStream pipe =
+                new ByteArrayInputStream(encrypt(plain)) {
+                    @Override
+                    public synchronized int read(byte[] target, int offset, int length) {
+                        return super.read(target, offset, Math.min(length, count));
+                    }
+
+                    @Override
+                    public synchronized int available() {
+                        return 0;
+                    }
+                };
+        assertThat(Arrays.equals(keys.decrypted("it", pipe).readAllBytes(), plain)).isTrue();
     }
 }
