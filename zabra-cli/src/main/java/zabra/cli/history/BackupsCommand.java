@@ -110,7 +110,7 @@ public final class BackupsCommand extends Subcommand {
                     maxAge.check(
                             "History " + number + " of " + place,
                             times(histories.get(number - 1).series(), store),
- start,
+                            start,
                             report);
         }
         return fresh;
@@ -135,6 +135,7 @@ public final class BackupsCommand extends Subcommand {
                                         "first",
                                         series.first().map(at -> point(at).json()).orElse(null))
                                 .put("last", series.last().map(at -> point(at).json()).orElse(null))
+                                .put("mayBeginEarlier", series.mayBeginEarlier())
                                 .put("completeAt", series.completeAt().orElse(null))
                                 .put(
                                         "ageSeconds",
@@ -153,11 +154,14 @@ public final class BackupsCommand extends Subcommand {
 
     private String text(Entry series) {
         return "\n    covers:  "
+                + (series.mayBeginEarlier() ? "at least " : "")
                 + series.first()
                         .map(first -> point(first) + " to " + point(series.last().orElseThrow()))
                         .orElse("not its end")
                 + "\n    age:     "
-                + series.completeAt().map(time -> MaxAge.text(MaxAge.since(time, start))).orElse("unknown")
+                + series.completeAt()
+                        .map(time -> MaxAge.text(MaxAge.since(time, start)))
+                        .orElse("unknown")
                 + "\n    size:    "
                 + Sizes.text((double) series.bytes())
                 + "; objects: "

@@ -1,9 +1,9 @@
 package zabra.cli.history;
 
-import java.util.Comparator;
-import java.util.List;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.Option;
@@ -38,7 +38,9 @@ final class MaxAge {
                             + " server renews its age every ten minutes.")
     private Duration limit;
 
-    /** {@code start} is when the command began: what it has read is not older because it is slow. */
+    /**
+     * {@code start} is when the command began: what it has read is not older because it is slow.
+     */
     static Duration since(Instant time, Instant start) {
         Duration age = Duration.between(time, start);
         return age.isNegative() ? Duration.ZERO : age;

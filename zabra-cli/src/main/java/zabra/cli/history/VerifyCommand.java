@@ -1,8 +1,8 @@
 package zabra.cli.history;
 
-import java.time.Instant;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
-import zabra.cli.command.Report;
+import zabra.cli.terminal.Report;
 
 final class MaxAgeTest {
     private static final class Options {

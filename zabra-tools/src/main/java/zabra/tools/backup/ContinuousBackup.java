@@ -1,6 +1,5 @@
 package zabra.tools.backup;
 
-import java.util.concurrent.ConcurrentHashMap;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -9,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import zabra.protocol.Zxid;
@@ -376,7 +376,7 @@ public final class ContinuousBackup {
         Piece newest = current.snapshots().getLast();
         Optional<Origin> origin = origins.of(current, List.of(newest));
         if (origin.isPresent()) {
-            new Origin(clusterName, origin.get().created())
+            new Origin(clusterName, origin.get().created(), origin.get().newestZxid())
                     .write(store, current.name(), newest.zxid(), now);
         }
     }

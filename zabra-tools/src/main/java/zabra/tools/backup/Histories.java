@@ -1,7 +1,7 @@
 package zabra.tools.backup;
 
-import java.nio.file.NoSuchFileException;
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -129,7 +129,8 @@ public final class Histories {
                 // It has expired since the listing.
             }
         }
-        series.lostEnd().ifPresent(text -> problems.add(store.describe(series.name()) + ": " + text));
+        series.lostEnd()
+                .ifPresent(text -> problems.add(store.describe(series.name()) + ": " + text));
         return problems;
     }
 

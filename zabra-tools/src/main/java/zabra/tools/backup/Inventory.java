@@ -11,7 +11,7 @@ import java.util.OptionalLong;
 import zabra.storage.StorageException;
 
 /**
- * What a store holds, by the names of its objects and a few small downloads. It reads no snapshot.
+ * What a store holds, by the names of its objects and a few downloads. It reads no snapshot.
  *
  * @param histories the oldest first
  * @param unsorted series without data, and those whose key is not given
@@ -36,6 +36,7 @@ public record Inventory(List<History> histories, List<Entry> unsorted) {
      *
      * @param keyId empty if it is not encrypted
      * @param first each moment from this one to {@code last} is covered; empty if the last is not
+     * @param mayBeginEarlier whether {@code first} is only what the names of the objects prove
      * @param completeAt the last time at which it had all of its server's transactions
      * @param problem empty if no object is missing
      * @param hasOrigin false if only its snapshots say which history it belongs to
@@ -45,6 +46,7 @@ public record Inventory(List<History> histories, List<Entry> unsorted) {
             String keyId,
             Optional<Place> first,
             Optional<Place> last,
+            boolean mayBeginEarlier,
             Optional<Instant> completeAt,
             int snapshots,
             long objects,
@@ -76,14 +78,18 @@ public record Inventory(List<History> histories, List<Entry> unsorted) {
         List<Entry> entries = new ArrayList<>();
         for (Series series : all) {
             Optional<Piece> snapshot = series.firstUsableSnapshot();
+            Optional<Place> exact =
+                    snapshot.isEmpty()
+                            ? Optional.empty()
+                            : recordedFirst(store, series, snapshot.get());
+            boolean byNames = snapshot.isPresent() && exact.isEmpty();
             entries.add(
                     new Entry(
                             series.name(),
                             series.keyId(),
-                            snapshot.isEmpty()
-                                    ? Optional.empty()
-                                    : Optional.of(first(store, series, snapshot.get())),
+                            byNames ? Optional.of(first(store, series, snapshot.get())) : exact,
                             series.hasData() ? Optional.of(last(series)) : Optional.empty(),
+                            byNames,
                             completeAt(store, series),
                             series.snapshots().size(),
                             series.objects(),
@@ -102,6 +108,27 @@ public record Inventory(List<History> histories, List<Entry> unsorted) {
             return "it has no complete snapshot";
         }
         return series.isWhole() ? series.lostEnd().orElse("") : "a part of its log is missing";
+    }
+
+    /** The first moment, as verify finds it. Empty without the snapshot's record or its key. */
+    private static Optional<Place> recordedFirst(PieceStore store, Series series, Piece snapshot)
+            throws IOException {
+        if (snapshot.zxid() == series.lastZxid()) {
+            return Optional.of(last(series));
+        }
+        if (series.isMixed() || !store.keys().opens(series.keyId())) {
+            return Optional.empty();
+        }
+        OptionalLong newest =
+                new Origins(store, false)
+                        .of(series, List.of(snapshot))
+                        .orElse(Origin.UNKNOWN)
+                        .newestZxid();
+        return newest.isEmpty()
+                ? Optional.empty()
+                : new SeriesLog(store, series)
+                        .at(Math.max(newest.getAsLong(), snapshot.zxid() + 1))
+                        .map(txn -> new Place(txn.zxid(), OptionalLong.of(txn.timeMillis())));
     }
 
     /** A snapshot of ZooKeeper can contain later changes, but none from after its upload. */

@@ -1,11 +1,11 @@
 package zabra.tools.backup;
 
-import java.util.Arrays;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -177,7 +177,8 @@ final class Merger {
             // The message follows.
         }
         // It stays: another process may have written the same key, and deleted the parts.
-        throw new IOException(store.describe(merged.key()) + " did not come back as it was written");
+        throw new IOException(
+                store.describe(merged.key()) + " did not come back as it was written");
     }
 
     private LogContent read(Piece piece) throws IOException {

@@ -1,7 +1,7 @@
 package zabra.tools.backup;
 
-import java.util.Comparator;
 import java.nio.ByteBuffer;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.Objects;
 import java.util.Optional;

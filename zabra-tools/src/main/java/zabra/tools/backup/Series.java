@@ -1,6 +1,5 @@
 package zabra.tools.backup;
 
-import zabra.protocol.Zxid;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -19,6 +18,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import zabra.protocol.Zxid;
 import zabra.storage.Disk;
 import zabra.storage.StoredHistory;
 

@@ -15,6 +15,7 @@ import zabra.storage.LogCursor;
 import zabra.storage.SnapshotReader;
 import zabra.storage.StorageException;
 import zabra.storage.StoredHistory.DataFile;
+import zabra.tools.backup.NewestChange;
 
 /**
  * Builds the tree of a past transaction from a snapshot and the log.

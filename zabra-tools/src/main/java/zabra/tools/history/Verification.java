@@ -17,6 +17,7 @@ import zabra.storage.LogCursor;
 import zabra.storage.SnapshotReader;
 import zabra.storage.StorageException;
 import zabra.storage.StoredHistory;
+import zabra.tools.backup.NewestChange;
 
 /**
  * The result of reading every file of a history, and building its last tree.

@@ -175,6 +175,7 @@ final class EncryptedStoreTest {
     void aSeriesCanBeNamedByALink() throws IOException {
         copy("one", keys, 6);
         Path series = place.resolve(series().getFirst().name());
-        assertThat(end(Files.createSymbolicLink(home.resolve("latest"), series), keys)).isEqualTo(6);
+        assertThat(end(Files.createSymbolicLink(home.resolve("latest"), series), keys))
+                .isEqualTo(6);
     }
 }

@@ -1,17 +1,18 @@
 package zabra.tools.backup;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import java.nio.ByteBuffer;
-import java.nio.file.NoSuchFileException;
-import java.util.concurrent.Executor;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.concurrent.Executor;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,7 +59,8 @@ final class InventoryTest {
     @Test
     void showsTheMomentsTheSizeAndTheAge() throws IOException {
         Inventory.Entry series = series();
-        assertThat(series.first().orElseThrow().zxid()).isEqualTo(3);
+        assertThat(series.first()).contains(new Inventory.Place(1, OptionalLong.of(1000)));
+        assertThat(series.mayBeginEarlier()).isFalse();
         assertThat(series.last().orElseThrow().zxid()).isEqualTo(5);
         assertThat(series.completeAt()).contains(Instant.ofEpochSecond(5));
         assertThat(series.objects()).isEqualTo(store.objects.size());
@@ -163,5 +165,12 @@ final class InventoryTest {
             Piece part = pieces.write("", "snapshot.1", 0, 10, 0, ByteBuffer.allocate(length));
             assertThatThrownBy(() -> pieces.read(part)).hasMessageContaining("length is wrong");
         }
+    }
+
+    @Test
+    void withoutTheRecordOfTheSnapshotItsUploadIsTheFirstSafeMoment() throws IOException {
+        store.objects.keySet().removeIf(key -> key.contains("v1_history"));
+        assertThat(series().first().orElseThrow().zxid()).isEqualTo(3);
+        assertThat(series().mayBeginEarlier()).isTrue();
     }
 }

@@ -1,12 +1,12 @@
 package zabra.tools.backup;
 
-import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -218,7 +218,10 @@ final class MergerTest {
         for (int minutes = 0; minutes < 40; minutes += 10) {
             assertThat(backup.copy(LAST, "", Instant.ofEpochSecond(60L * minutes))).isEqualTo(LAST);
         }
-        assertThat(notes).containsExactly("Cannot merge the small pieces of the log: refused", "Cannot replace the mark of an idle server: refused");
+        assertThat(notes)
+                .containsExactly(
+                        "Cannot merge the small pieces of the log: refused",
+                        "Cannot replace the mark of an idle server: refused");
         assertThat(log(store)).hasSize(LAST + 1);
         assertComplete(store);
     }
@@ -273,7 +276,9 @@ final class MergerTest {
     void aLatePieceWithOtherTransactionsNeverEntersAMergedOne() throws IOException {
         ScriptedServer other = new ScriptedServer(home.resolve("other"), 7);
         other.commit(1, 2);
-        store.objects.keySet().removeAll(log(store).subList(1, 3).stream().map(Piece::key).toList());
+        store.objects
+                .keySet()
+                .removeAll(log(store).subList(1, 3).stream().map(Piece::key).toList());
         putReleased(server, 1, 3);
         putReleased(other, 1, 2);
         Merger merger = new Merger(new PieceStore(store, keys), notes::add);

@@ -1,4 +1,4 @@
-package zabra.tools.history;
+package zabra.tools.backup;
 
 import zabra.protocol.snapshot.DelegatingVisitor;
 import zabra.protocol.snapshot.StateVisitor;
@@ -6,10 +6,10 @@ import zabra.protocol.snapshot.ZnodeRecord;
 import zabra.storage.SnapshotReader;
 
 /** Finds the last transaction that shows in a snapshot, while another visitor reads it. */
-final class NewestChange extends DelegatingVisitor {
+public final class NewestChange extends DelegatingVisitor {
     private long zxid;
 
-    NewestChange(StateVisitor visitor) {
+    public NewestChange(StateVisitor visitor) {
         super(visitor);
     }
 
@@ -23,7 +23,7 @@ final class NewestChange extends DelegatingVisitor {
         super.znode(znode);
     }
 
-    long zxid(SnapshotReader.Summary summary) {
+    public long zxid(SnapshotReader.Summary summary) {
         return Math.max(zxid, Math.max(summary.lastZxid(), summary.digestZxid()));
     }
 }
