@@ -110,7 +110,8 @@ final class ContinuousOptions {
                                 connection.settings()::sockets)
                         : LocalServer.configured(location, connection.settings());
         server.checkOutside(place);
-        Retries retries = once && !dryRun ? Retries.forTwoMinutes(report::note) : Retries.few();
+        Retries retries =
+                once && !dryRun ? Retries.forTwoMinutes(report::note) : Retries.few(report::note);
         ContinuousBackup.Settings settings =
                 new ContinuousBackup.Settings(
                         ObjectStore.open(place, System.getenv(), retries),

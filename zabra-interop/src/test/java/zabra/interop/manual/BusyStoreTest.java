@@ -29,7 +29,7 @@ final class BusyStoreTest {
         Files.writeString(home.resolve("zoo.cfg"), "dataDir=data\nclientPort=2181\n");
         String typed =
                 """
-                export AWS_EC2_METADATA_DISABLED=true AWS_ENDPOINT_URL_S3=http://127.0.0.1:%d
+                export AWS_EC2_METADATA_DISABLED=true AWS_ENDPOINT_URL=http://127.0.0.1:%d
                 export AWS_ACCESS_KEY_ID=key AWS_SECRET_ACCESS_KEY=secret
                 ! zabra restore zoo.cfg --from s3://b --at end >/dev/null
                 """

@@ -66,8 +66,6 @@ final class SeaweedFs implements AutoCloseable {
                 "secret",
                 "AWS_EC2_METADATA_DISABLED",
                 "true",
-                "AWS_ENDPOINT_URL_S3",
-                "",
                 "AWS_SESSION_TOKEN",
                 "");
     }

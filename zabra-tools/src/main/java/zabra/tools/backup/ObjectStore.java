@@ -18,7 +18,7 @@ public interface ObjectStore {
 
     /** Opens a directory, or {@code s3://BUCKET/PREFIX} with the settings in the environment. */
     static ObjectStore open(String place, Map<String, String> environment) throws IOException {
-        return open(place, environment, Retries.few());
+        return open(place, environment, Retries.few(_ -> {}));
     }
 
     /** The same, for a caller that chooses how long to wait for an S3 store that is away. */

@@ -32,7 +32,7 @@ public final class Bucket {
     private final Retries retries;
     private final Sdk sdk;
     private final BucketAddress address;
-    private final Transport transport;
+    private final Routes routes;
     private final Keys keys;
     private final Map<String, String> uploadHeaders;
 
@@ -45,9 +45,9 @@ public final class Bucket {
         sdk = SdkLoader.sdk();
         Profile profile = new Profile(sdk, variables);
         address = BucketAddress.of(name, variables, profile);
-        transport = Transport.to(address.endpoint(), variables);
+        routes = new Routes(address, variables, retries.notes());
         uploadHeaders = uploadHeaders(variables);
-        keys = new Keys(sdk, variables, profile, address.region(), InstantSource.system());
+        keys = new Keys(sdk, variables, profile, address, InstantSource.system());
         retries.repeat(describe(""), keys::get);
     }
 
@@ -144,7 +144,8 @@ public final class Bucket {
     private Answer send(String key, Request request, Predicate<Answer> tolerated)
             throws IOException {
         try {
-            return retries.repeat(describe(key), () -> attempt(request, tolerated));
+            return retries.repeat(
+                    describe(key), () -> routes.send(route -> attempt(request, tolerated, route)));
         } catch (InterruptedIOException e) {
             throw e;
         } catch (Refusal e) {
@@ -154,22 +155,23 @@ public final class Bucket {
         }
     }
 
-    private Answer attempt(Request request, Predicate<Answer> tolerated) throws IOException {
+    private Answer attempt(Request request, Predicate<Answer> tolerated, Routes.Route route)
+            throws IOException {
         Key key = keys.get();
         Answer answer =
-                transport.send(request.withHeaders(sdk.sign(request, key, address.region())));
+                route.transport().send(request.withHeaders(sdk.sign(request, key, route.region())));
         if (answer.isSuccess() || tolerated.test(answer)) {
             return answer;
         }
-        throw answer.failure(advice(answer), key.secrets());
+        throw answer.failure(advice(answer, route.region()), key.secrets());
     }
 
-    private String advice(Answer answer) {
+    private static String advice(Answer answer, String signed) {
         String region =
                 answer.region().isEmpty()
                         ? Xml.parse(answer.body()).text("Region")
                         : answer.region();
-        if (region.matches("[\\w-]{1,40}") && !region.equals(address.region())) {
+        if (region.matches("[\\w-]{1,40}") && !region.equals(signed)) {
             return "Set AWS_REGION=" + region;
         }
         return switch (answer.code()) {

@@ -9,12 +9,15 @@ import java.util.Optional;
  * @param path empty if the host names the bucket, otherwise {@code /BUCKET}
  */
 record BucketAddress(Endpoint endpoint, String path, String region) {
+    static final String USUAL_REGION = "us-east-1";
+
     private static final String REGION = "[^\\s/,]+";
     private static final String A_REGION = "the name of a region, such as eu-west-1";
 
     static BucketAddress of(String bucket, Variables variables, Profile profile)
             throws IOException {
-        Optional<Endpoint> named = variables.endpoint("AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL");
+        // AWS's tools prefer the second. That would move a backup of Zabra 0.2.0 to another store.
+        Optional<Endpoint> named = variables.endpoint("AWS_ENDPOINT_URL", "AWS_ENDPOINT_URL_S3");
         Optional<String> region =
                 variables.matching(REGION, A_REGION, "AWS_REGION", "AWS_DEFAULT_REGION");
         if (named.isEmpty()) {
@@ -28,7 +31,7 @@ record BucketAddress(Endpoint endpoint, String path, String region) {
                     "S3 needs the environment variable AWS_ENDPOINT_URL, or AWS_REGION for AWS"
                             + " itself");
         }
-        String signed = region.orElse("us-east-1");
+        String signed = region.orElse(USUAL_REGION);
         Endpoint endpoint = named.orElse(Endpoint.ofAws("s3", signed));
         // AWS's certificates do not cover a bucket with a dot in its name.
         boolean usual = named.isEmpty() && bucket.matches("[a-z0-9-]+");

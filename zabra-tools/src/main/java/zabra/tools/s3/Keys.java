@@ -27,15 +27,15 @@ final class Keys implements Key.Source {
     private final Sdk sdk;
     private final Variables variables;
     private final Profile profile;
-    private final String region;
+    private final BucketAddress store;
     private final InstantSource clock;
     private Key.Source source;
 
-    Keys(Sdk sdk, Variables variables, Profile profile, String region, InstantSource clock) {
+    Keys(Sdk sdk, Variables variables, Profile profile, BucketAddress store, InstantSource clock) {
         this.sdk = sdk;
         this.variables = variables;
         this.profile = profile;
-        this.region = region;
+        this.store = store;
         this.clock = clock;
     }
 
@@ -100,7 +100,7 @@ final class Keys implements Key.Source {
             return () -> key;
         }
         if (variables.get(WebIdentity.TOKEN_FILE).isPresent()) {
-            return named("the role of the web identity", new WebIdentity(variables, region, clock));
+            return named("the role of the web identity", new WebIdentity(variables, store, clock));
         }
         if (profile.key().isPresent()) {
             return () -> profile.key().orElseThrow(() -> new IOException("the profile has no key"));
@@ -112,12 +112,13 @@ final class Keys implements Key.Source {
                 .isPresent()) {
             return named("the role of the container", sdk.container());
         }
-        if (variables.get("AWS_EC2_METADATA_DISABLED").orElse("").equalsIgnoreCase("true")) {
+        Optional<String> service = variables.get("AWS_EC2_METADATA_SERVICE_ENDPOINT");
+        // Another store does not know the role of an EC2 machine, and must not get its token.
+        if (variables.get("AWS_EC2_METADATA_DISABLED").orElse("").equalsIgnoreCase("true")
+                || (service.isEmpty() && !store.endpoint().isAws())) {
             throw new IOException(NO_KEY);
         }
-        return named(
-                NO_KEY + ". The role of the machine",
-                sdk.machine(variables.get("AWS_EC2_METADATA_SERVICE_ENDPOINT")));
+        return named(NO_KEY + ". The role of the machine", sdk.machine(service));
     }
 
     private static Key.Source named(String name, Key.Source source) {

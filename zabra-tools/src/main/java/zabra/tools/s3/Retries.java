@@ -36,13 +36,18 @@ public final class Retries {
     }
 
     /** Three attempts, for a caller that reports the failure and tries again by itself. */
-    public static Retries few() {
-        return new Retries(Duration.ZERO, InstantSource.system(), Thread::sleep, _ -> {});
+    public static Retries few(Consumer<String> notes) {
+        return new Retries(Duration.ZERO, InstantSource.system(), Thread::sleep, notes);
     }
 
     /** Two minutes for each request. It reports each pause of a second or more. */
     public static Retries forTwoMinutes(Consumer<String> notes) {
         return new Retries(Duration.ofMinutes(2), InstantSource.system(), Thread::sleep, notes);
+    }
+
+    /** Takes what the user should know about the way to the store. */
+    Consumer<String> notes() {
+        return notes;
     }
 
     <T> T repeat(String name, Attempt<T> attempt) throws IOException {

@@ -34,13 +34,22 @@ record Transport(Optional<SSLSocketFactory> tls, Optional<Proxies.Choice> proxy,
     private static final int READ_MILLIS = 30_000;
 
     static Transport to(Endpoint server, Variables variables) throws IOException {
+        return direct(server, variables).through(Proxies.choose(server, variables));
+    }
+
+    /** It ignores the proxy variables. */
+    static Transport direct(Endpoint server, Variables variables) throws IOException {
         Optional<String> bundle = variables.get("AWS_CA_BUNDLE").filter(_ -> server.isSecure());
         Optional<SSLSocketFactory> tls = Optional.empty();
         if (bundle.isPresent()) {
             StoreOptions authorities = StoreOptions.of("AWS_CA_BUNDLE", Path.of(bundle.get()));
             tls = Optional.of(TlsContext.anonymous(Optional.of(authorities)).getSocketFactory());
         }
-        return new Transport(tls, Proxies.choose(server, variables), Duration.ofMinutes(1));
+        return new Transport(tls, Optional.empty(), Duration.ofMinutes(1));
+    }
+
+    Transport through(Optional<Proxies.Choice> choice) {
+        return new Transport(tls, choice, timeout);
     }
 
     Answer send(Request request) throws IOException {

@@ -12,6 +12,7 @@ import java.time.format.DateTimeParseException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Gets the key of a role from STS, for a pod's token. It renews the key at half its life. */
 final class WebIdentity implements Key.Source {
@@ -27,21 +28,29 @@ final class WebIdentity implements Key.Source {
     private Instant renewal = Instant.MIN;
     private Instant expiry = Instant.MIN;
 
-    WebIdentity(Variables variables, String region, InstantSource clock) throws IOException {
+    WebIdentity(Variables variables, BucketAddress store, InstantSource clock) throws IOException {
         this.variables = variables;
         this.clock = clock;
-        sts = endpoint(variables, region);
+        sts = endpoint(variables, store);
         transport = Transport.to(sts, variables);
     }
 
-    /** Other stores are their own STS. At AWS, the endpoint of S3 is not. */
-    static Endpoint endpoint(Variables variables, String region) throws IOException {
-        Endpoint general =
-                variables
-                        .endpoint("AWS_ENDPOINT_URL")
-                        .filter(store -> !store.isAws())
-                        .orElse(Endpoint.ofAws("sts", region));
-        return variables.endpoint("AWS_ENDPOINT_URL_STS").orElse(general);
+    /** Other stores are their own STS. The token goes to AWS only if the bucket is there. */
+    static Endpoint endpoint(Variables variables, BucketAddress store) throws IOException {
+        Optional<Endpoint> named = variables.endpoint("AWS_ENDPOINT_URL_STS");
+        if (named.isPresent()) {
+            return named.get();
+        }
+        if (store.endpoint().isAws()) {
+            return Endpoint.ofAws("sts", store.region());
+        }
+        return variables
+                .endpoint("AWS_ENDPOINT_URL")
+                .orElseThrow(() ->
+                        new IOException(
+                                "the store is not at AWS, so "
+                                        + TOKEN_FILE
+                                        + " needs AWS_ENDPOINT_URL_STS"));
     }
 
     @Override

@@ -165,4 +165,27 @@ final class BucketTest extends WithFakeS3 {
         assertThatThrownBy(() -> open().list("", Optional.empty()))
                 .hasMessageEndingWith("is no listing");
     }
+
+    @Test
+    void aRegionForOtherProgramsDoesNotBreakWhatTheLastReleaseDid() throws IOException {
+        environment.put("AWS_DEFAULT_REGION", "eu-west-1");
+        Bucket bucket = open();
+        bucket.put("k", BYTES);
+        assertThat(bucket.get("k")).isEqualTo(BYTES);
+        assertThat(s3.seen).hasSize(3);
+        assertThat(notes).singleElement().asString().contains("without AWS_DEFAULT_REGION");
+    }
+
+    /** It sends no request. */
+    @Test
+    void neitherDoesAProxyThatZabraCannotUse() throws IOException {
+        environment.put("AWS_ENDPOINT_URL", "http://store.test");
+        environment.put("HTTP_PROXY", "socks5://user:secret@proxy.test");
+        open();
+        assertThat(notes)
+                .singleElement()
+                .asString()
+                .contains("HTTP_PROXY must")
+                .doesNotContain("secret");
+    }
 }

@@ -128,7 +128,8 @@ final class KeysTest extends WithFakeS3 {
     void renewsThatKeyWithTheNewTokenAndKeepsItWhileStsIsAway() throws IOException {
         answerAsSts("first");
         Path token = file(WebIdentity.TOKEN_FILE, "one");
-        WebIdentity role = new WebIdentity(new Variables(environment), "r", () -> now);
+        BucketAddress store = new BucketAddress(Endpoint.parse("", s3.url()), "/b", "r");
+        WebIdentity role = new WebIdentity(new Variables(environment), store, () -> now);
         assertThat(role.get().id()).isEqualTo("first");
         now = now.plus(Duration.ofMinutes(29));
         answerAsSts("second");
@@ -191,6 +192,12 @@ final class KeysTest extends WithFakeS3 {
             s3.fixed.put(roles, new Reply(404, ""));
             assertThatThrownBy(this::open).hasMessageStartingWith("S3 needs a key.");
             assertThat(pauses).isEmpty();
+
+            // The store is not AWS, so a forgotten key must not lead to its metadata service.
+            s3.seen.clear();
+            environment.remove("AWS_EC2_METADATA_SERVICE_ENDPOINT");
+            assertThatThrownBy(this::open).hasMessageStartingWith("S3 needs a key.");
+            assertThat(s3.seen).isEmpty();
         } finally {
             System.clearProperty("aws.disableEc2Metadata");
             System.clearProperty("aws.ec2MetadataServiceEndpoint");

@@ -2,11 +2,14 @@ package zabra.tools.s3;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,10 +29,17 @@ final class SettingsTest {
         return new Variables(all);
     }
 
+    private static BucketAddress address(String bucket, Variables variables) throws IOException {
+        return BucketAddress.of(bucket, variables, new Profile(SdkLoader.sdk(), variables));
+    }
+
+    private Endpoint sts(String text) throws IOException {
+        Variables variables = variables("AWS_REGION=eu-west-1 " + text);
+        return WebIdentity.endpoint(variables, address("b", variables));
+    }
+
     private String address(String bucket, String text) throws IOException {
-        Variables variables = variables(text);
-        BucketAddress address =
-                BucketAddress.of(bucket, variables, new Profile(SdkLoader.sdk(), variables));
+        BucketAddress address = address(bucket, variables(text));
         return address.endpoint() + address.path() + " " + address.region();
     }
 
@@ -40,7 +50,8 @@ final class SettingsTest {
 b,   AWS_ENDPOINT_URL=https://s.test:443,                        https://s.test/b us-east-1
 b,   AWS_ENDPOINT_URL=http://minio_1:443 AWS_REGION=,            http://minio_1:443/b us-east-1
 b,   AWS_ENDPOINT_URL=http://[::1]:9000,                         http://[::1]:9000/b us-east-1
-b,   AWS_ENDPOINT_URL=http://a.test AWS_ENDPOINT_URL_S3=http://s.test, http://s.test/b us-east-1
+b,   AWS_ENDPOINT_URL=http://a.test AWS_ENDPOINT_URL_S3=http://s.test, http://a.test/b us-east-1
+b,   AWS_ENDPOINT_URL_S3=http://s.test,                          http://s.test/b us-east-1
 b,   AWS_REGION=eu-west-1 AWS_DEFAULT_REGION=other,              https://b.s3.eu-west-1.amazonaws.com eu-west-1
 b,   AWS_DEFAULT_REGION=cn-north-1,                              https://b.s3.cn-north-1.amazonaws.com.cn cn-north-1
 b.c, AWS_REGION=eu-west-1,                                       https://s3.eu-west-1.amazonaws.com/b.c eu-west-1
@@ -89,7 +100,38 @@ AWS_ENDPOINT_URL=https://s.test,                            https://s.test
 AWS_ENDPOINT_URL=https://s.test AWS_ENDPOINT_URL_STS=https://t.test, https://t.test
 """)
     void findsSts(String variables, String expected) throws IOException {
-        assertThat(WebIdentity.endpoint(variables(variables), "eu-west-1")).hasToString(expected);
+        assertThat(sts(variables)).hasToString(expected);
+    }
+
+    @Test
+    void theTokenForAnotherStoreDoesNotGoToAws() {
+        assertThatThrownBy(() -> sts("AWS_ENDPOINT_URL_S3=https://s.test"))
+                .hasMessageEndingWith("needs AWS_ENDPOINT_URL_STS");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "AWS_ENDPOINT_URL=http://s.test AWS_ACCESS_KEY_ID=id, proxy direct direct",
+        "AWS_ENDPOINT_URL=http://s.test, proxy proxy",
+        "AWS_ENDPOINT_URL_S3=http://s.test AWS_ACCESS_KEY_ID=id, proxy proxy"
+    })
+    void onlyTheSettingsOfTheLastReleaseDoWithoutAProxyThatFails(String text, String expected)
+            throws IOException {
+        Variables variables = variables("HTTP_PROXY=p.test " + text);
+        Routes routes = new Routes(address("b", variables), variables, _ -> {});
+        List<String> tried = new ArrayList<>();
+        Routes.Exchange exchange =
+                route -> {
+                    tried.add(route.transport().proxy().isPresent() ? "proxy" : "direct");
+                    if (route.transport().proxy().isPresent()) {
+                        throw new Outage("away");
+                    }
+                    return new Answer(200, "", new byte[0]);
+                };
+        for (int request = 0; request < 2; request++) {
+            catchThrowable(() -> routes.send(exchange));
+        }
+        assertThat(String.join(" ", tried)).isEqualTo(expected);
     }
 
     @ParameterizedTest
