@@ -116,6 +116,7 @@ final class BackupCommandsTest {
     void theListAndItsAgeNeedNoKey() {
         assertThat(run(0, "backups ~/store --key-file ~/key").out())
                 .containsSubsequence("History 1", "covers:", "age:", "size:", keys.id());
+        assertThat(run(0, "backups ~/store").out()).startsWith("Encrypted. Give the key");
         assertThat(run(0, "backups ~/store --json --max-age 1d").out())
                 .contains("\"history\":null", "\"key\":\"" + keys.id(), "\"stale\":false");
         assertThat(run(1, "backups ~/data").err()).contains("no continuous backup");

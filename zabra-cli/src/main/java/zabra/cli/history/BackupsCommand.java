@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -58,14 +60,20 @@ public final class BackupsCommand extends Subcommand {
                 print(store, series, number, cluster);
             }
         }
-        if (!inventory.unsorted().isEmpty()) {
-            heading("Without data, or without their key, so of no known history");
-        }
-        for (Entry series : inventory.unsorted()) {
-            print(store, series, null, "");
-        }
+        Map<Boolean, List<Entry>> readable =
+                inventory.unsorted().stream()
+                        .collect(Collectors.partitioningBy(one -> store.keys().opens(one.keyId())));
+        printUnsorted(store, "Encrypted. Give the key to see their histories", readable.get(false));
+        printUnsorted(store, "Empty or unusable, so of no history", readable.get(true));
         warnOfHistories(histories);
         return isFresh(inventory, store) ? 0 : 1;
+    }
+
+    private void printUnsorted(PieceStore store, String heading, List<Entry> all) {
+        if (!all.isEmpty()) {
+            heading(heading);
+        }
+        all.forEach(series -> print(store, series, null, ""));
     }
 
     private void heading(String text) {

@@ -37,11 +37,27 @@ public final class Histories {
                                 + " never writes such a series. Move the foreign objects away, or"
                                 + " name another series");
             }
-            if (series.hasData()) {
-                store.keys().require(series.keyId(), name);
+            try {
+                if (series.hasData()) {
+                    store.keys().require(series.keyId(), name);
+                }
+            } catch (IOException e) {
+                throw new IOException(e.getMessage() + readableSeries(store, all), e);
             }
         }
         return new Histories(store, new Origins(store), all);
+    }
+
+    /** Advice for somebody who has lost one of several keys. */
+    private static String readableSeries(PieceStore store, List<Series> all) {
+        return all.stream()
+                .filter(series -> series.isWhole() && store.keys().ids().contains(series.keyId()))
+                .min(FURTHEST_FIRST)
+                .map(series ->
+                        ". Or name a series of your key instead of the store, such as "
+                                + store.describe(series.name())
+                                + ". 'zabra backups' shows where each one ends")
+                .orElse("");
     }
 
     Histories(PieceStore store, Origins origins, List<Series> all) throws IOException {

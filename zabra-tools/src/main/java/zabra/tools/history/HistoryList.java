@@ -24,9 +24,9 @@ final class HistoryList {
                                 + " holds "
                                 + histories.all().size()
                                 + " different histories. Servers may have started without their"
-                                + " data, or two ensembles share the store. Name one series instead"
-                                + " of the store, or stop the backup and move the wrong ones"
-                                + " away.");
+                                + " data, a restore was taken back, or two ensembles share the"
+                                + " store. Name one series instead of the store, or stop the backup"
+                                + " and move the wrong ones away.");
         List<List<Series>> oldestFirst = new ArrayList<>(histories.all());
         oldestFirst.sort(Comparator.comparingLong(all -> oldest(all).firstTimeMillis()));
         int number = 0;

@@ -178,4 +178,15 @@ final class EncryptedStoreTest {
         assertThat(end(Files.createSymbolicLink(home.resolve("latest"), series), keys))
                 .isEqualTo(6);
     }
+
+    @Test
+    void withoutTheOldKeyItNamesASeriesOfTheNewOne() throws IOException {
+        copy("one", keys, 3);
+        copy("one", BackupKeys.add(home.resolve("key")), 6);
+        List<String> newEntry = Files.readAllLines(home.resolve("key")).subList(0, 2);
+        BackupKeys newOnly = BackupKeys.read(Files.write(home.resolve("new"), newEntry));
+        Path readable = place.resolve(series().getLast().name());
+        assertThatThrownBy(() -> end(place, newOnly)).hasMessageContaining("such as " + readable);
+        assertThat(end(readable, newOnly)).isEqualTo(6);
+    }
 }
