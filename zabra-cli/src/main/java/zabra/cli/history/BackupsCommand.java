@@ -141,9 +141,11 @@ public final class BackupsCommand extends Subcommand {
                                 .put("cluster", cluster.isEmpty() ? null : cluster)
                                 .put(
                                         "first",
-                                        series.first().map(at -> point(at).json()).orElse(null))
+                                        series.first()
+                                                .map(at -> point(at.place()).json())
+                                                .orElse(null))
                                 .put("last", series.last().map(at -> point(at).json()).orElse(null))
-                                .put("mayBeginEarlier", series.mayBeginEarlier())
+                                .put("mayBeginEarlier", mayBeginEarlier(series))
                                 .put("completeAt", series.completeAt().orElse(null))
                                 .put(
                                         "ageSeconds",
@@ -162,9 +164,10 @@ public final class BackupsCommand extends Subcommand {
 
     private String text(Entry series) {
         return "\n    covers:  "
-                + (series.mayBeginEarlier() ? "at least " : "")
+                + (mayBeginEarlier(series) ? "at least " : "")
                 + series.first()
-                        .map(first -> point(first) + " to " + point(series.last().orElseThrow()))
+                        .map(first ->
+                                point(first.place()) + " to " + point(series.last().orElseThrow()))
                         .orElse("not its end")
                 + "\n    age:     "
                 + series.completeAt()
@@ -179,6 +182,10 @@ public final class BackupsCommand extends Subcommand {
                 + "\n    key:     "
                 + (series.keyId().isEmpty() ? "none" : series.keyId())
                 + (series.problem().isEmpty() ? "" : "\n    problem: " + series.problem());
+    }
+
+    private static boolean mayBeginEarlier(Entry series) {
+        return series.first().filter(Inventory.Start::mayBeEarlier).isPresent();
     }
 
     private static Point point(Place place) {

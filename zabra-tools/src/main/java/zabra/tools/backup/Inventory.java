@@ -32,11 +32,17 @@ public record Inventory(List<History> histories, List<Entry> unsorted) {
     public record Place(long zxid, OptionalLong timeMillis) {}
 
     /**
+     * The first moment of a series.
+     *
+     * @param mayBeEarlier whether it is only what the names of the objects prove
+     */
+    public record Start(Place place, boolean mayBeEarlier) {}
+
+    /**
      * One series.
      *
      * @param keyId empty if it is not encrypted
      * @param first each moment from this one to {@code last} is covered; empty if the last is not
-     * @param mayBeginEarlier whether {@code first} is only what the names of the objects prove
      * @param completeAt the last time at which it had all of its server's transactions
      * @param problem empty if no object is missing
      * @param hasOrigin false if only its snapshots say which history it belongs to
@@ -44,9 +50,8 @@ public record Inventory(List<History> histories, List<Entry> unsorted) {
     public record Entry(
             String name,
             String keyId,
-            Optional<Place> first,
+            Optional<Start> first,
             Optional<Place> last,
-            boolean mayBeginEarlier,
             Optional<Instant> completeAt,
             int snapshots,
             long objects,
@@ -78,18 +83,14 @@ public record Inventory(List<History> histories, List<Entry> unsorted) {
         List<Entry> entries = new ArrayList<>();
         for (Series series : all) {
             Optional<Piece> snapshot = series.firstUsableSnapshot();
-            Optional<Place> exact =
-                    snapshot.isEmpty()
-                            ? Optional.empty()
-                            : recordedFirst(store, series, snapshot.get());
-            boolean byNames = snapshot.isPresent() && exact.isEmpty();
             entries.add(
                     new Entry(
                             series.name(),
                             series.keyId(),
-                            byNames ? Optional.of(first(store, series, snapshot.get())) : exact,
+                            snapshot.isEmpty()
+                                    ? Optional.empty()
+                                    : Optional.of(start(store, series, snapshot.get())),
                             series.hasData() ? Optional.of(last(series)) : Optional.empty(),
-                            byNames,
                             completeAt(store, series),
                             series.snapshots().size(),
                             series.objects(),
@@ -108,6 +109,13 @@ public record Inventory(List<History> histories, List<Entry> unsorted) {
             return "it has no complete snapshot";
         }
         return series.isWhole() ? series.lostEnd().orElse("") : "a part of its log is missing";
+    }
+
+    private static Start start(PieceStore store, Series series, Piece snapshot) throws IOException {
+        Optional<Place> exact = recordedFirst(store, series, snapshot);
+        return exact.isPresent()
+                ? new Start(exact.get(), false)
+                : new Start(first(store, series, snapshot), true);
     }
 
     /** The first moment, as verify finds it. Empty without the snapshot's record or its key. */

@@ -16,6 +16,8 @@ import java.util.concurrent.Executor;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import zabra.tools.backup.Inventory.Place;
+import zabra.tools.backup.Inventory.Start;
 import zabra.tools.history.ScriptedServer;
 import zabra.tools.keys.BackupKeys;
 
@@ -59,8 +61,7 @@ final class InventoryTest {
     @Test
     void showsTheMomentsTheSizeAndTheAge() throws IOException {
         Inventory.Entry series = series();
-        assertThat(series.first()).contains(new Inventory.Place(1, OptionalLong.of(1000)));
-        assertThat(series.mayBeginEarlier()).isFalse();
+        assertThat(series.first()).contains(new Start(new Place(1, OptionalLong.of(1000)), false));
         assertThat(series.last().orElseThrow().zxid()).isEqualTo(5);
         assertThat(series.completeAt()).contains(Instant.ofEpochSecond(5));
         assertThat(series.objects()).isEqualTo(store.objects.size());
@@ -170,7 +171,6 @@ final class InventoryTest {
     @Test
     void withoutTheRecordOfTheSnapshotItsUploadIsTheFirstSafeMoment() throws IOException {
         store.objects.keySet().removeIf(key -> key.contains("v1_history"));
-        assertThat(series().first().orElseThrow().zxid()).isEqualTo(3);
-        assertThat(series().mayBeginEarlier()).isTrue();
+        assertThat(series().first()).contains(new Start(new Place(3, OptionalLong.of(3000)), true));
     }
 }

@@ -129,7 +129,7 @@ AWS_ENDPOINT_URL=https://s.test AWS_ENDPOINT_URL_STS=https://t.test, https://t.t
                     return new Answer(200, "", new byte[0]);
                 };
         for (int request = 0; request < 2; request++) {
-            catchThrowable(() -> routes.send(exchange));
+            var _ = catchThrowable(() -> routes.send(exchange));
         }
         assertThat(String.join(" ", tried)).isEqualTo(expected);
     }
