@@ -115,7 +115,10 @@ public final class ChangeRunner {
         if (change.newcomer().isPresent()) {
             Member newcomer = change.newcomer().get();
             Map<Long, Integer> ports = missingClientPorts(change, before);
-            if (!observerFirst) {
+            Optional<Member> left = change.leftPlaceholder();
+            if (left.isPresent()) {
+                change = replacing(left.get(), change).withClientPorts(ports);
+            } else if (!observerFirst) {
                 change = change.withClientPorts(ports);
             } else if (change.next().quorums().containsQuorum(before.servingVoters())) {
                 change = addObserver(change, ports);
@@ -185,7 +188,9 @@ public final class ChangeRunner {
         Member newcomer = change.newcomer().orElseThrow();
         Map<Long, Integer> ports = new TreeMap<>();
         for (Member member : change.present().members().values()) {
-            if (newcomer.client().isEmpty() || member.hasClientAddress()) {
+            if (newcomer.client().isEmpty()
+                    || member.hasClientAddress()
+                    || MembershipChange.isPlaceholder(member)) {
                 continue;
             }
             if (servers.usesTls() && newcomer.secureClient().isPresent()) {
@@ -239,18 +244,19 @@ public final class ChangeRunner {
     private MembershipChange addPlaceholder(MembershipChange change)
             throws IOException, InterruptedException {
         Member placeholder = change.placeholder();
-        String name = "Observer " + placeholder.sid();
-        Optional<MembershipChange> first = MembershipChange.add(placeholder, change.present());
-        if (first.isPresent()) {
-            state = name + " may be a member now: see zabra ensemble.";
-            commit(first.get());
-        }
-        unchanged = name + " was added. Run this command again, or remove that observer";
-        state = unchanged + ".";
-        steps.accept(name + " stands for the new server's host, until that server votes.");
+        state = "Observer " + placeholder.sid() + " may be a member now: see zabra ensemble.";
+        commit(MembershipChange.add(placeholder, change.present()).orElseThrow());
         EnsembleStatus observed =
                 await(Optional.empty(), seen -> seen.isMember(placeholder.sid()), state);
-        return change.after(observed.membership()).without(placeholder);
+        return replacing(placeholder, change.after(observed.membership()));
+    }
+
+    private MembershipChange replacing(Member placeholder, MembershipChange change) {
+        String name = "Observer " + placeholder.sid();
+        unchanged = name + " was added. Run this command again, or remove that observer";
+        state = unchanged + ".";
+        steps.accept(name + " stands for the new server's host, until that server is a member.");
+        return change.without(placeholder);
     }
 
     private void awaitReachable(MembershipChange change) throws IOException, InterruptedException {

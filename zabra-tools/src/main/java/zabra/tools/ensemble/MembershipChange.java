@@ -175,23 +175,35 @@ public record MembershipChange(
         return change(observed, joining.orElseThrow(), leaving, text).orElseThrow();
     }
 
-    /**
-     * An observer that never runs, on the hosts of the new server. It may be left from an earlier
-     * attempt.
-     */
+    /** An observer that never runs, on the hosts of the new server, with a free number. */
     Member placeholder() {
+        long sid = PLACEHOLDER_SID;
+        while (present.members().containsKey(sid) || next.members().containsKey(sid)) {
+            sid++;
+        }
+        return placeholder(sid, newcomer().orElseThrow());
+    }
+
+    /** The placeholder that an earlier attempt at this change has left. */
+    Optional<Member> leftPlaceholder() {
+        return present.members().values().stream()
+                .filter(each -> each.sid() != leaving)
+                .filter(each -> each.equals(placeholder(each.sid(), newcomer().orElseThrow())))
+                .findFirst();
+    }
+
+    /** Whether a member stands for any new server. */
+    static boolean isPlaceholder(Member member) {
+        return member.equals(placeholder(member.sid(), member));
+    }
+
+    private static Member placeholder(long sid, Member server) {
         List<Member.Endpoint> unused =
-                newcomer().orElseThrow().endpoints().stream()
+                server.endpoints().stream()
                         .map(at -> new Member.Endpoint(at.host(), 1, 2))
                         .distinct()
                         .toList();
-        for (long sid = PLACEHOLDER_SID; ; sid++) {
-            Member observer = new Member(sid, unused, Role.OBSERVER, Optional.empty());
-            if (observer.equals(present.members().get(sid))
-                    || !(present.members().containsKey(sid) || next.members().containsKey(sid))) {
-                return observer;
-            }
-        }
+        return new Member(sid, unused, Role.OBSERVER, Optional.empty());
     }
 
     /** The same change, which also removes this observer. */

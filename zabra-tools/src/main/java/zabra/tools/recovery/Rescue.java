@@ -251,7 +251,6 @@ public final class Rescue {
 
     private String addCommand(Member member) {
         ShellLine line = new ShellLine("ensemble").add("add", member.sid() + "=" + member, file);
-        return (checksHosts && member.isParticipant() ? line.add("--observer-first") : line)
-                .toString();
+        return (checksHosts ? line.add("--observer-first") : line).toString();
     }
 }

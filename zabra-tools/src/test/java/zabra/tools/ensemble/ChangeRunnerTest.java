@@ -214,6 +214,27 @@ class ChangeRunnerTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLeftPlaceholderGoesAlsoIfItIsNoLongerNeeded(boolean withOption) throws Exception {
+        observerFirst = withOption;
+        servers.tls = true;
+        Membership left =
+                Membership.parse(THREE.lines() + "\nserver.250=zk4:1:2:observer\nversion=7");
+        ChangeRequest request =
+                ChangeRequest.parse(Action.ADD, List.of("4=zk4:2888:3888;2181;2281"));
+        MembershipChange change = MembershipChange.of(request, left).orElseThrow();
+        EnsembleStatus before = FakeEnsemble.healthy(left);
+        servers.sees(FakeEnsemble.with(before, FakeEnsemble.server(4, Mode.FOLLOWING, 0)))
+                .sees(FakeEnsemble.healthy(FakeEnsemble.members(4)));
+
+        run(change, before);
+
+        assertThat(servers.changes).hasSize(1);
+        assertThat(servers.changes.getFirst().next().members()).containsOnlyKeys(1L, 2L, 3L, 4L, 7L);
+        assertThat(steps).noneMatch(step -> step.contains("client port"));
+    }
+
     @Test
     void aWrongCertificateEndsTheWait() throws Exception {
         EnsembleStatus wrong =

@@ -24,6 +24,7 @@ final class FakeEnsemble implements EnsembleAdmin {
     private final Deque<RefusedException> refusals = new ArrayDeque<>();
 
     final List<MembershipChange> changes = new ArrayList<>();
+    boolean tls;
     RefusedException notAllowed;
     boolean reachable = true;
 
@@ -110,6 +111,6 @@ final class FakeEnsemble implements EnsembleAdmin {
 
     @Override
     public boolean usesTls() {
-        return false;
+        return tls;
     }
 }

@@ -118,9 +118,11 @@ final class RescueTest {
     }
 
     @Test
-    void withQuorumLoginsAVoterIsAddedAsAnObserverFirst() throws IOException {
-        String settings = "server.2=127.0.0.1:4:5;6\nquorum.auth.enableSasl=true\n";
-        assertThat(plan(settings).addCommands().getFirst()).endsWith(" --observer-first");
+    void withQuorumLoginsEachServerIsAddedAsAnObserverFirst() throws IOException {
+        String others = "server.2=127.0.0.1:4:5;6\nserver.3=127.0.0.1:7:8:observer;9\n";
+        assertThat(plan(others + "quorum.auth.enableSasl=true\n").addCommands())
+                .hasSize(2)
+                .allMatch(line -> line.endsWith(" --observer-first"));
     }
 
     @Test
