@@ -4,10 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.MAP;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,6 +27,18 @@ import zabra.json.JsonReader;
 import zabra.protocol.Acl;
 import zabra.protocol.Id;
 import zabra.protocol.Zxid;
+import zabra.tools.history.Accidents;
+import zabra.tools.history.LogFilter;
+import zabra.tools.history.Mistake;
+import zabra.tools.history.Moment;
+import zabra.tools.history.Replay;
+import zabra.tools.history.Scratch;
+import zabra.tools.history.SortedChanges;
+import zabra.tools.history.SortedTree;
+import zabra.tools.history.Source;
+import zabra.tools.subtree.MergeRules;
+import zabra.tools.subtree.Plan;
+import zabra.tools.subtree.TakeBack;
 
 /** How undo chooses what to take back, and what it leaves. Each test has its own subtree. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -145,6 +160,106 @@ final class UndoCommandTest {
                 .containsKeys("runs", "others", "warnings", "moment", "plan")
                 .containsEntry("applied", true);
         assertThat(data("/config")).isEqualTo("newer");
+    }
+
+    @Test
+    void anAccidentIsNotUndoneByTheDefaultsOfTheApplication() throws Exception {
+        create(app, "", "/config");
+        set(app, "/config", "tuned");
+        deleteAll();
+        create(app, "", "/config");
+        deleteAll();
+
+        assertThat(undo(1, "").err()).contains("2 runs of deletes");
+        undo(0, "--accident all");
+        assertThat(data("/config")).isEqualTo("tuned");
+    }
+
+    /** Copies the server's files, as a backup or a server that has stopped has them. */
+    private String olderFiles() throws IOException {
+        Path copy = Files.createDirectories(home.resolve(root.substring(1) + "/version-2"));
+        try (Stream<Path> files = Files.list(home.resolve("data/version-2"))) {
+            for (Path file : files.toList()) {
+                if (file.getFileName().toString().matches("(log|snapshot)\\..*")) {
+                    Files.copy(file, copy.resolve(file.getFileName()));
+                }
+            }
+        }
+        return "--from " + copy.getParent();
+    }
+
+    @Test
+    void filesThatEndInsideTheAccidentAreRefused() throws Exception {
+        create(app, "", "/a", "/b");
+        ZabraClient operator = server.connect();
+        delete(operator, "/a");
+        String from = olderFiles();
+        delete(operator, "/b", "");
+
+        String refusal = undo(1, from).err();
+        assertThat(refusal).contains("do not show that " + root + " was deleted");
+        assertThat(names()).isEmpty();
+        undo(0, from + refusal.replaceFirst("(?s).*( --until 0x\\w+).*", "$1"));
+        assertThat(names()).containsExactly("", "/a");
+    }
+
+    @Test
+    void filesThatEndBeforeAnEarlierUndoGiveAWarning() throws Exception {
+        create(app, "");
+        String entry = next("");
+        deleteAll();
+        String from = olderFiles();
+
+        assertThat(undo(0, from).err()).doesNotContain("comes back again");
+        delete(app, entry);
+        assertThat(undo(0, from + " --dry-run").err()).contains("comes back again");
+    }
+
+    @Test
+    void anotherEnsembleIsRefused(@TempDir Path elsewhere) throws Exception {
+        create(app, "");
+        deleteAll();
+        app.create(root + "-lasting", null).await();
+        create(app, "");
+        deleteAll();
+
+        try (UndoServer other = new UndoServer(elsewhere)) {
+            assertThat(undo(1, "--server " + other.address()).err()).contains("another ensemble");
+            assertThat(other.tree(root)).isEmpty();
+        }
+        undo(0, "LIVE");
+    }
+
+    @Test
+    void whatIsConsumedWhileTheUserReadsThePlanStaysDeleted() throws Exception {
+        create(app, "");
+        String entry = next("");
+        deleteAll();
+
+        Scratch room = Scratch.in(home);
+        try (Source files = Source.open(home.resolve("data").toString(), null, home);
+                SortedChanges changes = new SortedChanges(root, room)) {
+            Accidents.Query all =
+                    new Accidents.Query(root, LogFilter.BEGINNING, Moment.END, Set.of());
+            Mistake mistake = Accidents.find(files, all, room, _ -> {}, _ -> {}).mistake();
+            changes.load(files, mistake.selection().firstZxid(), _ -> {});
+            Replay replay = new Replay(false, _ -> {}, _ -> {});
+            try (SortedTree tree = files.sortedTreeAt(mistake.before(files), replay, room).tree()) {
+                TakeBack slow =
+                        new TakeBack(
+                                app,
+                                new TakeBack.Past(root, mistake, tree, changes, files, false),
+                                new MergeRules(false, false, true),
+                                _ -> {},
+                                _ -> {});
+                slow.plan(new Plan(0));
+                undo(0, "");
+                delete(app, entry);
+                slow.apply();
+            }
+        }
+
+        assertThat(names()).containsExactly("");
     }
 
     @Test

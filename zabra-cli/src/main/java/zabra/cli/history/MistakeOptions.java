@@ -59,9 +59,13 @@ final class MistakeOptions {
         return session != null;
     }
 
+    boolean hasEnd() {
+        return !until.equals(Moment.END);
+    }
+
     /** Fails if the options contradict each other, or {@code --at}. */
     void check(boolean hasMoment, Report report) {
-        boolean narrowed = !since.equals(LogFilter.BEGINNING) || !until.equals(Moment.END);
+        boolean narrowed = !since.equals(LogFilter.BEGINNING) || hasEnd();
         if (hasMoment && (isSession() || narrowed || !accidents.isEmpty())) {
             throw report.usage(
                     "--at puts a whole moment back. Leave out --accident, --session, --since and"

@@ -2,13 +2,11 @@ package zabra.cli.history;
 
 import java.io.IOException;
 import java.util.Optional;
-import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import zabra.cli.client.ConnectionOptions;
 import zabra.cli.terminal.Subcommand;
-import zabra.client.ZabraClient;
 import zabra.json.JsonObject;
 import zabra.tools.history.Mistake;
 import zabra.tools.history.Moment;
@@ -17,6 +15,7 @@ import zabra.tools.history.SortedChanges;
 import zabra.tools.history.SortedTree;
 import zabra.tools.history.Source;
 import zabra.tools.subtree.Merge;
+import zabra.tools.subtree.SameEnsemble;
 import zabra.tools.subtree.TakeBack;
 import zabra.tools.subtree.Undo;
 
@@ -95,20 +94,25 @@ public final class UndoCommand extends Subcommand {
                                 + " --at "
                                 + mistake.before(files));
             }
-            TakeBack.Past past = new TakeBack.Past(root, mistake, tree.tree(), changes);
+            TakeBack.Past past =
+                    new TakeBack.Past(root, mistake, tree.tree(), changes, files, choice.hasEnd());
             return merge(
                     servers,
-                    client ->
-                            new TakeBack(
-                                    client, past, merge.rules(), report::progress, report::warn),
+                    client -> {
+                        if (!place.isOfLocalServer()) {
+                            SameEnsemble.check(client, tree);
+                        }
+                        return new TakeBack(
+                                client, past, merge.rules(), report::progress, report::warn);
+                    },
                     choice.json(mistake).put("moment", tree.point().json()));
         }
     }
 
-    private int merge(String servers, Function<ZabraClient, Merge> work, JsonObject json)
+    private int merge(String servers, ConnectionOptions.Work<Merge> work, JsonObject json)
             throws IOException, InterruptedException {
         return connection.run(client -> {
-            Merge undo = work.apply(client);
+            Merge undo = work.run(client);
             return merge.apply(undo, merge.plan(undo, servers, report), json, report);
         });
     }

@@ -16,6 +16,8 @@ import zabra.tools.data.DataLocation;
 final class UndoSource {
     @Mixin private SourceOptions source;
 
+    private boolean ofLocalServer;
+
     /** The other commands that read a source require {@code --from}. */
     @Spec(Spec.Target.MIXEE)
     void addedTo(CommandSpec command) {
@@ -43,6 +45,7 @@ final class UndoSource {
             }
             return source;
         }
+        ofLocalServer = !source.isGiven();
         Path data = location.dirs().data().toAbsolutePath();
         Path running = server(location).dataDir();
         if (running.equals(data)) {
@@ -53,6 +56,11 @@ final class UndoSource {
             source.useUnlessGiven(running, location.place().toAbsolutePath().resolveSibling(log));
         }
         return source;
+    }
+
+    /** Whether {@link #find} has taken the files of the server to which undo connects. */
+    boolean isOfLocalServer() {
+        return ofLocalServer;
     }
 
     private LocalTarget server(DataLocation location) throws IOException, InterruptedException {

@@ -1,9 +1,10 @@
 package zabra.tools.history;
 
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.PriorityQueue;
@@ -39,6 +40,10 @@ final class AccidentSearch {
                             .thenComparingLong(run -> run.changes().last().zxid()));
     private final PriorityQueue<DeleteRun> ordinary = new PriorityQueue<>(BY_SIZE);
     private final List<DeleteRun> named = new ArrayList<>();
+
+    /** The newest ordinary runs that were all that their sessions did in the subtree. */
+    private final Deque<DeleteRun> brief = new ArrayDeque<>();
+
     private long suspectCount;
     private Point first;
     private Point last;
@@ -92,6 +97,12 @@ final class AccidentSearch {
         if (zxids.contains(run.changes().first().zxid())) {
             named.add(run);
         }
+        if (!run.isSuspect() && run.changes().count() > 1 && run.isWholeSession()) {
+            brief.addFirst(run);
+            if (brief.size() > SUSPECTS_MAX) {
+                brief.removeLast();
+            }
+        }
         suspectCount += run.isSuspect() ? 1 : 0;
         PriorityQueue<DeleteRun> kept = run.isSuspect() ? suspects : ordinary;
         kept.add(run);
@@ -132,6 +143,14 @@ final class AccidentSearch {
         return ordinary.stream().sorted(BY_SIZE.reversed()).toList();
     }
 
+    /** A run that looks ordinary, but may be an earlier attempt that stopped inside a queue. */
+    Optional<DeleteRun> attemptBefore(ChangeRun accident) {
+        return brief.stream()
+                .filter(run -> run.changes().last().zxid() < accident.first().zxid())
+                .filter(run -> run.changes().lastMillis() > accident.firstMillis() - RELATED_MILLIS)
+                .max(BY_TIME);
+    }
+
     /** The suspects that the user may mean, the oldest first. */
     List<DeleteRun> candidates(Scratch room) throws IOException {
         List<DeleteRun> all = suspects();
@@ -141,7 +160,7 @@ final class AccidentSearch {
                 .findFirst()
                 .ifPresent(main -> candidates.removeIf(run -> !competes(run, main.changes())));
         if (candidates.size() > 1) {
-            Set<DeleteRun> missed = stillMissed(candidates, room);
+            Set<DeleteRun> missed = new Losses(source, root, habits, progress).of(candidates, room);
             while (candidates.size() > 1 && !missed.contains(candidates.getFirst())) {
                 candidates.removeFirst();
             }
@@ -155,28 +174,5 @@ final class AccidentSearch {
         return run.tookRoot()
                 || other.firstMillis() > main.lastMillis() + RELATED_MILLIS
                 || (other.count() > 1 && other.lastMillis() > main.firstMillis() - RELATED_MILLIS);
-    }
-
-    /** The runs that took a znode which nobody has created again, so that they are not undone. */
-    private Set<DeleteRun> stillMissed(List<DeleteRun> runs, Scratch room) throws IOException {
-        Set<DeleteRun> missed = new HashSet<>();
-        try (SortedChanges changes = new SortedChanges(root, room)) {
-            if (changes.load(source, runs.getFirst().changes().first().zxid(), progress)
-                    .isPresent()) {
-                return Set.copyOf(runs);
-            }
-            SortedChanges.Cursor cursor = changes.read();
-            for (SortedChanges.Entry next = cursor.next(); next != null; ) {
-                SortedChanges.Entry change = next;
-                next = cursor.next();
-                if ((next == null || !next.path().equals(change.path()))
-                        && !habits.isEphemeral(change.path())) {
-                    runs.stream()
-                            .filter(run -> Selection.Part.of(run.changes()).includes(change))
-                            .forEach(missed::add);
-                }
-            }
-        }
-        return missed;
     }
 }

@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import zabra.protocol.Zxid;
 
 /** The deletes inside a subtree that may be accidents, and the user's choice among them. */
@@ -105,6 +107,10 @@ public final class Accidents {
             }
             addDoubts(run, doubts);
         }
+        if (search.named().isEmpty()) {
+            search.attemptBefore(candidates().getFirst())
+                    .ifPresent(run -> doubts.add(attempt(run)));
+        }
         List<DeleteRun> others = new ArrayList<>(search.suspects().reversed());
         others.removeAll(candidates);
         others = new ArrayList<>(others.subList(0, Math.min(OTHERS_MAX, others.size())));
@@ -118,6 +124,17 @@ public final class Accidents {
                 changes(others),
                 doubts.stream().distinct().toList(),
                 search.habits()::isOrdinary);
+    }
+
+    private String attempt(DeleteRun run) {
+        return "%s deleted %d znodes until %s, and then ended. They stay deleted, because that looks like a consumer. If it was a first attempt, run the command again with --accident %s"
+                .formatted(
+                        session(run),
+                        run.changes().count(),
+                        run.changes().last(),
+                        Stream.concat(Stream.of(run), candidates.stream())
+                                .map(each -> Zxid.toString(each.changes().first().zxid()))
+                                .collect(Collectors.joining(",")));
     }
 
     private static String session(DeleteRun run) {

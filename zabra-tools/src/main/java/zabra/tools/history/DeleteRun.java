@@ -24,6 +24,11 @@ record DeleteRun(
         return ordinary < changes.count() || backwards >= BACKWARDS_MIN;
     }
 
+    /** Whether its session has ended, and did nothing else inside the subtree. */
+    boolean isWholeSession() {
+        return writer.closed && !writer.works && writer.deletes == changes.count();
+    }
+
     DeleteRun and(Change delete, boolean isOrdinary, int direction, boolean isRoot) {
         return new DeleteRun(
                 changes.and(delete),

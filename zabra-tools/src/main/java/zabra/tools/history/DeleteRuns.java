@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import zabra.protocol.OpCode;
 import zabra.protocol.Paths;
+import zabra.protocol.Zxid;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.protocol.txn.Txn;
 
@@ -18,6 +19,9 @@ import zabra.protocol.txn.Txn;
  * <p>It keeps some numbers for each open session.
  */
 final class DeleteRuns {
+    /** A client waits for a new leader, so a pause across an election may be longer. */
+    private static final long ELECTION_MILLIS = 120_000;
+
     /** What one session did. */
     static final class Writer {
         /** Its deletes inside the subtree, in all runs. */
@@ -42,6 +46,7 @@ final class DeleteRuns {
         private long firstDeleteMillis;
 
         private long lastDeleteMillis;
+        private long lastDeleteEpoch;
         private String entry = "";
     }
 
@@ -132,7 +137,11 @@ final class DeleteRuns {
     private void delete(Writer writer, Change change) {
         LoggedTxn txn = change.txn();
         String path = change.path();
-        if (txn.timeMillis() - writer.lastDeleteMillis >= ChangeRun.PAUSE_MILLIS
+        long epoch = Zxid.epoch(txn.zxid());
+        boolean elected = writer.run != null && epoch != writer.lastDeleteEpoch;
+        writer.lastDeleteEpoch = epoch;
+        if (txn.timeMillis() - writer.lastDeleteMillis
+                        >= (elected ? ELECTION_MILLIS : ChangeRun.PAUSE_MILLIS)
                 || (writer.settled != null && writer.settled.changes().hasPausedAt(txn))) {
             end(writer);
         }

@@ -27,6 +27,9 @@ public final class Habits {
     /** An accident and its undo are one turn. */
     private static final int TURNS_MIN = 3;
 
+    /** One accident gets no more turns from the creates that go on beside it. */
+    private static final long TURN_MILLIS = 60_000;
+
     /** The shape that was not used for the longest time is forgotten. It then counts as lasting. */
     private static final int SHAPES_MAX = 50_000;
 
@@ -34,10 +37,37 @@ public final class Habits {
 
     private static final class Shape {
         private boolean ephemeral;
+
+        /** Whether a delete has begun a turn, which the next create ends. */
         private boolean deletedLast;
+
+        private long nextTurnMillis = Long.MIN_VALUE;
+
+        /** The first and the newest path since the last turn. Their deletes begin the next. */
+        private String firstCreated;
+
+        private String lastCreated;
 
         /** How often a create has followed a delete. */
         private int turns;
+
+        void deleted(String path, long timeMillis) {
+            if (timeMillis >= nextTurnMillis
+                    || path.equals(firstCreated)
+                    || path.equals(lastCreated)) {
+                deletedLast = true;
+                nextTurnMillis = timeMillis + TURN_MILLIS;
+            }
+        }
+
+        void created(String path) {
+            if (deletedLast) {
+                deletedLast = false;
+                turns = Math.min(TURNS_MIN, turns + 1);
+                firstCreated = path;
+            }
+            lastCreated = path;
+        }
     }
 
     private final String root;
@@ -83,14 +113,13 @@ public final class Habits {
                 continue;
             }
             if (change.kind() == Change.Kind.DELETE) {
-                add(change.path()).deletedLast = true;
+                add(change.path()).deleted(change.path(), txn.timeMillis());
             } else if (change.part() instanceof Txn.Create create && create.ephemeral()) {
                 add(change.path()).ephemeral = true;
             } else if (change.kind() == Change.Kind.CREATE) {
                 Shape shape = shapes.get(shape(change.path()));
-                if (shape != null && shape.deletedLast) {
-                    shape.deletedLast = false;
-                    shape.turns = Math.min(TURNS_MIN, shape.turns + 1);
+                if (shape != null) {
+                    shape.created(change.path());
                 }
             }
         }

@@ -91,16 +91,26 @@ public final class SortedChanges implements Closeable {
             throws IOException {
         new LogWalk(
                         txn -> {
-                            reached = txn.zxid();
-                            if (reached >= firstZxid) {
+                            reached = Math.max(reached, txn.zxid());
+                            if (txn.zxid() >= firstZxid) {
                                 Change.of(txn).forEach(this::add);
                             }
                             return true;
                         },
-                        reason -> gap = gap == null && reached >= firstZxid ? reason : gap,
+                        reason -> gap = gap == null && reached >= firstZxid - 1 ? reason : gap,
                         progress)
                 .run(source, new Moment(Moment.Kind.ZXID, firstZxid));
         return Optional.ofNullable(gap);
+    }
+
+    /** Adds what has been logged since the last load. Returns why a part is missing, if one is. */
+    public Optional<String> loadNewer(Source source, Consumer<String> progress) throws IOException {
+        return load(source, reached + 1, progress);
+    }
+
+    /** The last transaction that was loaded. */
+    public long end() {
+        return reached;
     }
 
     private void add(Change change) {

@@ -88,6 +88,7 @@ final class SortedRuns<T> implements Closeable {
                             StandardOpenOption.WRITE,
                             StandardOpenOption.DELETE_ON_CLOSE);
         }
+        file.position(file.size());
         List<Block> blocks = new ArrayList<>();
         while (items.hasNext()) {
             JuteWriter out = new JuteWriter();
@@ -117,7 +118,7 @@ final class SortedRuns<T> implements Closeable {
         };
     }
 
-    /** Merges the file with the newest items. Nothing may be spilled afterwards. */
+    /** Merges the file with the newest items. Nothing may be spilled while it is read. */
     Run<T> merge(Collection<T> recent) throws IOException {
         PriorityQueue<Head<T>> heads =
                 new PriorityQueue<>(

@@ -3,6 +3,7 @@ package zabra.tools.subtree;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Consumer;
 import zabra.client.ZabraClient;
@@ -10,6 +11,7 @@ import zabra.protocol.Paths;
 import zabra.tools.history.Mistake;
 import zabra.tools.history.SortedChanges;
 import zabra.tools.history.SortedTree;
+import zabra.tools.history.Source;
 import zabra.tools.text.TreeOrder;
 
 /**
@@ -22,8 +24,16 @@ public final class TakeBack implements Merge {
      *
      * @param tree directly before the mistake
      * @param changes from the mistake on
+     * @param files may have got more changes when the plan is applied
+     * @param hasChosenEnd whether the user has said where the mistake ends
      */
-    public record Past(String root, Mistake mistake, SortedTree tree, SortedChanges changes) {}
+    public record Past(
+            String root,
+            Mistake mistake,
+            SortedTree tree,
+            SortedChanges changes,
+            Source files,
+            boolean hasChosenEnd) {}
 
     private final ZabraClient client;
     private final Past past;
@@ -47,11 +57,19 @@ public final class TakeBack implements Merge {
 
     @Override
     public void plan(Plan plan) throws IOException, InterruptedException {
-        steps(shown.record(plan));
+        FilesEnd end = new FilesEnd(past);
+        steps(shown.record(plan), end::compare);
+        end.warning().ifPresent(warnings);
     }
 
     @Override
     public void apply() throws IOException, InterruptedException {
+        // Somebody else may have undone it meanwhile, and consumers may have taken its entries.
+        client.sync(past.root()).await();
+        Optional<String> gap = past.changes().loadNewer(past.files(), progress);
+        if (gap.isPresent()) {
+            throw new IOException(gap.get() + ". Nothing was changed. Run the command again");
+        }
         StepWriter writer = new StepWriter(client, progress);
         if (!rules.overwrite()) {
             writer.skipExisting(path ->
@@ -60,11 +78,15 @@ public final class TakeBack implements Merge {
                                     + " stays as another client has just created it (see"
                                     + " --overwrite)"));
         }
-        steps(shown.guard(writer));
+        steps(shown.guard(writer), (_, _) -> {});
         writer.finish();
     }
 
-    private void steps(Step.Visitor visitor) throws IOException, InterruptedException {
+    private interface Check {
+        void accept(ZnodeHistory history, Node live) throws IOException;
+    }
+
+    private void steps(Step.Visitor visitor, Check check) throws IOException, InterruptedException {
         Reversal reversal = new Reversal(past.mistake(), rules, Rights.of(client), visitor);
         Histories histories = new Histories();
         SequencedMap<String, ZnodeHistory> ancestors = new LinkedHashMap<>();
@@ -87,6 +109,9 @@ public final class TakeBack implements Merge {
         for (long count = 1; history != null || live != null; count++) {
             int order =
                     order(history == null ? null : history.path, live == null ? null : live.path());
+            if (order <= 0) {
+                check.accept(history, order == 0 ? live : null);
+            }
             reversal.enter(
                     order <= 0 ? history : new ZnodeHistory(live.path(), null),
                     order >= 0 ? live : null);

@@ -13,10 +13,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import zabra.protocol.Acl;
 import zabra.protocol.JuteWriter;
 import zabra.protocol.OpCode;
 import zabra.protocol.Slice;
+import zabra.protocol.Zxid;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.protocol.txn.Txn;
 import zabra.storage.FileSystemDisk;
@@ -123,6 +126,74 @@ final class AccidentsTest {
         delete(OPERATOR, "/c", "/d", "");
         assertThat(candidates()).containsExactly("2:2", "2:3");
         assertThat(find().mistake().doubts()).isEmpty();
+    }
+
+    @Test
+    void anElectionDoesNotDivideARun() throws IOException {
+        create(APP, "/n0000000001", "/n0000000002");
+        delete(OPERATOR, "/n0000000001", "/n0000000002");
+        time += 20_000;
+        zxid = Zxid.of(1, 0);
+        delete(OPERATOR, "/a", "/b", "/c", "/d", "");
+        assertThat(candidates()).containsExactly("2:7");
+    }
+
+    @Test
+    void createsDuringAnAccidentDoNotMakeItAHabit() throws IOException {
+        create(APP, "/user-1", "/user-2", "/user-3", "/user-4");
+        for (int i = 1; i <= 4; i++) {
+            delete(OTHER, "/user-" + i);
+            create(APP, "/user-1" + i);
+        }
+        delete(OPERATOR, "/a", "/b", "/c", "/d", "");
+        assertThat(candidates()).containsExactly("3:4", "2:5");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 0", "100, 60000"})
+    void aConsumerOfNumberedJobsIsOrdinary(int backlog, int pause) throws IOException {
+        for (int i = 0; i < backlog + 5; i++) {
+            create(APP, "/job-" + i);
+            if (i >= backlog) {
+                delete(OTHER, "/job-" + (i - backlog));
+                time += pause;
+            }
+        }
+        assertThat(candidates()).isEmpty();
+    }
+
+    @Test
+    void aFirstAttemptThatStoppedInAQueueIsNamed() throws IOException {
+        for (int i = 1; i <= 5; i++) {
+            create(APP, "/n000000000" + i);
+        }
+        delete(APP, "/n0000000001", "/n0000000002", "/n0000000003");
+        delete(OTHER, "/n0000000004", "/n0000000005");
+        delete(OPERATOR, "/a", "/b", "/c", "/d", "");
+        commit(OTHER, new Txn.CloseSession(null));
+        assertThat(find().mistake().doubts())
+                .singleElement()
+                .asString()
+                .contains("session 0x3", "--accident 0x11,0x13");
+    }
+
+    @Test
+    void changesThatAreReadLaterFollowThoseInTheFile() throws IOException {
+        try (SortedChanges changes = new SortedChanges("/app", new Scratch(home, 0))) {
+            delete(APP, "/b", "/a");
+            changes.load(source(), 9, _ -> {});
+            changes.read();
+            create(APP, "/a");
+            changes.loadNewer(source(), _ -> {});
+            List<String> found = new ArrayList<>();
+            SortedChanges.Cursor cursor = changes.read();
+            for (SortedChanges.Entry each = cursor.next(); each != null; each = cursor.next()) {
+                found.add(each.kind() + " " + each.path());
+            }
+            assertThat(found)
+                    .containsExactly(
+                            "NEW_CHILD /app", "DELETE /app/a", "CREATE /app/a", "DELETE /app/b");
+        }
     }
 
     @Test
