@@ -214,7 +214,9 @@ final class RestorePlanTest {
     void goingBackBeforeAnyStartLeavesEachServerAsItWas() throws IOException {
         String restored = succeeded(type(one, plan(one)));
 
-        assertThat(succeeded(goBack(one, restored))).contains("ends at 0x100000005");
+        Run back = goBack(one, restored);
+        assertThat(succeeded(back)).contains("ends at 0x100000005");
+        assertThat(back.err()).contains("start it only when they serve again");
 
         assertThat(epochs(one)).containsExactly(1L, 1L);
         assertThat(znodes(one)).isEqualTo(9);
@@ -231,7 +233,7 @@ final class RestorePlanTest {
         setEpochs(one, epoch + 3, epoch + 3);
         setEpochs(two, epoch + 2, epoch + 1);
 
-        succeeded(goBack(one, restored));
+        assertThat(goBack(one, restored).err()).isEmpty();
         succeeded(goBack(two, restored));
 
         assertThat(epochs(one)).containsExactly(epoch + 1000, epoch + 1000).isEqualTo(epochs(two));
@@ -252,12 +254,26 @@ final class RestorePlanTest {
     }
 
     @Test
+    void theWayBackNamesTheRightCopyAfterAnOlderOneWasDeleted() throws IOException {
+        succeeded(type(one, plan(one)));
+        Files.move(one.resolve("saved-1"), home.resolve("moved"));
+        Files.createDirectory(one.resolve("saved-7"));
+        String second = succeeded(restore(one, "--plan", "--from", two.toString()));
+        String restored = succeeded(type(one, second));
+
+        assertThat(succeeded(goBack(one, restored)))
+                .contains("restore is in " + one.resolve("saved-8"));
+        assertThat(znodes(one)).isEqualTo(7);
+    }
+
+    @Test
     void aServerThatWasLeftOutDoesNotUndoAnOlderRestore() throws IOException {
         String restored = succeeded(type(one, plan(one)));
         assertThat(refused(goBack(two, restored))).contains("has no record of a restore");
 
         succeeded(restore(two, "--replace", "--from", two.toString(), "--at", "0x100000002"));
-        assertThat(refused(goBack(two, restored))).contains("If it was left out");
+        assertThat(refused(goBack(two, restored)))
+                .contains("was left out", "move its version-2 away");
         assertThat(refused(restore(two, "--back"))).contains("nothing was changed", "--back 0x7d0");
         assertThat(znodes(two)).isEqualTo(6);
     }

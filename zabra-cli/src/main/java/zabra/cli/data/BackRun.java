@@ -30,7 +30,9 @@ record BackRun(Report report, RestoreText text, RestoreTool tool) {
                             + way.name()
                             + ", not to "
                             + name
-                            + ". Nothing was changed. If it was left out, it need not go back. If"
+                            + ". Nothing was changed. "
+                            + WayBack.LEFT_OUT
+                            + ". If"
                             + " it was restored differently, --back without a zxid shows its way");
         }
         String command = text.backCommand(tool).orElseThrow();
@@ -43,6 +45,12 @@ record BackRun(Report report, RestoreText text, RestoreTool tool) {
             return;
         }
         describe(way, json);
+        if (way.keepsEpoch()) {
+            report.warn(
+                    "this server has never served the restored tree. If others have, start it only"
+                            + " when they serve again. Otherwise their election may lose the last"
+                            + " writes from before the restore");
+        }
         if (applies) {
             Optional<Path> saved = way.apply(replay);
             saved.ifPresent(text::saySaved);

@@ -78,10 +78,15 @@ public record RestoreTool(DataLocation location, boolean replace, boolean create
      */
     public RestoreMark nextMark(long zxid) throws IOException {
         Optional<RestoreMark> last = mark();
-        if (last.isPresent() && isUnused(last.get())) {
-            return new RestoreMark(zxid, last.get().saved());
-        }
         DataDirs dirs = location.dirs();
+        if (last.isPresent() && isUnused(last.get())) {
+            String saved = last.get().saved();
+            // The name of a deleted copy may soon be that of other files.
+            boolean exists = Files.isDirectory(dirs.data().resolve(saved));
+            if (exists || saved.equals(RestoreMark.NOTHING)) {
+                return new RestoreMark(zxid, saved);
+            }
+        }
         return new RestoreMark(
                 zxid,
                 DataLocation.holds(dirs.snapshotFiles(), "snapshot.")

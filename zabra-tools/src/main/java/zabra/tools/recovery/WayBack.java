@@ -31,6 +31,12 @@ import zabra.tools.history.Source;
  * not gone back wins no election.
  */
 public final class WayBack {
+    /** The advice for a server that has no way back from a restore. */
+    public static final String LEFT_OUT =
+            "If this server was left out, or had no data, start it after all others. If it has"
+                + " joined the restored servers meanwhile, first move its version-2 away, so that"
+                + " it copies the leader's tree";
+
     private static final int BUFFER_BYTES = 1 << 20;
 
     private final RestoreTool target;
@@ -46,13 +52,14 @@ public final class WayBack {
                         .orElseThrow(() ->
                                 new IOException(
                                         dirs.data()
-                                                + " has no record of a restore. If this server was"
-                                                + " left out, it need not go back. To restore a"
-                                                + " saved copy, use --plan --from"
+                                                + " has no record of a restore. "
+                                                + LEFT_OUT
+                                                + ". To restore a saved copy, use --plan --from"
                                                 + " DATADIR/saved-N"));
         saved = dirs.data().resolve(mark.saved());
         if (mark.saved().equals(RestoreMark.NOTHING)) {
-            throw new IOException("this server had no data before the restore to " + name());
+            throw new IOException(
+                    "this server had no data before the restore to " + name() + ". " + LEFT_OUT);
         }
         if (!isDone() && !DataLocation.holds(savedFiles(), "snapshot.")) {
             throw new IOException(
@@ -68,6 +75,18 @@ public final class WayBack {
     /** Whether the server has already gone back. */
     public boolean isDone() {
         return mark.saved().equals(RestoreMark.UNDONE);
+    }
+
+    /**
+     * Whether this is a member that keeps its old epoch. It then loses an election against one that
+     * has served the restored tree, even if it has the longer log.
+     */
+    public boolean keepsEpoch() throws IOException {
+        return wasMember() && target.isUnused(mark);
+    }
+
+    private boolean wasMember() throws IOException {
+        return EpochFiles.exist(FileSystemDisk.forReading(savedFiles()));
     }
 
     /** The directory with the old data. */
@@ -115,8 +134,7 @@ public final class WayBack {
                             + saved);
         }
         boolean hasJoined = present.currentEpoch() > restored;
-        boolean wasMember = EpochFiles.exist(FileSystemDisk.forReading(savedFiles()));
-        if (!wasMember && !hasJoined && !target.isUnused(mark)) {
+        if (!wasMember() && !hasJoined && !target.isUnused(mark)) {
             writeAlone(snapshots, logs, replay);
             return;
         }
