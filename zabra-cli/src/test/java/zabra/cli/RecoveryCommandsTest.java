@@ -196,7 +196,8 @@ final class RecoveryCommandsTest {
                             new Import(client, home.resolve("export"), null, rules, _ -> {}))) {
                 merge.plan(new Plan(1));
                 client.set("/app", BINARY, -1).await();
-                assertThatThrownBy(merge::apply).hasMessageContaining("changed since the plan");
+                assertThatThrownBy(() -> merge.apply(_ -> {}))
+                        .hasMessageContaining("changed since the plan");
                 assertThat(client.get("/app").await().data()).isEqualTo(BINARY);
             }
         }
@@ -209,7 +210,8 @@ final class RecoveryCommandsTest {
         Merge merge = new Import(client, home.resolve("export"), null, rules, _ -> {});
         merge.plan(new Plan(1));
         client.delete("/app/binary", -1).await();
-        assertThatThrownBy(merge::apply).hasMessageContaining("/app/binary has changed");
+        assertThatThrownBy(() -> merge.apply(_ -> {}))
+                .hasMessageContaining("/app/binary has changed");
         assertThat(client.exists("/app/binary").await()).isEmpty();
     }
 

@@ -250,12 +250,11 @@ final class UndoCommandTest {
                                 app,
                                 new TakeBack.Past(root, mistake, tree, changes, files, false),
                                 new MergeRules(false, false, true),
-                                _ -> {},
                                 _ -> {});
                 slow.plan(new Plan(0));
                 undo(0, "");
                 delete(app, entry);
-                slow.apply();
+                slow.apply(_ -> {});
             }
         }
 
@@ -408,6 +407,20 @@ final class UndoCommandTest {
         deleteAll();
         undo(0, "");
         assertThat(run(0, "shell LIVE listquota @").out()).isEqualTo(before).contains("count=3");
+    }
+
+    @Test
+    void aFullQuotaDoesNotStopWhatFitsIntoIt() throws Exception {
+        create(app, "", "/gone");
+        delete(app, "/gone");
+        create(app, "/a", "/b");
+        run(0, "shell LIVE setquota -N 3 @");
+        run(0, "export @ --from ~/zoo.cfg -o ~/full");
+        deleteAll();
+
+        run(0, "import ~/full LIVE --yes --no-sequences");
+        assertThat(run(0, "import ~/full LIVE --yes").err()).contains("a quota forbids");
+        assertThat(names()).containsExactly("", "/a", "/b");
     }
 
     @Test

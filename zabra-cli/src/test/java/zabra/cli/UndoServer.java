@@ -33,6 +33,7 @@ final class UndoServer implements AutoCloseable {
                         home.resolve("data"),
                         "admin.enableServer=false",
                         "keeper.extensions=true",
+                        "enforceQuota=true",
                         "preAllocSize=64",
                         "forceSync=no");
         Files.writeString(home.resolve("zoo.cfg"), "dataDir=" + home.resolve("data"));

@@ -61,6 +61,7 @@ final class MergeOptions {
         }
         Plan plan = new Plan(verbose ? Integer.MAX_VALUE : EXAMPLES);
         merge.plan(plan);
+        plan.warnings().forEach(report::warn);
         report.say("Plan for " + servers + ":");
         plan.lines().forEach(line -> report.say("  " + line));
         if (plan.writes()) {
@@ -79,7 +80,7 @@ final class MergeOptions {
             if (!yes) {
                 report.confirm();
             }
-            merge.apply();
+            merge.apply(report::warn);
         }
         long lower = plan.count(Step.Action.KEEP_SEQUENCE);
         if (lower > 0) {

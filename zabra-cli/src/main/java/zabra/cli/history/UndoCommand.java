@@ -102,8 +102,7 @@ public final class UndoCommand extends Subcommand {
                         if (!place.isOfLocalServer()) {
                             SameEnsemble.check(client, tree);
                         }
-                        return new TakeBack(
-                                client, past, merge.rules(), report::progress, report::warn);
+                        return new TakeBack(client, past, merge.rules(), report::progress);
                     },
                     choice.json(mistake).put("moment", tree.point().json()));
         }

@@ -145,7 +145,7 @@ final class PastTreeTest {
         try (ZabraClient client = ZabraClient.to(server.connectString()).connect()) {
             Undo undo = new Undo(client, past, "/t", new MergeRules(true, true, true), _ -> {});
             undo.plan(new Plan(1));
-            undo.apply();
+            undo.apply(_ -> {});
             Map<String, Value> now =
                     read(treeAt(source, client.set("/ballast0", null, -1).await().mzxid()));
             Map<String, Value> then = read(past);

@@ -71,9 +71,9 @@ public final class Import implements Merge {
     }
 
     @Override
-    public void apply() throws IOException, InterruptedException {
+    public void apply(Consumer<String> warnings) throws IOException, InterruptedException {
         try (ExportReader reader = new ExportReader(file, name)) {
-            StepWriter writer = new StepWriter(client, progress);
+            StepWriter writer = new StepWriter(client, progress, warnings);
             steps(reader, shown.guard(writer), _ -> {});
             writer.finish();
         }

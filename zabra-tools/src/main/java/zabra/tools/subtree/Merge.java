@@ -1,6 +1,7 @@
 package zabra.tools.subtree;
 
 import java.io.IOException;
+import java.util.function.Consumer;
 
 /**
  * Brings a subtree into a running ensemble: first the plan, then the writes. After a failure, a new
@@ -10,5 +11,5 @@ public interface Merge {
     /** Compares the source with the ensemble, and changes nothing. */
     void plan(Plan plan) throws IOException, InterruptedException;
 
-    void apply() throws IOException, InterruptedException;
+    void apply(Consumer<String> warnings) throws IOException, InterruptedException;
 }

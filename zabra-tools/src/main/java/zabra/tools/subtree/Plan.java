@@ -12,6 +12,7 @@ public final class Plan implements Step.Visitor {
     private final int examplesMax;
     private final Map<Action, Long> counts = new EnumMap<>(Action.class);
     private final Map<Action, List<Example>> examples = new EnumMap<>(Action.class);
+    private final List<String> warnings = new ArrayList<>();
     private long raised;
 
     private record Example(String path, String detail) {}
@@ -39,6 +40,15 @@ public final class Plan implements Step.Visitor {
                                 + Integer.toUnsignedString(step.wanted().sequence())
                                 + ")"
                         : "");
+    }
+
+    void warn(String text) {
+        warnings.add(text);
+    }
+
+    /** Why the plan may be wrong. */
+    public List<String> warnings() {
+        return warnings;
     }
 
     /** The first znodes of an action. */

@@ -217,7 +217,12 @@ final class Planner {
         if (next > self.sequence) {
             create(self, true);
             steps.visit(
-                    new Step(Action.RAISE_SEQUENCE, self.wanted, self.live, next - self.sequence));
+                    new Step(
+                            Action.RAISE_SEQUENCE,
+                            self.wanted,
+                            self.live,
+                            next - self.sequence,
+                            self.sequenceNeeded <= self.sequence));
         }
     }
 

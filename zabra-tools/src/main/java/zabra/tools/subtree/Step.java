@@ -9,8 +9,13 @@ import java.util.Locale;
  * @param wanted null if the znode should not exist
  * @param live null if it does not exist
  * @param amount how far the sequence number rises, or the one that stays; 0 for other actions
+ * @param optional whether it raises a sequence number that is already above all children
  */
-public record Step(Action action, Node wanted, Node live, long amount) {
+public record Step(Action action, Node wanted, Node live, long amount, boolean optional) {
+    Step(Action action, Node wanted, Node live, long amount) {
+        this(action, wanted, live, amount, false);
+    }
+
     /** What happens to the znode. */
     public enum Action {
         CREATE("create"),

@@ -32,23 +32,31 @@ final class StepWriter implements Step.Visitor {
 
     private static final String SEQUENCE_CHILD = "zabra-sequence";
 
+    /** The child of an optional step. A failed write is recognized by this name. */
+    private static final String OPTIONAL_CHILD = "zabra-number";
+
     private final ZabraClient client;
     private final Consumer<String> progress;
+    private final Consumer<String> warnings;
     private List<Operation> batch = new ArrayList<>();
     private List<Operation> sent = List.of();
     private Reply<?> reply;
     private long bytes;
     private long written;
-    private Consumer<String> skipped;
+    private boolean skipsExisting;
 
-    StepWriter(ZabraClient client, Consumer<String> progress) {
+    /** The last optional child that the server has refused. */
+    private String refused = "";
+
+    StepWriter(ZabraClient client, Consumer<String> progress, Consumer<String> warnings) {
+        this.warnings = warnings;
         this.client = client;
         this.progress = progress;
     }
 
-    /** Goes on if another client has just created a znode, and reports its path. */
-    void skipExisting(Consumer<String> paths) {
-        skipped = paths;
+    /** Goes on if another client has just created a znode, and warns of it. */
+    void skipExisting() {
+        skipsExisting = true;
     }
 
     @Override
@@ -76,8 +84,8 @@ final class StepWriter implements Step.Visitor {
             case RAISE_SEQUENCE -> {
                 // Each create raises the number. No reader sees a child that the same multi
                 // deletes.
-                String child = Paths.child(path, SEQUENCE_CHILD);
-                for (long i = 0; i < step.amount(); i++) {
+                String child = Paths.child(path, step.optional() ? OPTIONAL_CHILD : SEQUENCE_CHILD);
+                for (long i = 0; i < step.amount() && !child.equals(refused); i++) {
                     add(
                             0,
                             new Operation.Create(child, null, CreateMode.PERSISTENT, Acl.OPEN),
@@ -167,16 +175,40 @@ final class StepWriter implements Step.Visitor {
                 reply.await();
                 return;
             } catch (MultiException e) {
-                String path = sent.get(e.index()).path();
-                if (skipped == null
-                        || e.code() != ErrorCode.NODEEXISTS
-                        || Paths.name(path).equals(SEQUENCE_CHILD)) {
-                    throw e;
+                skip(e);
+                if (sent.isEmpty()) {
+                    return;
                 }
-                skipped.accept(path);
-                sent.remove(e.index());
                 reply = client.multi(sent);
             }
+        }
+    }
+
+    /** Removes the write that has failed, or throws its failure. */
+    private void skip(MultiException e) {
+        String path = sent.get(e.index()).path();
+        String name = Paths.name(path);
+        if (name.equals(OPTIONAL_CHILD)
+                && (e.code() == ErrorCode.NOAUTH || e.code() == ErrorCode.QUOTAEXCEEDED)) {
+            if (!path.equals(refused)) {
+                warnings.accept(
+                        "new sequential children can get numbers that were given out before, below "
+                                + Paths.parent(path)
+                                + ", because "
+                                + (e.code() == ErrorCode.NOAUTH ? "its ACL" : "a quota")
+                                + " forbids another child");
+            }
+            refused = path;
+            sent.removeIf(each -> each.path().equals(path));
+        } else if (skipsExisting
+                && e.code() == ErrorCode.NODEEXISTS
+                && !name.equals(SEQUENCE_CHILD)
+                && !name.equals(OPTIONAL_CHILD)) {
+            warnings.accept(
+                    path + " stays as another client has just created it (see --overwrite)");
+            sent.remove(e.index());
+        } else {
+            throw e;
         }
     }
 

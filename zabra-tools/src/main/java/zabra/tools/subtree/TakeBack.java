@@ -39,44 +39,33 @@ public final class TakeBack implements Merge {
     private final Past past;
     private final MergeRules rules;
     private final Consumer<String> progress;
-    private final Consumer<String> warnings;
     private final ShownSteps shown = new ShownSteps();
 
-    public TakeBack(
-            ZabraClient client,
-            Past past,
-            MergeRules rules,
-            Consumer<String> progress,
-            Consumer<String> warnings) {
+    public TakeBack(ZabraClient client, Past past, MergeRules rules, Consumer<String> progress) {
         this.client = client;
         this.past = past;
         this.rules = rules;
         this.progress = progress;
-        this.warnings = warnings;
     }
 
     @Override
     public void plan(Plan plan) throws IOException, InterruptedException {
         FilesEnd end = new FilesEnd(past);
         steps(shown.record(plan), end::compare);
-        end.warning().ifPresent(warnings);
+        end.warning().ifPresent(plan::warn);
     }
 
     @Override
-    public void apply() throws IOException, InterruptedException {
+    public void apply(Consumer<String> warnings) throws IOException, InterruptedException {
         // Somebody else may have undone it meanwhile, and consumers may have taken its entries.
         client.sync(past.root()).await();
         Optional<String> gap = past.changes().loadNewer(past.files(), progress);
         if (gap.isPresent()) {
             throw new IOException(gap.get() + ". Nothing was changed. Run the command again");
         }
-        StepWriter writer = new StepWriter(client, progress);
+        StepWriter writer = new StepWriter(client, progress, warnings);
         if (!rules.overwrite()) {
-            writer.skipExisting(path ->
-                    warnings.accept(
-                            path
-                                    + " stays as another client has just created it (see"
-                                    + " --overwrite)"));
+            writer.skipExisting();
         }
         steps(shown.guard(writer), (_, _) -> {});
         writer.finish();

@@ -35,8 +35,8 @@ public final class Undo implements Merge {
 
     /** Compares again, because the user may have thought about the plan for a long time. */
     @Override
-    public void apply() throws IOException, InterruptedException {
-        StepWriter writer = new StepWriter(client, progress);
+    public void apply(Consumer<String> warnings) throws IOException, InterruptedException {
+        StepWriter writer = new StepWriter(client, progress, warnings);
         steps(shown.guard(writer));
         writer.finish();
     }

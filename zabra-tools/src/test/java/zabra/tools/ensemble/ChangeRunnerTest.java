@@ -231,7 +231,8 @@ class ChangeRunnerTest {
         run(change, before);
 
         assertThat(servers.changes).hasSize(1);
-        assertThat(servers.changes.getFirst().next().members()).containsOnlyKeys(1L, 2L, 3L, 4L, 7L);
+        assertThat(servers.changes.getFirst().next().members())
+                .containsOnlyKeys(1L, 2L, 3L, 4L, 7L);
         assertThat(steps).noneMatch(step -> step.contains("client port"));
     }
 

@@ -91,7 +91,7 @@ final class ExportTest {
 
     @Test
     void aCopyHasTheSameDataAndAcls() throws Exception {
-        planImport(whole, "/copy").apply();
+        planImport(whole, "/copy").apply(_ -> {});
         for (String path : List.of("", "/a", "/a/binary", "/a-")) {
             assertThat(client.get("/copy" + path).await().data())
                     .isEqualTo(client.get("/app" + path).await().data());
@@ -275,11 +275,11 @@ final class ExportTest {
 
     @Test
     void aZnodeThatAppearsAfterThePlanIsNotDeleted() throws Exception {
-        planImport(whole, "/late").apply();
+        planImport(whole, "/late").apply(_ -> {});
         Merge merge = planImport(whole, "/late");
         client.create("/late/new", null).await();
         assertThatIOException()
-                .isThrownBy(merge::apply)
+                .isThrownBy(() -> merge.apply(_ -> {}))
                 .withMessageContaining("/late/new has changed");
         assertThat(client.exists("/late/new").await()).isPresent();
     }
@@ -290,7 +290,7 @@ final class ExportTest {
         for (int i = 0; i < 6; i++) {
             client.create("/large/" + i, "x".repeat(200_000).getBytes(UTF_8)).await();
         }
-        planImport(export("/large", _ -> {}), "/larger").apply();
+        planImport(export("/large", _ -> {}), "/larger").apply(_ -> {});
         assertThat(client.get("/larger/5").await().data().length).isEqualTo(200_000);
     }
 }

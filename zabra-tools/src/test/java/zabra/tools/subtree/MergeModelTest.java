@@ -140,7 +140,7 @@ final class MergeModelTest {
             Merge merge = merge(past);
             Plan plan = new Plan(0);
             merge.plan(plan);
-            merge.apply();
+            merge.apply(_ -> {});
             for (Step.Action action : Step.Action.values()) {
                 if (plan.count(action) > 0) {
                     planned.add(action);
