@@ -2,6 +2,7 @@ package zabra.tools.backup;
 
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -24,6 +25,9 @@ import zabra.storage.StorageException;
  * a time.
  */
 final class Retention {
+    /** How long a server may take to get a transaction that another one has. */
+    private static final Duration LAG = Duration.ofSeconds(10);
+
     private final ContinuousBackup.Settings settings;
     private final PieceStore store;
     private final Consumer<String> notes;
@@ -82,7 +86,7 @@ final class Retention {
 
     private void run(Histories histories, List<Series> own, Series current, Instant now)
             throws IOException {
-        reportOthers(histories, current);
+        reportOthers(histories, current, now);
         if (settings.keep().isEmpty()) {
             return;
         }
@@ -111,7 +115,7 @@ final class Retention {
         trim(current, cutoff);
     }
 
-    private void reportOthers(Histories histories, Series current) throws IOException {
+    private void reportOthers(Histories histories, Series current, Instant now) throws IOException {
         List<Series> history = histories.with(current);
         List<String> others = new ArrayList<>();
         for (Series series : histories.all().stream().flatMap(List::stream).toList()) {
@@ -119,6 +123,10 @@ final class Retention {
                 if (current.differsFrom().contains(series.name()) && settings.keep().isPresent()) {
                     store.objects().delete(current.differsKey(series.name()));
                 }
+                continue;
+            }
+            // In a new ensemble, another server may be the first to copy a transaction.
+            if (history.isEmpty() && series.wasEmptyAt(now.minus(LAG))) {
                 continue;
             }
             others.add(series.name());

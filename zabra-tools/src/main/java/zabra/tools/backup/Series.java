@@ -73,6 +73,7 @@ public final class Series {
     private long objects;
     private long bytes;
     private long firstTimeMillis = Long.MAX_VALUE;
+    private long firstLogMillis = Long.MAX_VALUE;
     private long lastTimeMillis;
 
     private Series(String name) {
@@ -184,6 +185,7 @@ public final class Series {
         if (lastLog == null || piece.to() > lastLog.to()) {
             lastLog = piece;
         }
+        firstLogMillis = Math.min(firstLogMillis, piece.timeMillis());
         logged.add(piece);
     }
 
@@ -369,6 +371,11 @@ public final class Series {
     /** The earliest time of an upload or a transaction that it still has. */
     public long firstTimeMillis() {
         return firstTimeMillis;
+    }
+
+    /** Whether it begins with no transaction, and its first piece of the log ends after a time. */
+    boolean wasEmptyAt(Instant time) {
+        return firstZxid() == 0 && firstLogMillis > time.toEpochMilli();
     }
 
     long lastTimeMillis() {

@@ -393,4 +393,15 @@ final class HistoriesTest {
         assertThat(List.of(1L, 2L, 3L, 4L, 5L).stream().filter(holed::covers))
                 .containsExactly(1L, 3L, 4L);
     }
+
+    @Test
+    void aServerThatWasEmptyWarnsOnlyOfTransactionsFromBeforeThen() throws IOException {
+        ScriptedServer server = server(now.toEpochMilli() + 5000, 1, 2);
+        copy("one", server, 2);
+        copy("two", server, 0);
+        assertEnd(2);
+        now = now.plusSeconds(60);
+        copy("three", server(now.toEpochMilli(), 1, 1), 0);
+        assertThat(notes.getLast()).contains("different histories", "one-");
+    }
 }
