@@ -63,6 +63,10 @@ spec:
         app.kubernetes.io/component: {{ $component }}
       annotations:
         zabra.io/config-checksum: {{ include "zabra.configOfPods" $top | sha256sum | trunc 16 }}
+        {{- $default := "kubectl.kubernetes.io/default-container" }}
+        {{- if and (include "zabra.backupTo" $top) (eq $component "server") (not (hasKey ($values.podAnnotations | default dict) $default)) }}
+        {{ $default }}: zabra
+        {{- end }}
         {{- with $values.podAnnotations }}
         {{- toYaml . | nindent 8 }}
         {{- end }}

@@ -26,10 +26,19 @@ spec:
       command:
         - /jre/bin/java
         - "@/zabra"
+        {{- $settings := printf "%s\n%s" (include "zabra.config" .) (join "\n" .Values.jvmFlags) }}
+        {{- if regexMatch "(sessionRequireClientSASLAuth|enforce\\.auth\\.enabled)=(?i:true)" $settings }}
+        # This pod has no login, and srvr needs none. The service has only servers with a quorum.
+        - ask
+        - --server
+        - {{ include "zabra.fullname" . }}:2181
+        - srvr
+        {{- else }}
         - ls
         - --server
         - {{ include "zabra.fullname" . }}:2181
         - /zookeeper
+        {{- end }}
       {{- if include "zabra.tlsSecret" . }}
       env:
         - name: ZABRA_TLS

@@ -33,6 +33,19 @@ final class BackupContainerTest {
     }
 
     @ParameterizedTest
+    @CsvSource({
+        "'', zabra",
+        "'podAnnotations: {kubectl.kubernetes.io/default-container: backup}', backup"
+    })
+    void kubectlTakesTheServerUnlessTheValuesNameAnotherContainer(String value, String container) {
+        JsonNode annotations =
+                Deploy.find(Chart.render(Chart.NEW_CLUSTER, BACKUP + value), "StatefulSet", "zabra")
+                        .at("/spec/template/metadata/annotations");
+        assertThat(annotations.path("kubectl.kubernetes.io/default-container").asText())
+                .isEqualTo(container);
+    }
+
+    @ParameterizedTest
     @CsvSource({"384Mi, 384Mi", "128Mi, 320Mi", "1Gi, 1Gi"})
     void nothingEndsTheContainerAlsoWithReleasedValues(
             String memory, String limit, @TempDir Path copy) throws IOException {

@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** That what names pods, ports and volumes names ones that are there. */
@@ -131,6 +132,17 @@ final class PodsTest {
                 .contains("other:" + service.at("/spec/ports/0/port").asInt());
         assertUnprivileged(test.path("spec"));
         assertThat(hasToken(test.path("spec"))).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'config: {sessionRequireClientSASLAuth: true}', ask",
+        "'jvmFlags: [-Dzookeeper.enforce.auth.enabled=true]', ask",
+        "'config: {sessionRequireClientSASLAuth: false}', ls"
+    })
+    void theTestOpensNoSessionWhereThatNeedsALogin(String values, String command) {
+        assertThat(Chart.test(copy, values).at("/spec/containers/0/command/2").asText())
+                .isEqualTo(command);
     }
 
     @ParameterizedTest
