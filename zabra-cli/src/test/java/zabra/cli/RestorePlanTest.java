@@ -138,6 +138,24 @@ final class RestorePlanTest {
     }
 
     @Test
+    void refusesDirectoriesInWhichTheServerWouldNotFindTheFiles() throws IOException {
+        String[] options = {"--replace", "--from", two.toString()};
+        Path files = one.resolve("version-2");
+        assertThat(refused(restore(files, options))).contains("zoo.cfg, or " + one);
+        assertThat(refused(restore(one, "--log", files.toString(), "--plan", "--at", "end")))
+                .contains("zoo.cfg, or " + one);
+        assertThat(files.resolve("version-2")).doesNotExist();
+
+        Path conf = Files.createDirectory(home.resolve("conf"));
+        Path config = Files.writeString(conf.resolve("zoo.cfg"), "dataDir=" + one + "\n");
+        assertThat(refused(restore(conf, options))).contains("Give " + config);
+        assertThat(conf.resolve("version-2")).doesNotExist();
+
+        Files.writeString(config, "dataDir=" + conf + "\n");
+        assertThat(succeeded(restore(conf, options))).contains("would replace, in " + conf);
+    }
+
+    @Test
     void aRelativeMomentGivesOneCommandAndOneTree() throws IOException {
         String plan = plan(one);
 

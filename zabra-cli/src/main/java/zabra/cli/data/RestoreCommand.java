@@ -159,6 +159,7 @@ public final class RestoreCommand extends Subcommand {
     protected int run() throws IOException {
         checkOptions();
         DataLocation location = directories.location();
+        location.refuseMistakenDirectory();
         RestoreText text = new RestoreText(report, location);
         if (back != null) {
             new BackRun(report, text, new RestoreTool(location, true, false))
@@ -329,7 +330,10 @@ public final class RestoreCommand extends Subcommand {
             znodes.ifPresent(count -> replaced.put("znodes", count));
             json.put("replaced", replaced);
         } else if (done.isEmpty()) {
-            report.say("This server has no data that it would replace.");
+            report.say(
+                    "This server has no data that it would replace, in "
+                            + tool.location().dirs().data().toAbsolutePath()
+                            + ".");
         }
         report.say("The restored tree: " + start.text());
         String line = (place() == null ? ", with the same standard input:\n  " : ":\n  ") + command;

@@ -63,6 +63,46 @@ public record DataLocation(Path place, Path log) {
         return candidates;
     }
 
+    /**
+     * Refuses a directory that people take for the dataDir, and in which the server would never
+     * find restored files: its version-2, and the directory of its zoo.cfg.
+     */
+    public void refuseMistakenDirectory() throws IOException {
+        if (isConfigured()) {
+            return;
+        }
+        DataDirs dirs = dirs();
+        for (Path given : log == null ? List.of(place) : List.of(place, log)) {
+            Path full = given.toAbsolutePath().normalize();
+            if (full.endsWith(dirs.snapshotFiles().getFileName())
+                    && !Files.exists(given.resolve(full.getFileName()))) {
+                throw new IOException(
+                        given
+                                + " is inside a server's directory. Nothing was changed. Give the"
+                                + " server's zoo.cfg, or "
+                                + full.getParent());
+            }
+        }
+        Path config = place.resolve("zoo.cfg");
+        if (Files.isRegularFile(config)
+                && !Files.exists(dirs.snapshotFiles())
+                && !isDataDirOf(config)) {
+            throw new IOException(
+                    place
+                            + " is not the dataDir of the zoo.cfg in it. Nothing was changed. Give "
+                            + config);
+        }
+    }
+
+    private boolean isDataDirOf(Path config) throws IOException {
+        for (Path data : new DataLocation(config, null).possibleDataDirs()) {
+            if (Files.exists(data) && Files.isSameFile(data, place)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     private DataDirs find() throws IOException {
         FileSystemDisk.checkReachable(place);
         if (!isConfigured()) {
