@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import zabra.json.JsonObject;
 import zabra.json.JsonReader;
+import zabra.peer.port.Transport;
 import zabra.protocol.Id;
 import zabra.protocol.Zxid;
 
@@ -35,7 +36,7 @@ public record SessionRecord(long session, Instant time, String address, List<Str
     private static String name(Id id) {
         String name =
                 switch (id.scheme()) {
-                    case "digest", "sasl", "x509" -> id.scheme() + ":" + AuditEntry.name(id);
+                    case "digest", "sasl", "x509", Transport.LOCAL_SCHEME -> id.scheme() + ":" + AuditEntry.name(id);
                     // The id of another scheme may be a secret.
                     default -> id.scheme();
                 };
