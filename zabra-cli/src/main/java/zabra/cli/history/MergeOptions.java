@@ -68,6 +68,8 @@ final class MergeOptions {
             report.say(
                     "A client cannot restore zxids, times and versions. The znodes get new ones,"
                             + " and TTLs start again.");
+        } else {
+            report.say("  nothing is left to write");
         }
         return plan;
     }
