@@ -36,7 +36,8 @@ public record SessionRecord(long session, Instant time, String address, List<Str
     private static String name(Id id) {
         String name =
                 switch (id.scheme()) {
-                    case "digest", "sasl", "x509", Transport.LOCAL_SCHEME -> id.scheme() + ":" + AuditEntry.name(id);
+                    case "digest", "sasl", "x509", Transport.LOCAL_SCHEME ->
+                            id.scheme() + ":" + AuditEntry.name(id);
                     // The id of another scheme may be a secret.
                     default -> id.scheme();
                 };
