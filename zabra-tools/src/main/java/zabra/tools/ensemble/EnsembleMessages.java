@@ -93,7 +93,7 @@ final class EnsembleMessages {
             warnings.add(outcome + ". At present it is " + losses(failures(before)) + ".");
         } else if (after % 2 == 0) {
             String larger = (after + 1) + " survive " + losses(failures(after + 1));
-            warnings.add(outcome + ", not more than " + (after - 1) + ". " + larger + ".");
+            warnings.add(outcome + ", the same as " + (after - 1) + ". " + larger + ".");
         }
         return warnings;
     }

@@ -68,7 +68,7 @@ class EnsembleMessagesTest {
         assertThat(warnings(5, 4))
                 .isEqualTo("4 voters survive one failure. At present it is 2 failures.");
         assertThat(warnings(3, 4))
-                .isEqualTo("4 voters survive one failure, not more than 3. 5 survive 2 failures.");
+                .isEqualTo("4 voters survive one failure, the same as 3. 5 survive 2 failures.");
         assertThat(warnings(4, 5)).isEmpty();
         assertThat(warnings(4, 3)).isEmpty();
     }
