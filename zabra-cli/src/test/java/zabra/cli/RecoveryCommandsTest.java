@@ -299,6 +299,7 @@ final class RecoveryCommandsTest {
         deleteAll();
         String restore = "restore ~/data --from ~/data --until " + good;
         assertThat(run(1, restore + " --replace").err()).contains("Stop it first");
+        assertThat(run(0, restore + " --plan").err()).doesNotContain("Stop it first");
         stop();
         assertThat(run(1, restore).err()).contains("--replace");
         run(0, restore + " --replace --dry-run");

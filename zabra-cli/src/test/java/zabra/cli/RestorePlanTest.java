@@ -349,6 +349,9 @@ final class RestorePlanTest {
                                 OutputStream.nullOutputStream(),
                                 _ -> {}))
                 .hasMessageContaining("zabra rescue");
+        assertThat(restore(one, "--plan", "--at", "0x100000003").err())
+                .contains("log is damaged after 0x100000003");
+        assertThat(restore(two, "--plan", "--at", "0x100000003").err()).doesNotContain("damaged");
 
         Run unasked = Run.of("rescue", config, "--yes");
 

@@ -12,13 +12,22 @@ import zabra.protocol.snapshot.ZnodeRecord;
  *
  * @param timeMillis of the last transaction. If only a snapshot has that, it is the time of its
  *     newest znode. 0 if it is unknown
+ * @param damaged whether a damaged record follows it in the log
  */
-public record LastWrite(long zxid, long timeMillis) {
+public record LastWrite(long zxid, long timeMillis, boolean damaged) {
+    public LastWrite(long zxid, long timeMillis) {
+        this(zxid, timeMillis, false);
+    }
+
     /** Empty if the files have no transaction. */
     public static Optional<LastWrite> in(Disk snapshots, Disk logs) throws IOException {
         LastWrite last = new LastWrite(0, 0);
         for (StorageNames.Named log : StorageNames.logs(logs).reversed()) {
             last = ofLog(logs, log.name());
+            // A record that a running server was writing looks damaged only once.
+            if (last.damaged && !last.equals(ofLog(logs, log.name()))) {
+                last = new LastWrite(last.zxid, last.timeMillis);
+            }
             if (last.zxid > 0) {
                 break;
             }
@@ -40,10 +49,11 @@ public record LastWrite(long zxid, long timeMillis) {
                         LogFormat.getLong(
                                 reader.array(), reader.offset() + LogCursor.TIME_IN_PAYLOAD);
             }
+            return new LastWrite(zxid, time, reader.tail().kind() == LogTail.Kind.DAMAGED);
         } catch (IOException | StorageException e) {
             // Damage must not prevent the restore that replaces it.
+            return new LastWrite(zxid, time, true);
         }
-        return new LastWrite(zxid, time);
     }
 
     private static LastWrite ofSnapshot(Disk snapshots, StorageNames.Named snapshot) {

@@ -378,7 +378,12 @@ public final class RestoreCommand extends Subcommand {
 
     private void findObstacle(RestoreTool tool, JsonObject json) {
         try {
-            tool.check();
+            // A plan is made while the server runs, and says itself to stop all servers.
+            if (plan) {
+                tool.checkDirectories();
+            } else {
+                tool.check();
+            }
         } catch (IOException e) {
             report.warn(Failure.text(e));
             json.put("obstacle", Failure.text(e));

@@ -33,6 +33,12 @@ record RestoreText(Report report, DataLocation location) {
                         + point(old)
                         + (newer ? ", which is newer." : ".")
                         + (znodes.isPresent() ? " Znodes: " + znodes.getAsLong() + "." : ""));
+        if (old.damaged()) {
+            report.warn(
+                    "this server's log is damaged after "
+                            + Zxid.toString(old.zxid())
+                            + ". It may hold later transactions, which only the saved files keep");
+        }
     }
 
     void saySaved(Path directory) {

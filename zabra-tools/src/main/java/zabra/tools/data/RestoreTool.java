@@ -160,7 +160,12 @@ public record RestoreTool(DataLocation location, boolean replace, boolean create
     public void check() throws IOException {
         DataDirs dirs = dirs();
         refuseOwner(dirs, OwnerProcess.of(dirs));
-        for (Path version : new DirectorySwap(dirs).directories()) {
+        checkDirectories();
+    }
+
+    /** Fails if a restore would be refused even after the server has stopped. */
+    public void checkDirectories() throws IOException {
+        for (Path version : new DirectorySwap(dirs()).directories()) {
             checkCreatable(version.getParent());
             refuseToReplace(version);
         }
