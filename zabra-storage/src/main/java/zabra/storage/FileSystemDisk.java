@@ -94,7 +94,8 @@ public final class FileSystemDisk implements Disk {
         return directory;
     }
 
-    private static void createDurably(Path path) throws IOException {
+    /** Creates a directory and its missing parents, and syncs the name of each. */
+    public static void createDurably(Path path) throws IOException {
         Path parent = path.getParent();
         if (parent != null && !Files.exists(parent)) {
             createDurably(parent);

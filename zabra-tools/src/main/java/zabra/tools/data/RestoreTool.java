@@ -214,7 +214,9 @@ public record RestoreTool(DataLocation location, boolean replace, boolean create
         try {
             for (Path version : versions) {
                 checkCreatable(version.getParent());
-                Files.createDirectories(version.getParent());
+                if (!Files.isDirectory(version.getParent())) {
+                    FileSystemDisk.createDurably(version.toAbsolutePath().getParent());
+                }
                 // The last rename of a killed attempt must be durable before its old files go.
                 DurableFiles.syncWithParents(version.getParent());
                 if (Files.isDirectory(version)) {
