@@ -31,6 +31,8 @@ final class BackupJob implements Job {
     enum Case {
         /** An empty store. */
         FIRST,
+        /** An empty store, and a server that has just written. So no idle mark syncs the store. */
+        BUSY,
         /** A series that lacks the last day. */
         NEXT,
         /** A series whose beginning has expired. */
@@ -51,6 +53,10 @@ final class BackupJob implements Job {
 
     BackupJob(Case found) {
         this.found = found;
+    }
+
+    private boolean beginsEmpty() {
+        return found == Case.FIRST || found == Case.BUSY;
     }
 
     private boolean deletes() {
@@ -75,7 +81,7 @@ final class BackupJob implements Job {
         }
         for (int day = 1; day <= DAYS; day++) {
             history.at(day(day).toEpochMilli() - 1000).commit(1).snapshot();
-            if (found == Case.FIRST && day == DAYS) {
+            if (beginsEmpty() && day == DAYS) {
                 // The snapshot arrives before the log.
                 between.add(History.text(history.tree()));
             }
@@ -94,10 +100,14 @@ final class BackupJob implements Job {
 
     @Override
     public void run(int attempt) throws IOException {
+        Duration later =
+                found == Case.BUSY
+                        ? Duration.ofSeconds(attempt)
+                        : Duration.ofHours(1 + 3L * attempt);
         copy(
                 dirs,
                 STORE,
-                day(DAYS).plus(Duration.ofHours(1 + 3L * attempt)),
+                day(DAYS).plus(later),
                 deletes() || found == Case.SMALL_PIECES ? Optional.of(KEEP) : Optional.empty());
     }
 
@@ -149,7 +159,7 @@ final class BackupJob implements Job {
                                             STORE, new Moment(Moment.Kind.ZXID, Zxid.of(1, 8)))
                             : "");
         } catch (IOException e) {
-            if (found == Case.FIRST && e.getMessage().contains("holds neither")) {
+            if (beginsEmpty() && e.getMessage().contains("holds neither")) {
                 return "no backup";
             }
             throw e;
@@ -159,7 +169,7 @@ final class BackupJob implements Job {
     /** What {@code zabra verify} says, and which objects the retention has left. */
     @Override
     public String result() throws IOException {
-        if (found == Case.FIRST && state().equals("no backup")) {
+        if (beginsEmpty() && state().equals("no backup")) {
             return "";
         }
         List<String> lines = new ArrayList<>();

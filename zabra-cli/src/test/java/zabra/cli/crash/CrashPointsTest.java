@@ -149,7 +149,7 @@ final class CrashPointsTest {
                             "tools/backup/SeriesWriter",
                             "store.objects().sync(series.name());",
                             "",
-                            "backup-first",
+                            "backup-busy",
                             "not the new state"),
                     new Bug(
                             "storage/Snapshots",

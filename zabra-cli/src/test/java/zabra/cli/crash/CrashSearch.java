@@ -60,6 +60,7 @@ final class CrashSearch {
         jobs.put("members-first", new MembersJob(plain, true));
         jobs.put("members-next", new MembersJob(plain, false));
         jobs.put("backup-first", new BackupJob(BackupJob.Case.FIRST));
+        jobs.put("backup-busy", new BackupJob(BackupJob.Case.BUSY));
         jobs.put("backup-next", new BackupJob(BackupJob.Case.NEXT));
         jobs.put("backup-merge", new BackupJob(BackupJob.Case.SMALL_PIECES));
         jobs.put("retention-objects", new BackupJob(BackupJob.Case.OLD_OBJECTS));

@@ -207,7 +207,12 @@ final class RestoreJob implements Job {
                 RestoreMark.read(FileSystemDisk.forReading(server.dirs().snapshotFiles()))
                         .map(RestoreMark::saved)
                         .orElse(RestoreMark.NOTHING);
-        return saved.startsWith("saved-") ? treeIn(server.dirs().data().resolve(saved)) : saved;
+        if (!saved.startsWith("saved-")) {
+            return saved;
+        }
+        String tree = treeIn(server.dirs().data().resolve(saved));
+        // A server that starts on an empty disk between two runs writes an empty database.
+        return oldTree == null && tree.startsWith("zxid 0,") ? RestoreMark.NOTHING : tree;
     }
 
     /** Each saved copy can be restored. One of them, or the server, has the old tree. */
