@@ -13,6 +13,7 @@ import zabra.peer.ensemble.EnsembleInbox;
 import zabra.peer.ensemble.EnsemblePort;
 import zabra.peer.ensemble.PeerLink;
 import zabra.peer.network.ConnectionLog;
+import zabra.peer.network.MemberCalls;
 import zabra.peer.network.NetworkPorts;
 import zabra.peer.network.ServerConnections;
 import zabra.peer.network.SyncStorage;
@@ -155,6 +156,10 @@ public final class QuorumNetwork {
 
     /** What the replica thread uses between start and stop. */
     public EnsemblePort port() {
+        return connections;
+    }
+
+    public MemberCalls calls() {
         return connections;
     }
 

@@ -8,6 +8,7 @@ import java.util.Set;
 import zabra.consensus.quorum.Member;
 import zabra.peer.ensemble.EnsembleInbox;
 import zabra.protocol.Zxid;
+import zabra.protocol.quorum.CallPacket;
 import zabra.protocol.quorum.PeerAddress;
 
 /**
@@ -40,7 +41,16 @@ final class QuorumPort {
             return;
         }
         strangers.admit(wire);
-        wire.receive(new LinkConnection(this, wire, false));
+        wire.receive(
+                new ReceiverChoice(type -> receiver(wire, type), () -> strangers.remove(wire)));
+    }
+
+    private Receiver receiver(Wire wire, int packetType) {
+        if (packetType != CallPacket.TYPE) {
+            return new LinkConnection(this, wire, false);
+        }
+        strangers.remove(wire);
+        return connections.incomingCalls().accept(wire);
     }
 
     /** Its first message has come. Returns false if there are too many links. */

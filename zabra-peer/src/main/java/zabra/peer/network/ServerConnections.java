@@ -25,13 +25,15 @@ import zabra.protocol.quorum.PeerAddress;
  * collected, and goes to the loop in one task at {@link #flush}. The other methods say which thread
  * they are for.
  */
-public final class ServerConnections implements EnsemblePort {
+public final class ServerConnections implements EnsemblePort, MemberCalls {
     private final Supplier<Membership> membership;
     private final Loop loop;
     private final LinkEncoder encoder;
     private final ElectionPort electionPort;
     private final QuorumPort quorumPort;
     private final VoterProbes probes;
+    private final IncomingCalls incomingCalls;
+    private final OutgoingCalls outgoingCalls;
 
     private volatile EnsembleInbox inbox;
 
@@ -52,6 +54,8 @@ public final class ServerConnections implements EnsemblePort {
         this.loop = ports.loop();
         this.encoder = ports.encoder();
         this.probes = new VoterProbes(ports);
+        this.incomingCalls = new IncomingCalls(loop, ports.log());
+        this.outgoingCalls = new OutgoingCalls(loop, ports.quorumDialer());
         this.electionPort =
                 new ElectionPort(this, sid, options.election(), options.electionStrangers(), ports);
         this.quorumPort = new QuorumPort(this, options.links(), options.quorumStrangers(), ports);
@@ -113,6 +117,25 @@ public final class ServerConnections implements EnsemblePort {
 
     EnsembleInbox inbox() {
         return inbox;
+    }
+
+    IncomingCalls incomingCalls() {
+        return incomingCalls;
+    }
+
+    @Override
+    public void call(long sid, byte[] call, int timeoutMillis, MemberCalls.Outcome outcome) {
+        loop.execute(() ->
+                outgoingCalls.call(
+                        addresses(sid, Member.Endpoint::quorumAddress),
+                        call,
+                        timeoutMillis,
+                        outcome));
+    }
+
+    @Override
+    public void answerWith(MemberCalls.Handler handler) {
+        loop.execute(() -> incomingCalls.answerWith(handler));
     }
 
     @Override

@@ -1,9 +1,14 @@
 package zabra.peer.network;
 
-/** A connection that only knows who listens to it, and whether it was closed. */
-record FakeWire(String name, boolean[] closed, Receiver[] receiver) implements Wire {
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+
+/** A connection that knows who listens to it, what was sent, and whether it was closed. */
+record FakeWire(String name, boolean[] closed, Receiver[] receiver, List<byte[]> output)
+        implements Wire {
     FakeWire(String name) {
-        this(name, new boolean[1], new Receiver[1]);
+        this(name, new boolean[1], new Receiver[1], new ArrayList<>());
     }
 
     /** The other end closes it. */
@@ -26,7 +31,9 @@ record FakeWire(String name, boolean[] closed, Receiver[] receiver) implements W
     public void reading(boolean wanted) {}
 
     @Override
-    public void send(byte[] bytes, int length, Runnable sent) {}
+    public void send(byte[] bytes, int length, Runnable sent) {
+        output.add(Arrays.copyOf(bytes, length));
+    }
 
     @Override
     public boolean isWritable() {

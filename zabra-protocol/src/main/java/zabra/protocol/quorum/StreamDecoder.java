@@ -28,7 +28,11 @@ import zabra.protocol.MarshallingException;
  * @param <M> the messages
  */
 public abstract sealed class StreamDecoder<M>
-        permits AuthPacketDecoder, InitialMessageDecoder, NotificationDecoder, QuorumDecoder {
+        permits AuthPacketDecoder,
+                CallPacketDecoder,
+                InitialMessageDecoder,
+                NotificationDecoder,
+                QuorumDecoder {
     private static final byte[] EMPTY = new byte[0];
 
     /** An array larger than this is not kept for the next message. */

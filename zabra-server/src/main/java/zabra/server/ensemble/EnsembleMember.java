@@ -32,6 +32,7 @@ import zabra.peer.exchange.TreeLock;
 import zabra.peer.limits.MemoryLimits;
 import zabra.peer.network.ElectionOptions;
 import zabra.peer.network.LinkOptions;
+import zabra.peer.network.MemberCalls;
 import zabra.peer.network.NetworkOptions;
 import zabra.peer.network.StrangerOptions;
 import zabra.peer.port.Clock;
@@ -209,6 +210,10 @@ public final class EnsembleMember {
     /** The peer's ensemble parts. */
     public Ensemble ensemble() {
         return ensemble;
+    }
+
+    public MemberCalls calls() {
+        return network.calls();
     }
 
     /**

@@ -1,0 +1,67 @@
+package zabra.peer.network;
+
+/** Passes the calls of other members to a handler, and sends its replies. Loop only. */
+final class IncomingCalls {
+    static final int CALLS_MAX = 64;
+    static final int IDLE_MILLIS = 60_000;
+
+    private final Loop loop;
+
+    /**
+     * A connection counts as new after each call, so the one that was idle longest closes first.
+     */
+    private final Strangers connections;
+
+    /** Null until the server has started. */
+    private MemberCalls.Handler handler;
+
+    /** Calls that the handler has, also those whose connections are closed. */
+    private int running;
+
+    IncomingCalls(Loop loop, ConnectionLog log) {
+        this.loop = loop;
+        this.connections = new Strangers(loop, log, new StrangerOptions(CALLS_MAX, IDLE_MILLIS));
+    }
+
+    void answerWith(MemberCalls.Handler next) {
+        handler = next;
+    }
+
+    Receiver accept(Wire wire) {
+        connections.admit(wire);
+        return new Connection(wire);
+    }
+
+    private final class Connection extends CallConnection {
+        private boolean answering;
+
+        Connection(Wire wire) {
+            super(wire, MemberCalls.CALL_BYTES_MAX);
+        }
+
+        @Override
+        void received(byte[] call) {
+            if (answering || handler == null || running == CALLS_MAX) {
+                wire.close();
+                return;
+            }
+            answering = true;
+            running++;
+            connections.remove(wire);
+            connections.admit(wire);
+            handler.handle(call, reply -> loop.execute(() -> reply(reply)));
+        }
+
+        private void reply(byte[] reply) {
+            running--;
+            if (wire.isOpen()) {
+                send(reply, () -> answering = false);
+            }
+        }
+
+        @Override
+        public void closed() {
+            connections.remove(wire);
+        }
+    }
+}
