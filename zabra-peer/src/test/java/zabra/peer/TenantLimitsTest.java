@@ -458,4 +458,70 @@ final class TenantLimitsTest {
         read(admin, LimitText.PATH + "/child", 1);
         assertThat(errors(admin)).containsExactly(OK, NOAUTH, NOAUTH, OK, NONODE);
     }
+
+    private List<Client> askForSessions(int count) {
+        List<Client> clients = Stream.generate(() -> server.new Client()).limit(count).toList();
+        clients.forEach(client -> client.connect(0, new byte[16]));
+        pass(10);
+        return clients;
+    }
+
+    private static long opened(List<Client> clients) {
+        return clients.stream().filter(client -> client.connection.sessionId() != 0).count();
+    }
+
+    @Test
+    void newSessionsOpenAtTheRateOfTheirAddress() {
+        limit("l address=127.0.0.1 requests=10");
+        List<Client> storm = askForSessions(100);
+        assertThat(opened(storm)).isEqualTo(10);
+        pass(1_000);
+        assertThat(opened(storm)).isEqualTo(20);
+        pass(2_000);
+        assertThat(opened(storm)).isEqualTo(30);
+        assertThat(storm.subList(30, 100)).allMatch(client -> client.transport.aborted);
+        assertThat(active().exceeded().get(Resource.REQUESTS)).isEqualTo(90);
+        assertThat(opened(askForSessions(1))).isOne();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "address=10.0.0.0/8",
+                "address=127.0.0.1 path=/a",
+                "address=127.0.0.1 per=session",
+                "address=127.0.0.1 mode=report",
+                "identity=digest:ann"
+            })
+    void otherLimitsDelayNoNewSession(String condition) {
+        limit("l requests=1 " + condition);
+        assertThat(opened(askForSessions(20))).isEqualTo(20);
+    }
+
+    @Test
+    void aClientReturnsToItsSessionDuringAStorm() {
+        limit("l address=127.0.0.1 requests=1");
+        askForSessions(20);
+        Client returning = server.new Client();
+        returning.connect(ann.sessionId, ann.password);
+        pass(10);
+        assertThat(returning.connection.sessionId()).isEqualTo(ann.sessionId);
+    }
+
+    @Test
+    void aFloodOfRequestsDelaysNoNewSession() {
+        List<Client> flood = askForSessions(20);
+        limit("l address=127.0.0.1 requests=1");
+        flood.forEach(client -> read(client, "/a", 5));
+        assertThat(opened(askForSessions(1))).isOne();
+    }
+
+    @Test
+    void aClientThatLeavesWhileItWaitsGetsNoSession() {
+        limit("l address=127.0.0.1 requests=1");
+        askForSessions(2).getLast().connection.onClosed();
+        int before = server.peer.tree().sessions().size();
+        pass(2_000);
+        assertThat(server.peer.tree().sessions()).hasSize(before);
+    }
 }

@@ -236,6 +236,11 @@ public final class LocalConnection implements AutoCloseable {
         }
 
         @Override
+        public boolean isInProcess() {
+            return true;
+        }
+
+        @Override
         public List<Id> identities() {
             return client.identities();
         }

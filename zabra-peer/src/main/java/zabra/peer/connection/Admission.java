@@ -84,6 +84,32 @@ final class Admission {
                 : shared.tree().ephemerals(connection.sessionId()).stream().filter(paths).count();
     }
 
+    /**
+     * Runs {@code open} when the rates allow another session. Closes the connection if too many
+     * wait before it.
+     */
+    void admitNewSession(Runnable open) {
+        long millis =
+                limits.newSessionDelay(
+                        shared.limits().current(),
+                        connection.identities(),
+                        shared.acls(),
+                        lane.nowMillis());
+        if (millis == 0) {
+            open.run();
+        } else if (millis == ClientLimits.REFUSED) {
+            connection.close(CloseReason.ABORTED);
+        } else {
+            scheduler.schedule(
+                    () -> {
+                        if (connection.isOpen()) {
+                            open.run();
+                        }
+                    },
+                    millis);
+        }
+    }
+
     /** Whether any limit matches the client. May take the tree lock. */
     boolean hasLimits() {
         refresh();

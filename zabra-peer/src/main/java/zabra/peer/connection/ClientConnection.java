@@ -72,7 +72,7 @@ public final class ClientConnection implements ClientHandle.Connection {
         turn = new Turn(lane, context.clock, waits);
         load = new LoadRecorder(this, scheduler);
         admission = new Admission(this, scheduler);
-        handshake = new SessionHandshake(this, context, transport.isSecure());
+        handshake = new SessionHandshake(this, context, transport);
         sender = new ReplySender(this, scheduler);
         dispatcher = new RequestDispatcher(this, scheduler);
     }
@@ -115,6 +115,11 @@ public final class ClientConnection implements ClientHandle.Connection {
     /** Why the connection waits now; empty if it does not. */
     public List<WaitReason> waitReasons() {
         return flow.reasons();
+    }
+
+    /** See {@link zabra.peer.tenant.ClientLimits#limitedBy}. Any thread. */
+    public String limitedBy(long nowMillis) {
+        return handle.limits().limitedBy(nowMillis);
     }
 
     /** See {@link FrameInput#readBytesMax}. */

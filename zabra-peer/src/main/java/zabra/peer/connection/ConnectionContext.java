@@ -70,12 +70,13 @@ public final class ConnectionContext {
         administrators = named.stream().map(id -> new Acl(Acl.ALL, id)).toList();
     }
 
-    AdminRequests admin() {
+    /** It does not check who asks: see {@link #isAdministrator}. */
+    public AdminRequests admin() {
         return admin;
     }
 
     /** Only the configuration decides, because any client may have written an ACL in the tree. */
-    boolean isAdministrator(List<Id> identities) {
+    public boolean isAdministrator(List<Id> identities) {
         return administrators.isEmpty()
                 ? identities.contains(Acls.SUPER)
                 : enforced.allows(administrators, Acl.ADMIN, identities);

@@ -135,6 +135,13 @@ public final class Lane {
         return sessions.get(sessionId);
     }
 
+    /** A copy of the list of connections that have a session. Lane thread. */
+    public List<ClientConnection> connections() {
+        List<ClientConnection> all = new ArrayList<>();
+        sessions.forEach(all::add);
+        return all;
+    }
+
     void opened(ClientConnection connection) {
         sessions.put(connection.sessionId(), connection);
     }
@@ -147,9 +154,7 @@ public final class Lane {
 
     /** Idle connections count for new limits, too. */
     private void refreshLimits() {
-        List<ClientConnection> all = new ArrayList<>();
-        sessions.forEach(all::add);
-        for (ClientConnection connection : all) {
+        for (ClientConnection connection : connections()) {
             try {
                 connection.admission.refresh();
             } finally {

@@ -39,6 +39,15 @@ final class LoadRecorder {
         }
     }
 
+    /** The connection asks for a new session. */
+    void newSession() {
+        if (lane.sampler.chooses(1, 0)) {
+            lane.sampler.addNewSession(
+                    lane.nowMillis(),
+                    connection.info().withLimit(connection.limitedBy(lane.nowMillis())));
+        }
+    }
+
     void events(int bytes) {
         if (lane.sampler.chooses(0, bytes)) {
             lane.sampler.addEvents(lane.nowMillis(), info(), bytes);
@@ -81,6 +90,6 @@ final class LoadRecorder {
         if (info == null) {
             info = connection.info();
         }
-        return info;
+        return info.withLimit(connection.limitedBy(lane.nowMillis()));
     }
 }

@@ -4,6 +4,7 @@ import zabra.peer.exchange.OpenStep;
 import zabra.peer.limits.Account;
 import zabra.peer.limits.Limit;
 import zabra.peer.limits.MemoryKind;
+import zabra.peer.port.Transport;
 import zabra.protocol.ConnectRequest;
 import zabra.protocol.JuteReader;
 import zabra.protocol.MarshallingException;
@@ -21,16 +22,16 @@ final class SessionHandshake {
 
     private final ClientConnection connection;
     private final ConnectionContext context;
-    private final boolean secure;
+    private final Transport transport;
     private int charged;
 
     /** The request of a returning client until it has logged in; otherwise null. */
     private ConnectRequest returning;
 
-    SessionHandshake(ClientConnection connection, ConnectionContext context, boolean secure) {
+    SessionHandshake(ClientConnection connection, ConnectionContext context, Transport transport) {
         this.connection = connection;
         this.context = context;
-        this.secure = secure;
+        this.transport = transport;
     }
 
     boolean awaitsLogin() {
@@ -54,7 +55,7 @@ final class SessionHandshake {
             connection.disconnect(Limit.CONNECTIONS);
             return;
         }
-        charged = secure ? SECURE_BYTES : PLAIN_BYTES;
+        charged = transport.isSecure() ? SECURE_BYTES : PLAIN_BYTES;
         account().add(charged);
         if (request.sessionId() == 0) {
             connection.handle.limits().setNewSession(context.shared.limits().current());
@@ -76,7 +77,25 @@ final class SessionHandshake {
         connection.waits.begin(WaitReason.SESSION);
         connection.flow().pause();
         connection.sender.setSessionTimeout(context.clampTimeout(request.timeoutMillis()));
-        context.open(connection.handle, request, step);
+        if (request.sessionId() != 0) {
+            context.open(connection.handle, request, step);
+        } else if (isOperator()) {
+            create(request);
+        } else {
+            connection.admission.admitNewSession(() -> create(request));
+        }
+    }
+
+    /** The console and the local user must be able to remove a limit during a storm of sessions. */
+    private boolean isOperator() {
+        return transport.isInProcess()
+                || connection.identities().stream()
+                        .anyMatch(id -> id.scheme().equals(Transport.LOCAL_SCHEME));
+    }
+
+    private void create(ConnectRequest request) {
+        connection.load.newSession();
+        context.open(connection.handle, request, OpenStep.WHOLE);
     }
 
     /** The replica has done the step. */

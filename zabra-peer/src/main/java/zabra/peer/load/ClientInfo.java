@@ -11,8 +11,10 @@ import zabra.tree.acl.Acls;
  *
  * @param address host and port; empty if this server does not know the client
  * @param identities such as {@code ip:10.0.0.1} and {@code sasl:bob}
+ * @param limitedBy the name of a limit that slows it; null if none does, or if that is not known
  */
-public record ClientInfo(long sessionId, String address, List<String> identities) {
+public record ClientInfo(
+        long sessionId, String address, List<String> identities, String limitedBy) {
     private static final int IDENTITIES_MAX = 5;
 
     public static ClientInfo of(
@@ -28,11 +30,25 @@ public record ClientInfo(long sessionId, String address, List<String> identities
         return new ClientInfo(
                 sessionId,
                 remoteAddress.substring(remoteAddress.indexOf('/') + 1),
-                List.copyOf(names));
+                List.copyOf(names),
+                null);
     }
 
     public static ClientInfo unknown(long sessionId) {
-        return new ClientInfo(sessionId, "", List.of());
+        return new ClientInfo(sessionId, "", List.of(), null);
+    }
+
+    public ClientInfo withLimit(String limit) {
+        return limit == null ? this : new ClientInfo(sessionId, address, identities, limit);
+    }
+
+    /** Stands for all new sessions from this client's host. */
+    public ClientInfo ofHost() {
+        return new ClientInfo(
+                0,
+                address.substring(0, Math.max(0, address.lastIndexOf(':'))),
+                identities,
+                limitedBy);
     }
 
     long heapBytes() {

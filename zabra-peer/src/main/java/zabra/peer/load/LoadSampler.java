@@ -71,6 +71,10 @@ public final class LoadSampler {
         add(Sample.of(nowMillis, client, OpCode.NOTIFICATION, "", 0, bytes));
     }
 
+    public void addNewSession(long nowMillis, ClientInfo client) {
+        add(Sample.of(nowMillis, client.ofHost(), OpCode.CREATE_SESSION, "", 1, 0));
+    }
+
     /** A fixed distance would miss requests that clients repeat in a pattern. */
     private void drawDistance() {
         left = 1 + (long) (StrictMath.log(1 - random.nextDouble()) / StrictMath.log(1 - 1 / gap));

@@ -61,4 +61,9 @@ public interface Transport {
 
     /** The client's address and port, as operators see it: {@code 127.0.0.1:38908}. */
     String remoteAddress();
+
+    /** Whether the client is a part of this server, such as its console. */
+    default boolean isInProcess() {
+        return false;
+    }
 }

@@ -15,11 +15,47 @@ public final class ActiveLimit {
     private final LimitRule rule;
     private final Counts exceeded = new Counts();
 
+    /**
+     * New sessions do not wait behind requests, so that a flood of requests locks nobody out. Null
+     * if the limit does not count them.
+     */
+    private final RateBucket newSessions;
+
     ActiveLimit(LimitRule rule, long since, long nowMillis) {
         this.rule = rule;
         this.since = since;
         subtree = RequestClass.subtree(rule.path() == null ? Paths.ROOT : rule.path());
         shared = new Allowance(rule, nowMillis);
+        newSessions =
+                shared.requests != null && subtree.length == 0 && !rule.perSession()
+                        ? new RateBucket(rule.max().get(Resource.REQUESTS), nowMillis)
+                        : null;
+    }
+
+    boolean countsNewSessions() {
+        return newSessions != null;
+    }
+
+    /** Whether the sessions that wait already need that long. A refusal counts as an excess. */
+    boolean refusesNewSession(int delayMillisMax, long nowMillis) {
+        boolean refuses =
+                rule.enforced()
+                        && newSessions.take(0, nowMillis, true) - nowMillis >= delayMillisMax;
+        if (refuses) {
+            exceeded.add(Resource.REQUESTS, 1);
+        }
+        return refuses;
+    }
+
+    /** Returns when the session may open. */
+    long chargeNewSession(long nowMillis) {
+        // It uses up the rate of requests, too, but adds nothing to their debt.
+        shared.requests.take(1, nowMillis, false);
+        long turn = newSessions.take(1, nowMillis, rule.enforced());
+        if (turn > nowMillis) {
+            exceeded.add(Resource.REQUESTS, 1);
+        }
+        return rule.enforced() ? turn : nowMillis;
     }
 
     public LimitRule rule() {

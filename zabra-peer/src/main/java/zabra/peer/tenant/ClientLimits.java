@@ -14,6 +14,15 @@ import zabra.tree.acl.Acls;
  * #refusesWatch}, which need the tree lock.
  */
 public final class ClientLimits {
+    /** Instead of a delay: too many new sessions wait. */
+    public static final long REFUSED = -1;
+
+    /** Clients give up on a server that takes much longer. */
+    private static final int NEW_SESSION_DELAY_MILLIS_MAX = 2_000;
+
+    /** A client counts as slowed for this long after a wait has begun. */
+    private static final int SLOWED_MILLIS = 3_000;
+
     private static final LimitShare[] NONE = {};
 
     /** The heap that a share takes, with an allowance of its own. */
@@ -32,9 +41,49 @@ public final class ClientLimits {
 
     private long completed;
 
+    private volatile String lastDelayedBy;
+    private volatile long lastDelayMillis;
+
     /** The connection creates its session, instead of returning with one. */
     public void setNewSession(TenantLimits.Version now) {
         openedInVersion = now.number();
+    }
+
+    /** Charges a new session. Returns how many milliseconds it must wait, or {@link #REFUSED}. */
+    public long newSessionDelay(
+            TenantLimits.Version version, List<Id> identities, Acls acls, long nowMillis) {
+        List<ActiveLimit> matching =
+                version.limits().stream()
+                        .filter(limit ->
+                                limit.countsNewSessions() && limit.rule().matches(identities, acls))
+                        .toList();
+        // A refused session must take nothing from the other limits.
+        if (matching.stream()
+                .anyMatch(limit ->
+                        limit.refusesNewSession(NEW_SESSION_DELAY_MILLIS_MAX, nowMillis))) {
+            return REFUSED;
+        }
+        long until = nowMillis;
+        for (ActiveLimit limit : matching) {
+            long turn = limit.chargeNewSession(nowMillis);
+            if (turn > until) {
+                until = turn;
+                noteDelay(limit.rule(), nowMillis);
+            }
+        }
+        return until - nowMillis;
+    }
+
+    private void noteDelay(LimitRule rule, long nowMillis) {
+        lastDelayMillis = nowMillis;
+        lastDelayedBy = rule.name();
+    }
+
+    /**
+     * The name of a limit that has made the client wait in the last seconds, or null. Any thread.
+     */
+    public String limitedBy(long nowMillis) {
+        return nowMillis - lastDelayMillis <= SLOWED_MILLIS ? lastDelayedBy : null;
     }
 
     public boolean isEmpty() {
@@ -112,6 +161,7 @@ public final class ClientLimits {
             if (share.notBeforeMillis() > until
                     && (request == null ? share.isLikely() : share.requestsOf(request) > 0)) {
                 until = share.notBeforeMillis();
+                noteDelay(share.rule, nowMillis);
             }
         }
         return until - nowMillis;

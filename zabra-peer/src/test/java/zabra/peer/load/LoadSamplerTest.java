@@ -15,7 +15,7 @@ import zabra.protocol.OpCode;
 
 final class LoadSamplerTest {
     private static final ClientInfo CLIENT =
-            new ClientInfo(1, "10.0.0.1:50000", List.of("ip:10.0.0.1"));
+            new ClientInfo(1, "10.0.0.1:50000", List.of("ip:10.0.0.1"), null);
 
     private final Accounting accounting = Accounting.of(1L << 30, 0);
     private final LoadSampler sampler = new LoadSampler(accounting, 0);

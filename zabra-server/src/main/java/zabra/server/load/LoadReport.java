@@ -14,13 +14,21 @@ import zabra.protocol.Paths;
 
 /** Sums samples up to the tables of the busiest clients, identities, paths and subtrees. */
 record LoadReport(List<Sample> samples, double seconds) {
+    /** A session, or the new sessions of one host. */
+    private record Source(long sessionId, String host) {
+        static Source of(Sample sample) {
+            long id = sample.client().sessionId();
+            return new Source(id, id == 0 ? sample.client().address() : "");
+        }
+    }
+
     JsonObject json() {
         Rate total = new Rate();
         samples.forEach(total::add);
         return new JsonObject()
                 .put("seconds", seconds)
                 .put("total", total.addTo(new JsonObject(), seconds))
-                .put("clients", table(sample -> List.of(sample.client().sessionId()), this::client))
+                .put("clients", table(sample -> List.of(Source.of(sample)), this::client))
                 .put(
                         "identities",
                         table(
@@ -65,11 +73,9 @@ record LoadReport(List<Sample> samples, double seconds) {
     }
 
     /** Its path is the deepest one that has more than half of its requests at or below it. */
-    private JsonObject client(long sessionId) {
+    private JsonObject client(Source source) {
         List<Sample> own =
-                samples.stream()
-                        .filter(sample -> sample.client().sessionId() == sessionId)
-                        .toList();
+                samples.stream().filter(sample -> Source.of(sample).equals(source)).toList();
         double all = own.stream().mapToDouble(sample -> sample.weight() * sample.requests()).sum();
         String path =
                 group(own, sample -> Subtrees.around(sample.path())).entrySet().stream()

@@ -15,10 +15,14 @@ final class Rate {
     void add(Sample sample) {
         double count = sample.weight() * sample.requests();
         requests += count;
-        writes += Route.of(sample.op()) == Route.ORDERED && sample.op() != OpCode.SYNC ? count : 0;
+        writes += isWrite(sample.op()) ? count : 0;
         bytes += sample.weight() * sample.bytes();
         // A sample of a multi has one of its paths, so this also holds for the rows of paths.
         variance += count * (count - 1);
+    }
+
+    private static boolean isWrite(OpCode op) {
+        return op == OpCode.CREATE_SESSION || (Route.of(op) == Route.ORDERED && op != OpCode.SYNC);
     }
 
     double requests() {

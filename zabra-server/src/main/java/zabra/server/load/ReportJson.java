@@ -20,10 +20,12 @@ final class ReportJson {
     private ReportJson() {}
 
     static JsonObject client(ClientInfo client) {
-        return new JsonObject()
-                .put("session", "0x" + Long.toHexString(client.sessionId()))
-                .put("address", client.address())
-                .put("identities", client.identities());
+        JsonObject json =
+                new JsonObject()
+                        .put("session", "0x" + Long.toHexString(client.sessionId()))
+                        .put("address", client.address())
+                        .put("identities", client.identities());
+        return client.limitedBy() == null ? json : json.put("limitedBy", client.limitedBy());
     }
 
     /** {@code getData} for {@code GET_DATA}. */
