@@ -19,6 +19,7 @@ import io.netty.handler.codec.http.HttpUtil;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.codec.http.QueryStringDecoder;
+import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
 import java.io.InputStream;
@@ -121,6 +122,15 @@ final class HttpExchange extends ChannelInboundHandlerAdapter {
     private void handle(ChannelHandlerContext ctx, HttpRequest request) {
         boolean options = request.method().equals(HttpMethod.OPTIONS);
         boolean head = request.method().equals(HttpMethod.HEAD);
+        if (request.decoderResult().cause() instanceof TooLongHttpHeaderException) {
+            send(
+                    ctx,
+                    HttpAnswer.of(
+                            431, "The headers are too long. Delete the cookies of this host.\n"),
+                    false,
+                    "");
+            return;
+        }
         if (request.decoderResult().isFailure()) {
             send(ctx, HttpAnswer.of(400, "This is not an HTTP request.\n"), false, "");
             return;

@@ -11,5 +11,6 @@ package zabra.network.http;
  * @param headerBytesMax of all its headers
  */
 public record HttpLimits(int connectionsMax, int lifeMillis, int lineBytesMax, int headerBytesMax) {
-    public static final HttpLimits DEFAULT = new HttpLimits(64, 30_000, 4096, 8192);
+    /** Browsers send the cookies of a login proxy, and of all other ports of the host. */
+    public static final HttpLimits DEFAULT = new HttpLimits(64, 30_000, 4096, 64 << 10);
 }
