@@ -155,6 +155,10 @@ final class LoadCommandsTest {
                         "leads epoch");
         assertThat(admin(0, "session show " + session + " --json").out())
                 .contains("\"waitsFor\":[");
+        assertThat(admin(0, "session list --filter bob").out())
+                .containsPattern(session + " +2 ")
+                .doesNotContain("admin");
+        assertThat(run(0, "session list " + home.resolve("s1/zoo.cfg")).out()).contains(session);
         servers.get(3).close();
         Run partial = admin(0, "top --json");
         assertThat(partial.out()).contains("\"complete\":false");
@@ -218,6 +222,10 @@ final class LoadCommandsTest {
         assertThat(admin(0, "limit set typo --path /a/* --identity sals:bob --requests 5").err())
                 .contains("no wildcard", "the scheme of sals:bob");
         admin(0, "limit remove typo");
+        for (String line :
+                List.of("session show", "session show 7", "session expire 0x7 --filter bob")) {
+            admin(2, line);
+        }
         assertThat(admin(2, "limit set l --requests 5").err()).contains("needs a path");
         assertThat(admin(2, "top --identity bob").err()).contains("such as sasl:bob");
         assertThat(admin(1, "limit remove l").err()).contains("no limit named l");

@@ -10,8 +10,8 @@ import picocli.CommandLine.TypeConversionException;
 import zabra.cli.client.ConnectionOptions;
 import zabra.cli.terminal.Subcommand;
 import zabra.protocol.Paths;
+import zabra.server.reports.Row;
 import zabra.tools.load.LoadText;
-import zabra.tools.load.Row;
 import zabra.tools.load.Servers;
 
 /** A command that asks all servers, and prints one result. */

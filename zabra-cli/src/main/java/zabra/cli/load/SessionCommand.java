@@ -3,14 +3,17 @@ package zabra.cli.load;
 import java.io.IOException;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.TypeConversionException;
+import zabra.server.reports.Sessions;
 import zabra.tools.load.LoadText;
-import zabra.tools.load.Sessions;
 
 /** {@code zabra session}. */
-@Command(name = "session", description = "Shows, disconnects or expires a session.")
+@Command(name = "session", description = "Lists, shows, disconnects or expires sessions.")
 public final class SessionCommand extends AdminCommand {
     private enum Action {
+        LIST,
         SHOW,
         DISCONNECT,
         EXPIRE
@@ -21,6 +24,7 @@ public final class SessionCommand extends AdminCommand {
             paramLabel = "ACTION",
             description = {
                 "What to do.",
+                "list: all sessions, also idle ones.",
                 "show: its client and its ephemerals.",
                 "disconnect: the client may return with its session.",
                 "expire: its ephemerals are deleted, so it loses its locks."
@@ -29,15 +33,29 @@ public final class SessionCommand extends AdminCommand {
 
     @Parameters(
             index = "1",
+            arity = "0..1",
             paramLabel = "SESSION",
-            converter = SessionId.class,
             description = "Its id, as zabra top shows it.")
     private String id;
+
+    @Option(
+            names = "--filter",
+            paramLabel = "TEXT",
+            description = "List only sessions with this text in their id, address or identities.")
+    private String filter = "";
+
+    @Option(names = "--limited", description = "List only sessions that a limit slows.")
+    private boolean limited;
 
     @Override
     protected int run() throws IOException, InterruptedException {
 
+        checkArguments();
         return switch (action) {
+            case LIST ->
+                    show(
+                            servers -> new Sessions(servers).list(limited, filter),
+                            result -> new LoadText(result).sessions());
             case SHOW ->
                     show(
                             servers -> new Sessions(servers).show(id),
@@ -62,5 +80,23 @@ public final class SessionCommand extends AdminCommand {
                                                     + ". Ephemerals deleted: "
                                                     + result.text("ephemeralCount")));
         };
+    }
+
+    private void checkArguments() {
+        if (action == Action.LIST) {
+            if (id != null) {
+                connection.takeLocal(id);
+            }
+        } else if (id == null) {
+            throw report.usage("Missing required parameter: 'SESSION'");
+        } else if (limited || !filter.isEmpty()) {
+            throw report.usage("--filter and --limited are only for list");
+        } else {
+            try {
+                id = new SessionId().convert(id);
+            } catch (TypeConversionException e) {
+                throw report.usage(e.getMessage());
+            }
+        }
     }
 }

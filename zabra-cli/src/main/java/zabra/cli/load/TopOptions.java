@@ -6,9 +6,9 @@ import java.util.stream.Stream;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Option;
 import zabra.protocol.Paths;
-import zabra.tools.load.EnsembleLoad;
+import zabra.server.reports.EnsembleLoad;
+import zabra.server.reports.Row;
 import zabra.tools.load.LoadText;
-import zabra.tools.load.Row;
 import zabra.tools.load.Servers;
 import zabra.tools.load.View;
 
@@ -18,8 +18,8 @@ final class TopOptions {
             names = "--view",
             paramLabel = "VIEW",
             description =
-                    "One of load, clients, paths, subtrees, slow, ended, timeline or limits"
-                            + " (load).")
+                    "One of load, clients, paths, subtrees, slow, ended, timeline, limits or"
+                            + " capacity (load).")
     View view = View.LOAD;
 
     @Option(names = "--recent", description = "The last five minutes, instead of five seconds.")

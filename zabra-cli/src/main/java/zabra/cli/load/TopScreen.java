@@ -12,8 +12,8 @@ import org.jline.utils.NonBlockingReader;
 import zabra.cli.terminal.Failure;
 import zabra.cli.terminal.ShutdownHook;
 import zabra.protocol.Printable;
+import zabra.server.reports.Row;
 import zabra.tools.load.LoadText;
-import zabra.tools.load.Row;
 import zabra.tools.load.Servers;
 import zabra.tools.load.View;
 
@@ -100,13 +100,14 @@ record TopScreen(Servers servers, TopOptions options) {
         StringBuilder screen = new StringBuilder("\033[H\033[2K");
         int key = 1;
         for (View view : View.values()) {
+            // The keys need two lines of 80 columns.
+            screen.append(view == View.CAPACITY ? "\r\n\033[2K" : "");
             screen.append(
                     marked(
                             key++ + " " + view.name().toLowerCase(Locale.ROOT),
                             view == options.view));
         }
-        screen.append("\r\n\033[2K")
-                .append(marked("b by bytes", options.byBytes))
+        screen.append(marked("b by bytes", options.byBytes))
                 .append(marked("r five minutes", options.recent))
                 .append("q quit");
         int width = terminal.getSize().getColumns();

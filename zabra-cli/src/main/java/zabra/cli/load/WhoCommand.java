@@ -3,11 +3,11 @@ package zabra.cli.load;
 import java.io.IOException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
+import zabra.server.reports.Sessions;
 import zabra.tools.load.LoadText;
-import zabra.tools.load.Sessions;
 
 /** {@code zabra who}. */
-@Command(name = "who", description = "Shows who owns or watches a znode.")
+@Command(name = "who", description = "Shows who owns, locks or watches a znode.")
 public final class WhoCommand extends AdminCommand {
     @Parameters(
             index = "0",

@@ -21,6 +21,7 @@ import zabra.protocol.OpCode;
 import zabra.protocol.Paths;
 import zabra.protocol.Printable;
 import zabra.server.events.ServerEvents;
+import zabra.server.reports.SessionQuery;
 import zabra.tree.prepare.AskedChange;
 
 /** Maps the paths below {@code /zookeeper/zabra} to reports and actions. Thread-safe. */
@@ -77,7 +78,7 @@ public final class AdminZnodes implements AdminRequests {
                     AdminRequests.Answer result = AdminRequests.Answer.of(ErrorCode.SYSTEMERROR);
                     try {
                         result = answer(request);
-                    } catch (NumberFormatException e) {
+                    } catch (IllegalArgumentException e) {
                         result = AdminRequests.Answer.of(ErrorCode.BADARGUMENTS);
                     } catch (RuntimeException e) {
                         LOG.warn(
@@ -105,6 +106,9 @@ public final class AdminZnodes implements AdminRequests {
                     case "limits" -> ReportJson.limits(peer.limits().current());
                     case "znode" -> tree.znode(step.rest());
                     case "sessions" -> tree.session(step.session());
+                    case "session-list" ->
+                            new SessionPage(peer, sessions)
+                                    .json(SessionQuery.parse(step.rest().substring(1)));
                     default -> null;
                 };
         return report == null

@@ -1,7 +1,9 @@
 package zabra.server.load;
 
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -38,7 +40,22 @@ record SessionControl(Peer peer, ClientListener listener, Clock clock) {
 
     /** Empty if the session is not connected to this server. */
     Optional<ClientInfo> find(long sessionId) {
-        return askConnection(sessionId, ClientConnection::info);
+        return askConnection(sessionId, this::info);
+    }
+
+    /** With the limit that slows it. */
+    ClientInfo info(ClientConnection connection) {
+        return connection.info().withLimit(connection.limitedBy(clock.monotonicMillis()));
+    }
+
+    /** The connections of this server, by the ids of their sessions. */
+    Map<Long, ClientConnection> connections() {
+        Map<Long, ClientConnection> all = new HashMap<>();
+        for (Lane lane : peer.lanes()) {
+            ask(lane.mailbox()::execute, lane::connections)
+                    .forEach(each -> all.put(each.sessionId(), each));
+        }
+        return all;
     }
 
     /** Why the session's connection waits. Empty if it is not connected to this server. */

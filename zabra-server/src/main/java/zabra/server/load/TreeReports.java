@@ -11,11 +11,13 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import zabra.json.JsonObject;
 import zabra.peer.Peer;
+import zabra.peer.connection.ClientConnection;
 import zabra.peer.connection.WaitReason;
 import zabra.peer.exchange.ClientHandle;
 import zabra.peer.load.Accounting;
 import zabra.peer.load.ClientInfo;
 import zabra.protocol.Stat;
+import zabra.protocol.Zxid;
 import zabra.tree.SubtreeSize;
 import zabra.tree.ZnodeView;
 import zabra.tree.watch.Watcher;
@@ -68,8 +70,16 @@ record TreeReports(Peer peer, SessionControl sessions) {
         List<Map.Entry<Watcher, String>> watchers = new ArrayList<>();
         peer.watches()
                 .forEachWatcherOf(path, (watcher, kind) -> watchers.add(Map.entry(watcher, kind)));
+        List<LockQueue.Entry> queue = peer.readTree(tree -> LockQueue.read(tree, path));
         return new JsonObject()
                 .put("exists", stat != null)
+                .put("pzxid", stat == null ? null : Zxid.toString(stat.pzxid()))
+                .put("queueLength", queue == null ? null : queue.size())
+                .put(
+                        "queue",
+                        queue == null || queue.isEmpty()
+                                ? List.of()
+                                : queue(LockQueue.sorted(queue)))
                 .put(
                         "owner",
                         owner == 0
@@ -84,6 +94,24 @@ record TreeReports(Peer peer, SessionControl sessions) {
                                 .map(each ->
                                         ReportJson.client(((ClientHandle) each.getKey()).info())
                                                 .put("kind", each.getValue())));
+    }
+
+    private List<JsonObject> queue(List<LockQueue.Entry> entries) {
+        Map<Long, ClientConnection> connections = sessions.connections();
+        List<JsonObject> rows = new ArrayList<>();
+        for (int i = 0; i < Math.min(entries.size(), LISTED_MAX); i++) {
+            LockQueue.Entry entry = entries.get(i);
+            ClientConnection connection = connections.get(entry.sessionId());
+            rows.add(
+                    ReportJson.client(
+                                    connection == null
+                                            ? ClientInfo.unknown(entry.sessionId())
+                                            : sessions.info(connection))
+                            .put("name", entry.name())
+                            .put("role", LockQueue.role(entries, i))
+                            .put("since", entry.since()));
+        }
+        return rows;
     }
 
     /** Null if there is no such session. */

@@ -3,7 +3,6 @@ package zabra.tools.load;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import zabra.client.ClientException;
@@ -14,6 +13,9 @@ import zabra.peer.tenant.LimitRule;
 import zabra.peer.tenant.LimitText;
 import zabra.protocol.Acl;
 import zabra.protocol.ErrorCode;
+import zabra.server.reports.Answer;
+import zabra.server.reports.EnsembleLoad;
+import zabra.server.reports.Row;
 
 /** Lists and changes the limits of an ensemble. */
 public record Limits(Servers servers) {
@@ -24,21 +26,7 @@ public record Limits(Servers servers) {
     /** One row for each limit on each server. */
     public Row list() throws IOException, InterruptedException {
         List<Answer> answers = servers.askAll(REPORT);
-        return addTo(Answer.heading(answers), answers);
-    }
-
-    static Row addTo(Row result, List<Answer> answers) {
-        return result.putRows(
-                        "limits",
-                        EnsembleLoad.rows(answers, "limits")
-                                .sorted(Comparator.comparing(row -> row.text("name")))
-                                .toList())
-                .put(
-                        "problems",
-                        answers.stream()
-                                .flatMap(each -> each.report().list("problems").stream())
-                                .distinct()
-                                .toList());
+        return EnsembleLoad.addLimits(Answer.heading(answers), answers);
     }
 
     /** Returns the new {@link #list}, with a warning if the limit seems to be mistyped. */
@@ -67,10 +55,7 @@ public record Limits(Servers servers) {
     private Row change(UnaryOperator<String> edit) throws IOException, InterruptedException {
         List<Answer> before = servers.askAll(REPORT);
         List<ZabraClient> clients =
-                before.stream()
-                        .filter(Answer::isGood)
-                        .map(each -> each.session().client().join())
-                        .toList();
+                before.stream().filter(Answer::isGood).map(servers::client).toList();
         try {
             for (int attempt = 1; !write(clients.getFirst(), edit); attempt++) {
                 if (attempt == ATTEMPTS_MAX) {
@@ -85,7 +70,7 @@ public record Limits(Servers servers) {
             var _ = client.sync(LimitText.PATH);
         }
         List<Answer> after = servers.askAgain(before, REPORT);
-        return addTo(Answer.heading(after), after);
+        return EnsembleLoad.addLimits(Answer.heading(after), after);
     }
 
     private static List<Acl> parentAcl(ZabraClient client) throws InterruptedException {

@@ -8,6 +8,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import zabra.protocol.Printable;
+import zabra.server.reports.Answer;
+import zabra.server.reports.EnsembleLoad;
+import zabra.server.reports.Row;
 import zabra.tools.text.Dates;
 import zabra.tools.text.Sizes;
 import zabra.tools.text.Table;
@@ -24,6 +27,11 @@ public record LoadText(Row report, int rowsMax, boolean byBytes) {
     private static final String ORIGIN = "SERVER|ADDRESS|IDENTITIES";
     private static final String CLIENT = "SESSION|" + ORIGIN;
 
+    private static final int WARNINGS_MAX = 3;
+
+    /** The rates, a name of this length and a session id fit into 80 columns. */
+    private static final int NAME_CHARACTERS_MAX = 19;
+
     /** With all rows. */
     public LoadText(Row report) {
         this(report, Integer.MAX_VALUE, false);
@@ -34,6 +42,8 @@ public record LoadText(Row report, int rowsMax, boolean byBytes) {
                 switch (view) {
                     case LOAD ->
                             List.of(
+                                    new CapacityText(report)
+                                            .warnings(Math.min(rowsMax, WARNINGS_MAX)),
                                     servers(),
                                     clients(),
                                     rates("identities", "identity"),
@@ -43,6 +53,14 @@ public record LoadText(Row report, int rowsMax, boolean byBytes) {
                             List.of(
                                     rates("paths", "path"),
                                     rates("subtrees", "SUBTREE", row -> List.of(row.text("path"))));
+                    case CAPACITY ->
+                            List.of(
+                                    new CapacityText(report).warnings(rowsMax),
+                                    table(
+                                            report.rows("capacity"),
+                                            1,
+                                            "SHARE|SERVER|WHAT COMES NEAREST TO A LIMIT",
+                                            CapacityText::cells));
                     case SUBTREES -> subtreeTables();
                     case SLOW -> List.of(slowTable());
                     case ENDED -> List.of(endedTable());
@@ -56,6 +74,7 @@ public record LoadText(Row report, int rowsMax, boolean byBytes) {
                                             LoadText::limit));
                 };
         return tables.stream()
+                .filter(table -> !table.isEmpty())
                 .flatMap(table -> Stream.concat(Stream.of(""), table.stream()))
                 .skip(1)
                 .toList();
@@ -77,15 +96,9 @@ public record LoadText(Row report, int rowsMax, boolean byBytes) {
 
     /** What is missing from the report. */
     public List<String> warnings() {
-        Stream<String> missing =
-                report.rows("servers").stream()
-                        .filter(row -> !row.text("problem").isEmpty())
-                        .map(row ->
-                                "server "
-                                        + row.text("server")
-                                        + " is not included: "
-                                        + row.text("problem"));
-        return Stream.concat(missing, report.list("problems").stream().map(Object::toString))
+        return Stream.concat(
+                        Answer.missing(report),
+                        report.list("problems").stream().map(Object::toString))
                 .map(Printable::line)
                 .toList();
     }
@@ -96,15 +109,23 @@ public record LoadText(Row report, int rowsMax, boolean byBytes) {
         String state =
                 !report.is("exists")
                         ? " does not exist"
-                        : owned ? " is ephemeral" : " is not ephemeral";
+                        : owned
+                                ? " is ephemeral"
+                                : report.text("queueLength").isEmpty()
+                                        ? " is not ephemeral, and was not examined as a lock"
+                                        : report.number("queueLength") > 0
+                                                ? " has a queue of " + count(report, "queueLength")
+                                                : " is not ephemeral, and has no queue";
         List<Row> rows =
                 join(owned ? List.of(report.row("owner")) : List.of(), report.rows("watchers"));
         return join(
-                List.of(
-                        report.text("path")
-                                + state
-                                + ". Watches: "
-                                + count(report, "watcherCount")),
+                join(
+                        List.of(
+                                report.text("path")
+                                        + state
+                                        + ". Watches: "
+                                        + count(report, "watcherCount")),
+                        queue()),
                 rows.isEmpty()
                         ? List.of()
                         : table(
@@ -118,6 +139,42 @@ public record LoadText(Row report, int rowsMax, boolean byBytes) {
                                                                 ? "owner"
                                                                 : row.text("kind") + " watch"),
                                                 client(row))));
+    }
+
+    private List<String> queue() {
+        List<Row> queue = report.rows("queue");
+        return queue.isEmpty()
+                ? List.of()
+                : join(
+                        table(
+                                queue,
+                                0,
+                                "ROLE|" + CLIENT + "|SINCE|ZNODE",
+                                row ->
+                                        join(
+                                                join(List.of(row.text("role")), client(row)),
+                                                List.of(
+                                                        TIME.text((long) row.number("since")),
+                                                        row.text("name")))),
+                        List.of(""));
+    }
+
+    /** The result of {@link Sessions#list}. */
+    public List<String> sessions() {
+        return table(
+                report.rows("sessions"),
+                0,
+                CLIENT + "|LIMITED BY|TIMEOUT MS|EPHEMERALS|CONNECTED SINCE",
+                row ->
+                        join(
+                                client(row),
+                                List.of(
+                                        orDash(row.text("limitedBy")),
+                                        orDash(row.text("timeoutMillis")),
+                                        count(row, "ephemeralCount"),
+                                        row.is("connected")
+                                                ? TIME.text((long) row.number("connectedSince"))
+                                                : "-")));
     }
 
     /** The result of {@link Sessions#show}. */
@@ -168,13 +225,14 @@ public record LoadText(Row report, int rowsMax, boolean byBytes) {
         return table(
                 report.rows("slow"),
                 2,
-                "TIME|MS|SLOWEST STAGE|REQUEST|" + CLIENT,
+                "TIME|MS|SLOWEST STAGE|CLIENT|REQUEST|" + CLIENT,
                 row ->
                         join(
                                 List.of(
                                         time(row),
                                         count(row, "millis"),
                                         row.text("stage") + " " + count(row, "stageMillis"),
+                                        name(row),
                                         request(row)),
                                 client(row)));
     }
@@ -183,11 +241,12 @@ public record LoadText(Row report, int rowsMax, boolean byBytes) {
         return table(
                 ended(),
                 0,
-                "TIME|SESSION|WHY IT ENDED|" + ORIGIN,
+                "TIME|CLIENT|SESSION|WHY IT ENDED|" + ORIGIN,
                 row ->
                         join(
                                 List.of(
                                         time(row),
+                                        name(row),
                                         row.text("session"),
                                         row.text("reason") + ": " + row.text("detail")),
                                 origin(row)));
@@ -221,10 +280,43 @@ public record LoadText(Row report, int rowsMax, boolean byBytes) {
     }
 
     private List<String> clients() {
-        return rates(
-                "clients",
-                "SESSION|MOSTLY|" + ORIGIN,
-                row -> join(List.of(row.text("session"), request(row)), origin(row)));
+        String limits =
+                sorted("clients").stream()
+                        .limit(rowsMax)
+                        .map(row -> Printable.line(row.text("limitedBy")))
+                        .filter(name -> !name.isEmpty())
+                        .distinct()
+                        .collect(Collectors.joining(", "));
+        return join(
+                rates("clients", "CLIENT|SESSION|MOSTLY|" + ORIGIN, LoadText::busyClient),
+                limits.isEmpty() ? List.of() : List.of("* is slowed by a limit: " + limits));
+    }
+
+    private static List<String> busyClient(Row row) {
+        boolean opens = row.text("operation").equals("createSession");
+        return join(
+                List.of(
+                        name(row),
+                        opens ? "new sessions" : row.text("session"),
+                        opens ? row.text("operation") : request(row)),
+                origin(row));
+    }
+
+    /**
+     * A short name for narrow terminals: the last identity, with a mark if a limit slows the
+     * client.
+     */
+    private static String name(Row row) {
+        List<?> identities = row.list("identities");
+        String name =
+                (row.text("limitedBy").isEmpty() ? "" : "*")
+                        + Printable.line(
+                                identities.isEmpty()
+                                        ? orDash(row.text("address"))
+                                        : identities.getLast().toString());
+        return name.length() <= NAME_CHARACTERS_MAX
+                ? name
+                : name.substring(0, NAME_CHARACTERS_MAX - 1) + ">";
     }
 
     private List<String> rates(String table, String key) {

@@ -15,21 +15,23 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import zabra.client.ClientException;
+import zabra.client.Reply;
+import zabra.client.ZabraClient;
 import zabra.client.Znode;
 import zabra.consensus.quorum.Membership;
 import zabra.json.JsonReader;
 import zabra.peer.port.AdminRequests;
 import zabra.protocol.ErrorCode;
+import zabra.server.reports.Answer;
+import zabra.server.reports.ReportSource;
+import zabra.server.reports.Row;
 import zabra.tools.connect.Endpoints;
 import zabra.tools.connect.LocalTarget;
 import zabra.tools.connect.Members;
 
 /** Finds the members of an ensemble, and asks all of them at once. One thread. */
-public final class Servers implements AutoCloseable {
+public final class Servers implements ReportSource, AutoCloseable {
     private static final int FIRST_ANSWER_SECONDS = 15;
-
-    /** A silent server delays the result by this much. */
-    private static final int ANSWER_SECONDS = 3;
 
     private final Endpoints endpoints;
 
@@ -60,7 +62,8 @@ public final class Servers implements AutoCloseable {
      * Reads the members from the server that answers first. Fails if none has a report for this
      * user.
      */
-    List<Answer> askAll(String path) throws IOException, InterruptedException {
+    @Override
+    public List<Answer> askAll(String path) throws IOException, InterruptedException {
         findMembers();
         Map<ServerSession, CompletableFuture<String>> asked = new LinkedHashMap<>();
         sessions.values().forEach(session -> asked.put(session, request(session, path)));
@@ -86,20 +89,57 @@ public final class Servers implements AutoCloseable {
         return List.copyOf(bySid.values());
     }
 
-    /** Asks the servers that have answered before. */
-    List<Answer> askAgain(List<Answer> before, String path) throws InterruptedException {
+    @Override
+    public List<Answer> askAgain(List<Answer> before, String path) throws InterruptedException {
         List<CompletableFuture<String>> asked =
                 before.stream()
-                        .map(each -> each.isGood() ? request(each.session(), path) : null)
+                        .map(each -> each.isGood() ? request(sessionOf(each), path) : null)
                         .toList();
         List<Answer> answers = new ArrayList<>();
         for (int i = 0; i < before.size(); i++) {
             answers.add(
                     asked.get(i) == null
                             ? before.get(i)
-                            : await(before.get(i).session(), asked.get(i)));
+                            : await(sessionOf(before.get(i)), asked.get(i)));
         }
         return answers;
+    }
+
+    @Override
+    public boolean delete(Answer server, String path) throws InterruptedException {
+        return finds(client(server).delete(AdminRequests.PATH + path, ZabraClient.ANY_VERSION));
+    }
+
+    @Override
+    public boolean awaitDeleted(Answer server, String path) throws InterruptedException {
+        ZabraClient client = client(server);
+        // The sync follows the end of a session through the leader.
+        client.sync(AdminRequests.PATH).await();
+        return !finds(client.get(AdminRequests.PATH + path));
+    }
+
+    private static boolean finds(Reply<?> reply) throws InterruptedException {
+        try {
+            reply.await();
+            return true;
+        } catch (ClientException e) {
+            if (e.code() == ErrorCode.NONODE) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    /** The client of a server that has answered. */
+    ZabraClient client(Answer server) {
+        return sessionOf(server).client().join();
+    }
+
+    private ServerSession sessionOf(Answer server) {
+        return sessions.values().stream()
+                .filter(each -> each.address().equals(server.address()))
+                .findFirst()
+                .orElseThrow();
     }
 
     /**
@@ -108,7 +148,7 @@ public final class Servers implements AutoCloseable {
     private static Answer missing(
             long sid, ServerSession expected, Map<ServerSession, Answer> all) {
         if (expected != null && all.get(expected).sid() < 0) {
-            return new Answer(sid, expected, Row.empty(), all.get(expected).problem());
+            return new Answer(sid, expected.address(), Row.empty(), all.get(expected).problem());
         }
         String failures =
                 all.values().stream()
@@ -117,7 +157,7 @@ public final class Servers implements AutoCloseable {
                         .collect(Collectors.joining("; "));
         return new Answer(
                 sid,
-                null,
+                "",
                 Row.empty(),
                 failures.isEmpty()
                         ? "its client address is not known; add it to --server"
@@ -146,7 +186,7 @@ public final class Servers implements AutoCloseable {
                         .filter(each -> Members.lastByte(each) == session.sid())
                         .findFirst()
                         .orElse(session.sid());
-        return new Answer(sid, session, report, problem);
+        return new Answer(sid, session.address(), report, problem);
     }
 
     private void findMembers() throws IOException, InterruptedException {
@@ -194,8 +234,7 @@ public final class Servers implements AutoCloseable {
                             + " super user or as an identity in load.administrators. Or give the"
                             + " server's zoo.cfg, as its user on its machine. See docs/load.md";
             case ClientException e when e.code() == ErrorCode.NONODE ->
-                    "the server is ZooKeeper or an older Zabra, which has no load reports and no"
-                            + " limits";
+                    "the server is ZooKeeper or an older Zabra, which has no such report";
             case TimeoutException _ -> "timed out";
             default -> Objects.toString(failure.getMessage(), failure.toString());
         };

@@ -9,5 +9,6 @@ public enum View {
     SLOW,
     ENDED,
     TIMELINE,
-    LIMITS
+    LIMITS,
+    CAPACITY
 }

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import zabra.json.JsonReader;
+import zabra.server.reports.Row;
 
 final class LoadTextTest {
     private static Row report(String json) throws IOException {
@@ -74,5 +75,33 @@ final class LoadTextTest {
                 .contains("digest:a")
                 .doesNotContain("\u001b");
         assertThat(text.warnings().toString()).contains("2J").doesNotContain("\u001b");
+    }
+
+    @Test
+    void identitySessionAndLimitFitIntoEightyColumns() throws IOException {
+        List<String> lines =
+                new LoadText(
+                                report(
+                                        "{'clients':[{'session':'0x100a3f2c4d50001','path':'/"
+                                                + "p".repeat(200)
+                                                + "','limitedBy':'batch','identities':['ip:10.0.0.1','x509:CN=bob,OU=Payments,O=Example']}]}"))
+                        .view(View.CLIENTS);
+        assertThat(lines.get(1).substring(0, 79)).contains("*x509:CN=bob", "0x100a3f2c4d50001");
+        assertThat(lines).contains("* is slowed by a limit: batch");
+    }
+
+    @Test
+    void aCapacityWarningComesFirstWithAllItsAdvice() throws IOException {
+        List<String> lines =
+                new LoadText(
+                                report(
+                                        "{'capacity':[{'warning':true,'replicated':true,'message':'/a"
+                                            + " is large.','advice':'"
+                                                + "Split it. ".repeat(9)
+                                                + "End.'},{'message':'/b is small.'}]}"))
+                        .view(View.LOAD);
+        assertThat(lines.getFirst()).startsWith("Warning: /a is large.").hasSizeLessThan(80);
+        assertThat(lines.get(1)).endsWith("End.");
+        assertThat(lines.get(2)).isEmpty();
     }
 }

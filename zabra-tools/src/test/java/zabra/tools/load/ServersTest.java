@@ -23,6 +23,10 @@ import zabra.peer.tenant.LimitRule;
 import zabra.protocol.Acl;
 import zabra.server.ZabraServer;
 import zabra.server.config.ConfigReader;
+import zabra.server.reports.EnsembleLoad;
+import zabra.server.reports.Row;
+import zabra.server.reports.SessionQuery;
+import zabra.server.reports.Sessions;
 import zabra.tools.connect.Connector;
 import zabra.tools.connect.Credential;
 import zabra.tools.connect.Endpoints;
@@ -179,5 +183,51 @@ final class ServersTest {
         assertThatIOException()
                 .isThrownBy(() -> limits.remove("jobs"))
                 .withMessage("there is no limit named jobs");
+    }
+
+    @Test
+    void pagesListEachSessionOnceWithItsServer() throws Exception {
+        Sessions sessions = new Sessions(servers);
+        for (String text : List.of("", "127.0.0.1")) {
+            List<String> listed = new ArrayList<>();
+            String after = "0x0";
+            while (!after.isEmpty()) {
+                Row page = sessions.page(new SessionQuery(SessionQuery.id(after), 1, false, text));
+                page.rows("sessions")
+                        .forEach(row -> listed.add(row.text("session") + " " + row.text("server")));
+                after = page.text("next");
+            }
+            assertThat(listed)
+                    .doesNotHaveDuplicates()
+                    .contains(id(first) + " 1", id(second) + " 258");
+        }
+        assertThat(sessions.list(false, "DIGEST:admin").rows("sessions")).hasSize(2);
+        assertThat(sessions.list(true, "").rows("sessions")).isEmpty();
+    }
+
+    @Test
+    void whoShowsTheHoldersAndTheQueueOfALock() throws Exception {
+        first.create("/stock", null).await();
+        first.create("/stock/note-0000000000", null).await();
+        int turn = 0;
+        for (String name : List.of("z__READ__", "y__READ__", "x__WRIT__", "w__READ__")) {
+            (turn++ == 1 ? second : first)
+                    .create("/stock/" + name, null, CreateMode.EPHEMERAL_SEQUENTIAL, Acl.OPEN)
+                    .await();
+        }
+        Row who = new Sessions(servers).who("/stock");
+        assertThat(who.rows("queue"))
+                .map(row -> row.text("role") + " " + row.text("server"))
+                .containsExactly("holder 1", "holder 258", "waiting 1", "waiting 1");
+        assertThat(new LoadText(who).who().getFirst()).contains("has a queue of 4");
+    }
+
+    @Test
+    void theNewSessionsOfAHostAreOneRow() throws Exception {
+        assertThat(EnsembleLoad.read(servers, "/load/recent", false).rows("clients"))
+                .filteredOn(row ->
+                        row.text("operation").equals("createSession") && row.number("writes") > 0)
+                .map(row -> row.text("address") + " " + row.text("server"))
+                .containsExactlyInAnyOrder("127.0.0.1 1", "127.0.0.1 258");
     }
 }

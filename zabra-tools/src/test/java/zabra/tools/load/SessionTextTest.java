@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import zabra.server.reports.Row;
 
 final class SessionTextTest {
     private static String line(Row report) {

@@ -1,4 +1,4 @@
-package zabra.tools.load;
+package zabra.server.reports;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -8,11 +8,11 @@ import zabra.json.JsonObject;
 
 /** A JSON object of a report. Fields that this release does not know are passed on. */
 public record Row(Map<String, Object> fields) {
-    static Row empty() {
+    public static Row empty() {
         return new Row(new LinkedHashMap<>());
     }
 
-    static Row of(Object json) {
+    public static Row of(Object json) {
         Row row = empty();
         if (json instanceof Map<?, ?> map) {
             map.forEach((name, value) -> row.fields.put(name.toString(), value));
@@ -20,12 +20,12 @@ public record Row(Map<String, Object> fields) {
         return row;
     }
 
-    Row put(String name, Object value) {
+    public Row put(String name, Object value) {
         fields.put(name, value instanceof Row row ? row.fields : value);
         return this;
     }
 
-    Row putRows(String name, List<Row> rows) {
+    public Row putRows(String name, List<Row> rows) {
         return put(name, rows.stream().map(Row::fields).toList());
     }
 
@@ -35,23 +35,23 @@ public record Row(Map<String, Object> fields) {
     }
 
     /** 0 if it is absent. */
-    double number(String name) {
+    public double number(String name) {
         return fields.get(name) instanceof Number number ? number.doubleValue() : 0;
     }
 
-    boolean is(String name) {
+    public boolean is(String name) {
         return text(name).equals("true");
     }
 
-    List<?> list(String name) {
+    public List<?> list(String name) {
         return fields.get(name) instanceof List<?> list ? list : List.of();
     }
 
-    Row row(String name) {
+    public Row row(String name) {
         return of(fields.get(name));
     }
 
-    List<Row> rows(String name) {
+    public List<Row> rows(String name) {
         return list(name).stream().map(Row::of).toList();
     }
 

@@ -1,9 +1,11 @@
-package zabra.tools.load;
+package zabra.server.reports;
 
 import java.io.IOException;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -19,7 +21,7 @@ public final class EnsembleLoad {
      * @param query the path of the load report, such as {@code /load/now}
      * @param withSubtrees whether to ask for sizes and watches, which takes the servers' tree lock
      */
-    public static Row read(Servers servers, String query, boolean withSubtrees)
+    public static Row read(ReportSource servers, String query, boolean withSubtrees)
             throws IOException, InterruptedException {
         List<Answer> load = servers.askAll(query);
         List<Answer> events = servers.askAgain(load, "/events");
@@ -30,6 +32,18 @@ public final class EnsembleLoad {
                         IntStream.range(0, load.size())
                                 .mapToObj(i -> last.get(i).isGood() ? load.get(i) : last.get(i))
                                 .toList());
+        addTraffic(all, load);
+        if (withSubtrees) {
+            addSubtrees(all, last);
+        }
+        addEvents(all, events);
+        addLimits(all, limits);
+        // Older releases have no such report, which does not make the rest incomplete.
+        return addCapacity(all, servers.askAgain(last, "/capacity"));
+    }
+
+    /** Adds the merged answers to {@code /load/…} to a result. */
+    public static Row addTraffic(Row all, List<Answer> load) {
         all.put(
                 "seconds",
                 load.stream()
@@ -51,25 +65,33 @@ public final class EnsembleLoad {
                     table,
                     descending(merge(load, table, "path", EnsembleLoad::addRates), "requests"));
         }
-        if (withSubtrees) {
-            all.putRows(
-                    "largest",
-                    descending(merge(last, "largest", "path", (first, _) -> first), "znodes"));
-            all.putRows(
-                    "watched",
-                    descending(
-                            merge(
-                                    last,
-                                    "watched",
-                                    "path",
-                                    (a, b) ->
-                                            a.put(
-                                                    "watches",
-                                                    (long)
-                                                            (a.number("watches")
-                                                                    + b.number("watches")))),
-                            "watches"));
-        }
+        return all;
+    }
+
+    /** The same for {@code /subtrees}. */
+    public static Row addSubtrees(Row all, List<Answer> subtrees) {
+        all.putRows(
+                "largest",
+                descending(merge(subtrees, "largest", "path", (first, _) -> first), "znodes"));
+        all.putRows(
+                "watched",
+                descending(
+                        merge(
+                                subtrees,
+                                "watched",
+                                "path",
+                                (a, b) ->
+                                        a.put(
+                                                "watches",
+                                                (long)
+                                                        (a.number("watches")
+                                                                + b.number("watches")))),
+                        "watches"));
+        return all;
+    }
+
+    /** The same for {@code /events}. */
+    public static Row addEvents(Row all, List<Answer> events) {
         all.putRows("slow", descending(rows(events, "slow"), "time"));
         all.putRows(
                 "ended",
@@ -77,7 +99,43 @@ public final class EnsembleLoad {
                         byKey(rows(events, "ended"), "session", EnsembleLoad::betterInformed),
                         "time"));
         all.putRows("timeline", descending(rows(events, "timeline"), "time"));
-        return Limits.addTo(all, limits);
+        return all;
+    }
+
+    /** The same for {@code /limits}: one row for each limit on each server. */
+    public static Row addLimits(Row all, List<Answer> limits) {
+        return all.putRows(
+                        "limits",
+                        rows(limits, "limits")
+                                .sorted(Comparator.comparing(row -> row.text("name")))
+                                .toList())
+                .put(
+                        "problems",
+                        limits.stream()
+                                .flatMap(each -> each.report().list("problems").stream())
+                                .distinct()
+                                .toList());
+    }
+
+    /**
+     * The same for {@code /capacity}. A fact of the tree appears once, from the server on which it
+     * is nearest to its limit.
+     */
+    public static Row addCapacity(Row all, List<Answer> capacity) {
+        Set<List<String>> seen = new HashSet<>();
+        return all.putRows(
+                        "capacity",
+                        descending(rows(capacity, "capacity"), "share").stream()
+                                .filter(row ->
+                                        !row.is("replicated")
+                                                || seen.add(
+                                                        List.of(
+                                                                row.text("kind"),
+                                                                row.text("subject"))))
+                                .toList())
+                .put(
+                        "capacityUnknown",
+                        capacity.stream().filter(each -> !each.isGood()).map(Answer::sid).toList());
     }
 
     static Stream<Row> rows(List<Answer> answers, String table) {
@@ -99,7 +157,7 @@ public final class EnsembleLoad {
                 .stream();
     }
 
-    static List<Row> descending(Stream<Row> rows, String field) {
+    public static List<Row> descending(Stream<Row> rows, String field) {
         return rows.sorted(Comparator.comparingDouble(row -> -row.number(field))).toList();
     }
 

@@ -1,0 +1,29 @@
+package zabra.server.reports;
+
+import java.io.IOException;
+import java.util.List;
+
+/**
+ * The members of an ensemble, as one user can ask them. Paths are relative to {@code
+ * /zookeeper/zabra}. One thread.
+ */
+public interface ReportSource {
+    /** A silent server delays a result by this much. */
+    int ANSWER_SECONDS = 3;
+
+    /**
+     * Returns an answer for each member, in the order of their ids.
+     *
+     * @throws IOException if none has a report for this user
+     */
+    List<Answer> askAll(String path) throws IOException, InterruptedException;
+
+    /** Asks the servers that have answered before. The others keep their problems. */
+    List<Answer> askAgain(List<Answer> before, String path) throws InterruptedException;
+
+    /** Returns false if that server has nothing at the path. */
+    boolean delete(Answer server, String path) throws IOException, InterruptedException;
+
+    /** Waits for the effect of {@link #delete}, and returns whether the path is gone. */
+    boolean awaitDeleted(Answer server, String path) throws IOException, InterruptedException;
+}
