@@ -3,7 +3,7 @@
 type Children = import("preact").ComponentChildren;
 type Tone = "good" | "warn" | "bad" | "plain";
 type Identity = { scheme: string; id: string };
-type User = { admitted: boolean; loggedIn: boolean; schemes: string[]; identities: Identity[] };
+type User = { admitted: boolean; administrator: boolean; loggedIn: boolean; schemes: string[]; identities: Identity[] };
 type Mode = "leader" | "follower" | "observer" | "standalone" | "read-only" | "looking" | "silent" | "unknown";
 type Server = {
   id: number;
@@ -18,14 +18,26 @@ type Sample = { time: number; connections: number; requests?: number; transactio
 type MemberReport = { zxid: string; connections: number; requests: number; millis: number };
 type Member = { id: number; address: string; mode: Mode; voter: boolean; lag: number | null; report?: MemberReport };
 type Ensemble = { leader: number | null; whyIdle: string; survivesFailure: boolean; members: Member[] };
-type TimelineEntry = { time: number; kind: string; text: string };
+type TimelineEntry = { time: number; kind: string; text: string; server: number };
+
+/** Each report of the whole ensemble says which members it lacks. */
+type Merged = { complete: boolean; servers: ({ server: number; problem: string | null } & Partial<Rate>)[] };
+type CapacityRow = {
+  kind: string;
+  share: number;
+  warning: boolean;
+  message: string;
+  advice: string;
+  replicated: boolean;
+  server: number;
+};
+type CapacityReport = Merged & { capacity: CapacityRow[] };
 type OverviewReport = {
   uptimeMillis: number;
   refusesGrowth: boolean;
   samples: Sample[];
   totals?: { znodes: number; bytes: number; sessions: number; ephemerals: number; watches: number };
   ensemble?: Ensemble;
-  timeline?: TimelineEntry[];
 };
 
 type AclEntry = Identity & { perms: number };
@@ -42,13 +54,13 @@ type Stat = {
   bytes: number;
   children: number;
 };
-type Znode = { path: string; data: string; stat: Stat; descendants: number; acl: AclEntry[] };
+type Znode = { path: string; data: string | null; stat: Stat; descendants: number; acl: AclEntry[] };
 type ChildRow = { name: string; children?: number; bytes?: number; ephemeral?: boolean };
 type ChildPage = { rows: ChildRow[]; matches: number; before: number; complete: boolean; unreadable: number };
 
-type ClientInfo = { session: string; address: string; identities: string[] };
+type ClientInfo = { session: string; address: string; identities: string[]; server: number | null; limitedBy?: string };
 type Rate = { requests: number; writes: number; bytes: number; error: number };
-type LoadReport = {
+type LoadReport = Merged & {
   seconds: number;
   total: Rate;
   clients: (ClientInfo & Rate & { path: string; operation: string })[];
@@ -56,11 +68,11 @@ type LoadReport = {
   paths: (Rate & { path: string })[];
   subtrees: (Rate & { path: string })[];
 };
-type SubtreeReport = {
+type SubtreeReport = Merged & {
   largest: { path: string; znodes: number; bytes: number }[];
   watched: { path: string; watches: number }[];
 };
-type EventReport = {
+type EventReport = Merged & {
   slow: (ClientInfo & {
     time: number;
     operation: string;
@@ -71,15 +83,23 @@ type EventReport = {
   })[];
   ended: (ClientInfo & { time: number; reason: string; detail: string })[];
 };
-type ZnodeReport = { owner: ClientInfo | null; watcherCount: number; watchers: (ClientInfo & { kind: string })[] };
-type SessionReport = ClientInfo & {
-  connected: boolean;
-  timeoutMillis: number;
-  ephemeralCount: number;
-  ephemerals: string[];
+type ZnodeReport = Merged & {
+  owner: ClientInfo | null;
+  watcherCount: number;
+  queueLength: number | null;
+  queue: (ClientInfo & { name: string; role: string; since: number })[];
+  watchers: (ClientInfo & { kind: string })[];
 };
+type SessionRow = ClientInfo & {
+  connected: boolean;
+  connectedSince?: number;
+  timeoutMillis: number | null;
+  ephemeralCount: number;
+};
+type SessionReport = Merged & SessionRow & { ephemerals: string[] };
 type Amounts = Record<string, number | undefined>;
 type Limit = {
+  server: number;
   name: string;
   path: string | null;
   identity: string | null;
@@ -90,7 +110,7 @@ type Limit = {
   used: Amounts;
   exceeded: Amounts;
 };
-type LimitReport = { version: number; problems: string[]; limits: Limit[] };
+type LimitReport = Merged & { version: number; problems: string[]; limits: Limit[] };
 
 /** Each call with its request and its reply. */
 type Calls = {
@@ -98,11 +118,20 @@ type Calls = {
   login: [{ scheme: string; user: string; password: string }, { token: string }];
   logout: [object, object];
   overview: [object, OverviewReport];
+  outlook: [object, CapacityReport & { timeline: TimelineEntry[] }];
+  capacity: [{ of: "" }, CapacityReport];
   children: [{ path: string; filter: string; after: string; deep: boolean }, ChildPage];
   get: [{ path: string }, Znode];
-  create: [{ path: string; data: string; sequential: boolean; acl: AclEntry[] }, { path: string }];
-  set: [{ path: string; data: string; mzxid: string }, object];
+  create: [{ path: string; data: string | null; sequential: boolean; acl: AclEntry[] }, { path: string }];
+  set: [{ path: string; data: string | null; mzxid: string }, object];
   delete: [{ path: string; mzxid: string }, object];
+  "delete-below": [{ path: string; mzxid: string; expected: number }, { deleted: number }];
+  "set-acl": [{ path: string; acl: AclEntry[]; czxid: string; aversion: number; giveUpAccess: boolean }, object];
+  download: [{ path: string; mzxid: string; offset: number }, { data: string }];
+  "session-list": [
+    { after: string; limited: boolean; text: string },
+    Merged & { sessions: SessionRow[]; next: string | null },
+  ];
   load: [{ of: string }, LoadReport];
   subtrees: [{ of: "" }, SubtreeReport];
   events: [{ of: "" }, EventReport];

@@ -2,7 +2,8 @@
 
 import assert from "node:assert/strict";
 import { once } from "node:events";
-import { createServer } from "node:http";
+import { readFile } from "node:fs/promises";
+import { createServer, request } from "node:http";
 import { after, afterEach, beforeEach, test } from "node:test";
 import { gzipSync } from "node:zlib";
 import { connect } from "./client.js";
@@ -97,6 +98,111 @@ test("creates, edits and deletes a znode", async () => {
   await assert.rejects(client.get("/city"), NO_NODE);
 });
 
+test("a save keeps null, line ends and bytes, also after a switch between text and hex", async () => {
+  for (const [index, data] of [null, "", "1234", "a\r\nb\r\n", "a\r\nb\n", Buffer.of(0, 1, 255)].entries()) {
+    const path = `/kept-${index}`;
+    await client.create(path, data);
+    await open(`tree?path=${path}`);
+    await page.locator("h1", { hasText: path }).waitFor();
+    await click("Edit");
+    for (let turn = 0; turn < (index === 3 ? 2 : 1); turn++) await page.getByLabel("bytes in hex").click();
+    assert.equal(
+      await input("Data").inputValue(),
+      ["", "", "31 32 33 34", "a\nb\n", "61 0d 0a 62 0a", "00 01 ff"][index],
+    );
+    assert.equal(await page.getByLabel("bytes in hex").isChecked(), index !== 3);
+    await submit("Save");
+    assert.deepEqual(await client.get(path), data === null ? null : Buffer.from(data));
+  }
+});
+
+test("downloads all of a large znode, and warns of its size until it is gone", async () => {
+  const data = Buffer.from(Array.from({ length: 900_000 }, (_, index) => 97 + (index % 23)));
+  await client.create("/large", data);
+  await open("tree?path=/large");
+  await see("These are the first");
+  const [download] = await Promise.all([page.waitForEvent("download"), click("Download")]);
+  assert.ok(data.equals(await readFile(await download.path())));
+  await open("overview");
+  const warning = page.getByRole("alert").filter({ hasText: "/large" });
+  await warning.waitFor();
+  await client.delete("/large");
+  await warning.waitFor({ state: "detached" });
+});
+
+test("a recursive delete shows its count, and asks again if the subtree has grown", async () => {
+  await client.create("/old");
+  await Promise.all(
+    Array.from({ length: 400 }, (_, index) => [
+      client.create(`/old/${index}`),
+      client.create(`/old/${index}/x`),
+    ]).flat(),
+  );
+  await open("tree?path=/old");
+  await see("800", "Stat");
+  await click("Delete");
+  await click("Delete 801 znodes");
+  await see("Tick the box");
+  await page.getByLabel("Also delete the 800 znodes").check();
+  await client.create("/old/new");
+  await click("Delete 801 znodes");
+  await see("Another client has added znodes");
+  await submit("Delete 802 znodes");
+  await assert.rejects(client.get("/old"), NO_NODE);
+});
+
+test("the ACL editor refuses a password, and asks before the user loses access", async () => {
+  await client.create("/guarded", "guarded data");
+  await open("tree?path=/guarded");
+  await see("guarded data");
+  await click("Edit ACL");
+  await page.getByLabel("write").uncheck();
+  await submit("Save");
+  await assert.rejects(client.set("/guarded", ""), /error -102/);
+  await page.getByText("write", { exact: true }).waitFor({ state: "detached" });
+  await click("Edit ACL");
+  await input("Identity").fill("digest:bob:secret");
+  await click("Save");
+  await see("needs the hash");
+  await input("Identity").fill("ip:192.0.2.1");
+  await click("Save");
+  await see("you lose the permission");
+  await client.get("/guarded");
+  await submit("Save and lose access");
+  await assert.rejects(client.get("/guarded"), /error -102/);
+});
+
+test("a login holds behind a proxy with a prefix, large cookies and all servers in turn", async (context) => {
+  let turn = 0;
+  const proxy = createServer((from, to) => {
+    if (!from.url?.startsWith("/zabra")) return void to.writeHead(404).end();
+    const url = [follower, other, leader][turn++ % 3].url + from.url.slice("/zabra/".length);
+    from.pipe(
+      request(url, { method: from.method, headers: { ...from.headers, cookie: "c".repeat(20_000) } }, (answer) =>
+        answer.pipe(to.writeHead(answer.statusCode ?? 502, answer.headers)),
+      ).on("error", () => to.destroy()),
+    );
+  });
+  await once(proxy.listen(0, "127.0.0.1"), "listening");
+  context.after(() => proxy.close());
+  await client.create("/proxied", "behind the proxy", { only: "app:secret" });
+  await page.goto(
+    `http://127.0.0.1:${/** @type {import("node:net").AddressInfo} */ (proxy.address()).port}/zabra#/tree?path=/proxied`,
+    { waitUntil: "commit" },
+  );
+  await click("Log in");
+  await input("User").fill("app");
+  await input("Password").fill("secret");
+  await click("Log in");
+  await see("behind the proxy");
+  for (const text of ["one", "two", "three"]) {
+    await click("Edit");
+    await input("Data").fill(text);
+    await submit("Save");
+    await see(text, "Data");
+  }
+});
+
 test("an edit does not overwrite another client's change, also after the page has refreshed", async () => {
   await client.create("/shared", "first");
   await open("tree?path=/shared");
@@ -184,9 +290,10 @@ test("a foreign page can neither call nor frame the console", async (context) =>
   await client.get("/forged");
 });
 
-test("leads from a busy client to its path, to a limit, and to the end of its session", async (context) => {
-  const busy = await connect(follower.port, "<b>flood:x");
+test("leads from a busy client of another server to its path, to a limit, and to the end of its session", async (context) => {
+  const busy = await connect(other.port, "<b>flood:x");
   await busy.create("/hot", "", { ephemeral: true });
+  await client.set("/hot", "");
   await client.get("/hot", true);
   const flood = setInterval(() => busy.get("/hot").catch(() => {}), 5);
   context.after(() => clearInterval(flood));
@@ -209,7 +316,13 @@ test("leads from a busy client to its path, to a limit, and to the end of its se
   await page.getByRole("dialog").getByRole("alert").waitFor();
   await input("Requests/s").fill("10");
   await submit("Save");
-  await see("exceeded");
+  await see(`server ${other.id}: exceeded`);
+  await follow("Sessions");
+  await see(client.session, "Sessions");
+  await page.getByLabel("Find a session").fill("FLOOD");
+  await see(/^1 session$/);
+  await see("slowed by flood");
+  await follow("Limits");
   await click("Remove");
   await submit("Remove");
   await see("There are no limits");
@@ -224,16 +337,22 @@ test("leads from a busy client to its path, to a limit, and to the end of its se
 });
 
 test("every view fits a narrow screen, and the theme can be switched", async () => {
+  const long = `/${"n".repeat(3000)}`;
+  await client.create(long, "long name");
   await page.setViewportSize({ width: 360, height: 700 });
   for (const [route, text] of [
     ["overview", "Transactions"],
     ["tree?path=/a", "job-1000"],
     ["load", "Clients"],
+    ["load?tab=sessions", client.session],
+    ["load?tab=capacity", "A warning begins"],
+    [`tree?path=${long}`, "long name"],
     ["load?tab=subtrees", "Largest subtrees"],
   ]) {
     await open(route);
     await see(text);
     assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 360, route);
+    assert.ok(await page.locator("h1").evaluate((title) => title.clientHeight < 200), route);
   }
   const background = () => page.evaluate(() => getComputedStyle(document.body).backgroundColor);
   const light = await background();
@@ -250,6 +369,8 @@ test("follows a killed leader, a lost quorum and the end of its own server", asy
   await see("No answer", `Server ${leader.id}`);
   await see(new RegExp(`Server [${follower.id}${other.id}] leads`));
   await see(/epoch 2/, "Timeline");
+  await open("load");
+  await see(`Server ${leader.id} is missing`);
   await open("tree?path=/shared");
   await click("Edit");
   await input("Data").fill("after the failover");

@@ -57,12 +57,14 @@ export async function connect(port, login) {
   return {
     session: `0x${opened.readBigUInt64BE(8).toString(16)}`,
     closed,
-    /** @param {string} path @param {string | Buffer} data @param {{ephemeral?: boolean, only?: string}} options */
+    /** @param {string} path @param {string | Buffer | null} data @param {{ephemeral?: boolean, only?: string}} options */
     create: (path, data = "", { ephemeral, only } = {}) =>
-      request(OP.create, path, data, ...acl(only), ephemeral ? 1 : 0),
+      request(OP.create, path, data ?? -1, ...acl(only), ephemeral ? 1 : 0),
     /** @param {string} path */
     get: (path, watch = false) =>
-      request(OP.getData, path, watch).then((reply) => reply.subarray(4, 4 + reply.readInt32BE())),
+      request(OP.getData, path, watch).then((reply) =>
+        reply.readInt32BE() < 0 ? null : reply.subarray(4, 4 + reply.readInt32BE()),
+      ),
     /** @param {string} path @param {string} data */
     set: (path, data) => request(OP.setData, path, data, -1),
     /** @param {string} path */

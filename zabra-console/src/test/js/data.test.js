@@ -1,10 +1,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import {
-  asEditableText,
+  draftBytes,
   fromBase64,
   fromHex,
+  hexDraft,
   jsonTokens,
+  textDraft,
   toBase64,
   toHex,
 } from "../../main/resources/zabra/console/web/tree/data.js";
@@ -17,8 +19,19 @@ test("hex and base64 keep every byte", () => {
 });
 
 test("data is edited as text only if no byte would change", () => {
-  assert.equal(asEditableText(Buffer.from("\ufeffZürich\n")), "\ufeffZürich\n");
-  for (const bytes of [[97, 13, 10], [0], [255]]) assert.equal(asEditableText(Uint8Array.from(bytes)), null);
+  for (const text of ["\ufeffZürich\n", "a\r\nb\r\n", "1234"]) assert.notEqual(textDraft(Buffer.from(text)), null);
+  for (const bytes of [[97, 13, 10, 10], [13], [0], [255]]) assert.equal(textDraft(Uint8Array.from(bytes)), null);
+});
+
+test("each draft of four bytes gives the same bytes back", () => {
+  const letters = [0, 10, 13, 49, 0xc3, 0xbc];
+  for (let number = 0; number < 6 ** 4; number++) {
+    const bytes = Uint8Array.from(number.toString(6).padStart(4, "0"), (digit) => letters[Number(digit)]);
+    for (const draft of [textDraft(bytes), hexDraft(bytes)].filter((each) => each !== null)) {
+      assert.doesNotMatch(draft.text, /\r/);
+      assert.deepEqual(draftBytes(draft), bytes);
+    }
+  }
 });
 
 test("indented JSON keeps large numbers, escapes and repeated keys", () => {

@@ -72,7 +72,7 @@ async function shoot(name, route, button) {
     await page.keyboard.press("Escape");
     await page.goto(`${follower.url}#/${route}`);
   }
-  if (button) await page.getByRole("button", { name: button }).click();
+  if (button) await page.getByRole("button", { name: button, exact: true }).click();
   await sleep(route === "overview" ? 5000 : 500);
   for (const [style, colorScheme, width] of STYLES) {
     await page.emulateMedia({ colorScheme });
@@ -83,6 +83,17 @@ async function shoot(name, route, button) {
 }
 
 await shoot("overview", "overview");
+const odd = await connect(other.port, `${"long-name-".repeat(30)}:secret`);
+const long = `/${"long-path-".repeat(300)}`;
+await odd.create(long, JSON.stringify(Array(9500).fill(CONFIG)).slice(0, 900_000));
+await odd.create("/lock");
+for (const number of [1, 2]) await odd.create(`/lock/lock-000000000${number}`, "", { ephemeral: true });
+await odd.create(`${long}/child`);
+setInterval(() => odd.get(`${long}/child`, true).catch(() => {}), 4);
+await shoot("long-name", `tree?path=${long}`);
+await shoot("acl", "", "Edit ACL");
+await shoot("delete", "tree?path=/queue", "Delete");
+await shoot("lock", "tree?path=/lock");
 await shoot("root", "tree");
 await shoot("znode", "tree?path=/config/billing&in=/config");
 await shoot("edit", "", "Edit");
@@ -97,8 +108,12 @@ await shoot("new-limit", "load?tab=limits&path=/config/indexer");
 await page.getByLabel("Name").fill("indexer");
 await page.getByLabel("Requests/s").fill("100");
 await shoot("limits", "", "Save");
+await shoot("sessions", "load?tab=sessions");
+await shoot("capacity", "load?tab=capacity");
+await shoot("warning", "overview");
 leader.kill();
 await shoot("at-risk", "overview");
+await shoot("missing", "load");
 other.kill();
 await shoot("no-quorum", "overview");
 await stop();

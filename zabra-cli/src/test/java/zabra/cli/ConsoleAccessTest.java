@@ -8,6 +8,8 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.netty.pkitesting.X509Bundle;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -35,6 +37,10 @@ class ConsoleAccessTest {
     private static final List<String> READS =
             List.of(
                     "overview",
+                    "outlook",
+                    "download",
+                    "capacity",
+                    "session-list",
                     "children",
                     "get",
                     "load",
@@ -44,7 +50,16 @@ class ConsoleAccessTest {
                     "sessions",
                     "limits");
     private static final List<String> WRITES =
-            List.of("create", "set", "delete", "disconnect", "expire", "set-limit", "remove-limit");
+            List.of(
+                    "create",
+                    "set",
+                    "set-acl",
+                    "delete-below",
+                    "delete",
+                    "disconnect",
+                    "expire",
+                    "set-limit",
+                    "remove-limit");
 
     @TempDir Path directory;
     private ZabraServer server;
@@ -293,6 +308,8 @@ class ConsoleAccessTest {
         for (String name :
                 List.of(
                         "load",
+                        "capacity",
+                        "session-list",
                         "subtrees",
                         "events",
                         "znode",
@@ -304,6 +321,8 @@ class ConsoleAccessTest {
                         "remove-limit")) {
             assertThat(page.call(name, request)).as(name).contains("NOT_ADMINISTRATOR");
         }
+        page.logIn("digest", "super", "mistyped");
+        assertThat(page.call("limits", request)).contains("password may be wrong");
         page.logIn("digest", "super", "test");
         assertThat(page.call("set-limit", request)).isEqualTo("{}");
         assertThat(page.call("limits", request)).contains("'path':'/a'");
@@ -311,5 +330,44 @@ class ConsoleAccessTest {
                 .contains("Somebody else has changed the limits");
         assertThat(new ConsoleCaller(server.consolePort()).get("/zookeeper/limits"))
                 .contains("NOAUTH");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLoginIsBoundToItsAddressOnlyIfThatIsAnIdentity(boolean ipIdentity) throws Exception {
+        ConsoleCaller page = start("console.ipIdentity=" + ipIdentity);
+        page.logIn("digest", "ann", "secret");
+        ConsoleCaller moved =
+                new ConsoleCaller(
+                        server.consolePort(),
+                        "http",
+                        () -> {
+                            Socket socket = new Socket();
+                            socket.bind(new InetSocketAddress("127.0.0.2", 0));
+                            return socket;
+                        });
+        moved.headers.putAll(page.headers);
+        assertThat(moved.get("/")).contains(ipIdentity ? "LOGIN_ENDED" : "czxid");
+    }
+
+    @Test
+    void aRecursiveDeleteFollowsTheAcls() throws Exception {
+        ConsoleCaller page = start(WRITE);
+        for (String path : List.of("/a", "/a/kept", "/a/kept/child")) {
+            page.create(path, "", "world", "anyone");
+        }
+        Run.of(
+                "shell",
+                "-s",
+                "127.0.0.1:" + server.clientPort(),
+                "setAcl",
+                "/a/kept",
+                "world:anyone:r");
+        String mzxid = page.get("/a").replaceFirst(".*'mzxid':'(\\w+)'.*", "$1");
+        assertThat(page.call("delete-below", "{'path':'/a','expected':2,'mzxid':'" + mzxid + "'}"))
+                .contains("NOAUTH", "stopped at /a/kept/child");
+        assertThat(page.call("delete-below", "{'path':'/','expected':99,'mzxid':'0x0'}"))
+                .contains("INVALID");
+        assertThat(page.get("/a")).contains("'descendants':2");
     }
 }

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Reads the console's files from the jar. Thread-safe. */
 public final class ConsoleFiles {
@@ -30,8 +31,8 @@ public final class ConsoleFiles {
                     "svg",
                     "image/svg+xml");
     private static final Pattern NAME = Pattern.compile("(?:/[a-z-]+){1,2}\\.(html|js|css|svg)");
-    private static final Pattern IMPORT_MAP =
-            Pattern.compile("(?s)<script type=\"importmap\">(.*?)</script>");
+    private static final Pattern INLINE_SCRIPT =
+            Pattern.compile("(?s)<script(?: type=\"importmap\")?>(.*?)</script>");
 
     /** A file with its media type. */
     public record WebFile(String type, String text) {}
@@ -58,17 +59,16 @@ public final class ConsoleFiles {
 
     /** Lets the page load only its own files. It forbids frames, and turning text into markup. */
     public static String contentSecurityPolicy() {
-        String importMap =
-                IMPORT_MAP
+        String hashes =
+                INLINE_SCRIPT
                         .matcher(find("/").orElseThrow().text())
                         .results()
-                        .findFirst()
-                        .orElseThrow()
-                        .group(1);
+                        .map(script -> "'sha256-" + sha256(script.group(1)) + "'")
+                        .collect(Collectors.joining(" "));
         return String.join(
                 "; ",
                 "default-src 'none'",
-                "script-src 'self' 'sha256-" + sha256(importMap) + "'",
+                "script-src 'self' " + hashes,
                 "style-src 'self'",
                 "img-src 'self'",
                 "connect-src 'self'",

@@ -22,6 +22,8 @@ import zabra.server.admin.AdminPages;
 import zabra.server.config.EnsembleConfig;
 import zabra.server.config.ServerConfig;
 import zabra.server.console.Console;
+import zabra.server.console.MemberRequests;
+import zabra.server.console.ReportService;
 import zabra.server.console.TreeBrowser;
 import zabra.server.data.AdminSnapshots;
 import zabra.server.data.DirectoryIdentity;
@@ -270,17 +272,26 @@ public final class ZabraServer implements AutoCloseable {
     }
 
     private Optional<Console> newConsole(Acls acls, Certificates certificates) {
+        TreeBrowser browser = new TreeBrowser(peer.tree(), peer.treeLock(), acls);
+        MemberRequests members =
+                new MemberRequests(
+                        config.ensemble().map(EnsembleConfig::sid).orElse((long) STANDALONE_ID),
+                        member == null ? null : member.calls());
+        // The consoles of other members show this server, also if it has none.
+        new ReportService(config.auth(), peer.connections(), status, browser, events.timeline())
+                .addTo(members);
         if (!config.http().console().port().isListening()) {
             return Optional.empty();
         }
-        TreeBrowser browser = new TreeBrowser(peer.tree(), peer.treeLock(), acls);
+
         return Optional.of(
                 new Console(
                         config,
                         status,
                         listener,
                         browser,
-                        events.timeline(),
+                        members,
+                        peer.connections()::isAdministrator,
                         certificates,
                         environment.clock()));
     }

@@ -19,6 +19,16 @@ export function Account({ user }) {
   const title = user.identities.map((each) => `${each.scheme}:${each.id}`).join("\n");
   return [
     name && span({ class: "who", title }, visible(name.id)),
+    user.loggedIn &&
+      !user.administrator &&
+      name?.scheme === "digest" &&
+      span(
+        {
+          class: "badge optional",
+          title: "Digest accepts any password. If you lack a permission, yours may be wrong.",
+        },
+        "Password not checked",
+      ),
     user.loggedIn
       ? button({ onClick: logOut }, "Log out")
       : user.schemes.length > 0 && button({ onClick: () => setOpen(true) }, "Log in"),

@@ -24,6 +24,17 @@ final class ApiException extends Exception {
         return new ApiException(503, "BUSY", "The console is busy. Try again in a moment.");
     }
 
+    static ApiException noQuorum() {
+        return new ApiException(503, "NO_QUORUM", "This server has no quorum.");
+    }
+
+    /**
+     * @param why continues a sentence about another member
+     */
+    static ApiException noAnswer(String why) {
+        return new ApiException(503, "NO_ANSWER", why);
+    }
+
     /** Explains an error of the client protocol. */
     static ApiException of(ErrorCode error) {
         int status =

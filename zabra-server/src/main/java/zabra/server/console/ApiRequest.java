@@ -8,7 +8,10 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import zabra.json.JsonObject;
 import zabra.json.JsonReader;
+import zabra.protocol.Acl;
+import zabra.protocol.Id;
 import zabra.protocol.Paths;
 
 /** The JSON object that the page sends with a call. */
@@ -22,7 +25,15 @@ record ApiRequest(Map<?, ?> fields) {
             if (bytes.length > BYTES_MAX) {
                 throw new ApiException(413, "INVALID", "This is too large for the console.");
             }
-            return of(JsonReader.read(new String(bytes, StandardCharsets.UTF_8)));
+            return parse(new String(bytes, StandardCharsets.UTF_8));
+        } catch (IOException e) {
+            throw ApiException.invalid("The request is incomplete.");
+        }
+    }
+
+    static ApiRequest parse(String json) throws ApiException {
+        try {
+            return of(JsonReader.read(json));
         } catch (IOException e) {
             throw ApiException.invalid("The request is not JSON.");
         }
@@ -55,7 +66,42 @@ record ApiRequest(Map<?, ?> fields) {
         return path;
     }
 
+    ApiRequest object(String name) throws ApiException {
+        return of(fields.get(name));
+    }
+
+    /** Reads the field {@code identities}, as {@link #json} writes it. */
+    List<Id> identities() throws ApiException {
+        List<Id> identities = new ArrayList<>();
+        for (ApiRequest each : objects("identities")) {
+            identities.add(each.id());
+        }
+        return List.copyOf(identities);
+    }
+
+    static List<JsonObject> json(List<Id> identities) {
+        return identities.stream()
+                .map(id -> new JsonObject().put("scheme", id.scheme()).put("id", id.id()))
+                .toList();
+    }
+
+    List<Acl> acl() throws ApiException {
+        List<Acl> acl = new ArrayList<>();
+        for (ApiRequest entry : objects("acl")) {
+            acl.add(new Acl(entry.number("perms"), entry.id()));
+        }
+        return acl;
+    }
+
+    private Id id() throws ApiException {
+        return new Id(text("scheme"), text("id"));
+    }
+
+    /** Null if the field is null. */
     byte[] base64(String name) throws ApiException {
+        if (fields.containsKey(name) && fields.get(name) == null) {
+            return null;
+        }
         try {
             return Base64.getDecoder().decode(text(name));
         } catch (IllegalArgumentException e) {

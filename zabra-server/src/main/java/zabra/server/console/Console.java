@@ -1,17 +1,19 @@
 package zabra.server.console;
 
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import zabra.json.JsonObject;
 import zabra.network.client.ClientListener;
 import zabra.network.http.HttpPage;
 import zabra.network.timer.PeriodicTask;
 import zabra.network.tls.Certificates;
 import zabra.peer.port.Clock;
+import zabra.protocol.Id;
 import zabra.server.config.ServerConfig;
 import zabra.server.console.ConsolePages.Access;
-import zabra.server.events.Timeline;
 import zabra.server.status.ServerStatus;
 
 /** Assembles the console of a server, and runs its timer. Thread-safe. */
@@ -31,49 +33,55 @@ public final class Console implements AutoCloseable {
             ServerStatus status,
             ClientListener listener,
             TreeBrowser browser,
-            Timeline timeline,
+            MemberRequests members,
+            Predicate<List<Id>> isAdministrator,
             Certificates certificates,
             Clock clock) {
+        Predicate<UserSession> administrators = user -> isAdministrator.test(user.identities());
         logins =
                 new Logins(
                         (client, password) ->
                                 new UserSession(listener, status, clock, client, password),
+                        administrators,
                         clock);
         samples = new ChartSamples(status, clock);
-        LoginApi login = new LoginApi(config, listener.takesSaslPasswords(), logins);
+        LoginApi login =
+                new LoginApi(config, listener.takesSaslPasswords(), logins, members.ownId());
         OverviewApi overview =
                 new OverviewApi(
                         config,
                         status,
                         browser,
                         new MemberProbes(config, status, certificates, clock),
-                        samples,
-                        timeline);
-        pages = new ConsolePages(config.http().console(), login);
+                        samples);
+        pages = new ConsolePages(config.http().console(), login, members);
         pages.add(
                 "state",
                 Access.OPEN,
                 (user, _) ->
                         new JsonObject()
-                                .put("user", login.describe(user))
+                                .put(
+                                        "user",
+                                        login.describe(user)
+                                                .put("administrator", administrators.test(user)))
                                 .put(
                                         "server",
                                         login.isAdmitted(user) ? overview.server(user) : null));
         pages.add("login", Access.OPEN, login::logIn);
         pages.add("logout", Access.OPEN, (user, _) -> login.logOut(user));
         pages.add("overview", Access.READ, (user, _) -> overview.overview(user));
-        pages.add("children", Access.READ, new TreeApi(browser)::children);
+        TreeApi tree = new TreeApi(browser);
+        pages.add("children", Access.READ, tree::children);
+        pages.add("download", Access.READ, TreeApi::download);
         pages.add("get", Access.READ, TreeApi::get);
         pages.add("create", Access.WRITE, TreeApi::create);
         pages.add("set", Access.WRITE, TreeApi::set);
         pages.add("delete", Access.WRITE, TreeApi::delete);
-        for (String name : LoadApi.REPORTS) {
-            pages.add(name, Access.READ, (user, request) -> LoadApi.report(name, user, request));
-        }
-        pages.add("disconnect", Access.WRITE, LoadApi::disconnect);
-        pages.add("expire", Access.WRITE, LoadApi::expire);
-        pages.add("set-limit", Access.WRITE, LoadApi::setLimit);
-        pages.add("remove-limit", Access.WRITE, LoadApi::removeLimit);
+        pages.add("set-acl", Access.WRITE, tree::setAcl);
+        pages.add("delete-below", Access.WRITE, tree::deleteBelow);
+        new LoadApi(members, status, browser, administrators).addTo(pages);
+        pages.add("set-limit", Access.WRITE, LimitsApi::setLimit);
+        pages.add("remove-limit", Access.WRITE, LimitsApi::removeLimit);
     }
 
     /** The pages for the console's port. */
@@ -82,6 +90,7 @@ public final class Console implements AutoCloseable {
     }
 
     public void start() {
+        pages.serveMembers();
         timer.start(ChartSamples.PERIOD, this::tick);
     }
 

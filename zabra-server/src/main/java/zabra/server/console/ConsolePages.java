@@ -6,6 +6,8 @@ import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import zabra.console.ConsoleFiles;
 import zabra.json.JsonFormat;
+import zabra.json.JsonObject;
+import zabra.network.client.LocalConnection;
 import zabra.network.http.HttpAnswer;
 import zabra.network.http.HttpCall;
 import zabra.network.http.HttpPage;
@@ -19,6 +21,10 @@ import zabra.server.config.ConsoleConfig;
 final class ConsolePages implements HttpPage {
     private static final String API = "/api/";
     private static final int CALLS_MAX = 16;
+    private static final String SERVICE = "console";
+
+    /** Less than the page waits. */
+    private static final int FORWARD_MILLIS = 12_000;
 
     /** What a call needs. */
     enum Access {
@@ -40,6 +46,7 @@ final class ConsolePages implements HttpPage {
     private final ConsoleConfig config;
     private final BrowserGuard guard;
     private final LoginApi login;
+    private final MemberRequests members;
     private final Map<String, Endpoint> endpoints = new HashMap<>();
     private final Semaphore calls = new Semaphore(CALLS_MAX);
     private final Map<String, String> headers =
@@ -53,7 +60,8 @@ final class ConsolePages implements HttpPage {
                     "Cross-Origin-Resource-Policy",
                     "same-origin");
 
-    ConsolePages(ConsoleConfig config, LoginApi login) {
+    ConsolePages(ConsoleConfig config, LoginApi login, MemberRequests members) {
+        this.members = members;
         this.config = config;
         this.guard = new BrowserGuard(config.hosts());
         this.login = login;
@@ -62,6 +70,11 @@ final class ConsolePages implements HttpPage {
     /** Adds a call, before the port opens. */
     void add(String name, Access access, Handler handler) {
         endpoints.put(API + name, new Endpoint(access, handler));
+    }
+
+    /** Lets other members forward calls, after the last {@link #add}. */
+    void serveMembers() {
+        members.serve(SERVICE, this::forwarded);
     }
 
     Map<String, HttpPage> pages() {
@@ -90,30 +103,93 @@ final class ConsolePages implements HttpPage {
     @Override
     public HttpAnswer answer(HttpCall call) {
         try {
-            return json(200, run(call, endpoints.get(call.path())));
+            return json(200, route(call));
         } catch (ApiException e) {
             return json(e.status(), e.json());
         }
     }
 
-    private Object run(HttpCall call, Endpoint endpoint) throws ApiException {
+    private Object route(HttpCall call) throws ApiException {
         guard.checkHost(call);
         guard.checkOrigin(call);
-        UserSession user = login.user(call);
+        Endpoint endpoint = endpoints.get(call.path());
+        String token = call.header("Zabra-Token").orElse("");
+        if (login.serverOf(token) != members.ownId()) {
+            checkWrite(endpoint);
+            return counted(() -> forward(call, token, endpoint));
+        }
+        UserSession user = admit(login.client(call), token, endpoint);
+        return counted(() -> endpoint.handler().answer(user, ApiRequest.read(call.body())));
+    }
+
+    /** Behind a load balancer, a call may reach another server than its login did. */
+    private Object forward(HttpCall call, String token, Endpoint endpoint) throws ApiException {
+        LocalConnection.Client client = login.client(call);
+        long server = login.serverOf(token);
+        JsonObject request =
+                new JsonObject()
+                        .put("call", call.path())
+                        .put("token", token)
+                        .put("host", client.host())
+                        .put("secure", client.secure())
+                        .put("identities", ApiRequest.json(client.identities()))
+                        .put("body", ApiRequest.read(call.body()).fields());
+        try {
+            return members.send(server, SERVICE, request, FORWARD_MILLIS).await().fields();
+        } catch (ApiException e) {
+            if (!e.code().equals("NO_ANSWER")) {
+                throw e;
+            }
+            throw endpoint.access() == Access.WRITE
+                    ? ApiException.of(ErrorCode.CONNECTIONLOSS)
+                    : new ApiException(
+                            403,
+                            "LOGIN_ENDED",
+                            "The server that has your login does not answer. Wait, or log in"
+                                    + " again.");
+        }
+    }
+
+    private Object forwarded(ApiRequest request) throws ApiException {
+        Endpoint endpoint = endpoints.get(request.text("call"));
+        if (endpoint == null) {
+            throw ApiException.invalid(
+                    "The server that has your login runs another release. Log in again.");
+        }
+        UserSession user =
+                admit(
+                        new LocalConnection.Client(
+                                request.text("host"), request.flag("secure"), request.identities()),
+                        request.text("token"),
+                        endpoint);
+        return counted(() -> endpoint.handler().answer(user, request.object("body")));
+    }
+
+    private UserSession admit(LocalConnection.Client client, String token, Endpoint endpoint)
+            throws ApiException {
+        UserSession user = login.user(client, token);
         if (endpoint.access() != Access.OPEN && !login.isAdmitted(user)) {
             throw ApiException.of(ErrorCode.SESSIONCLOSEDREQUIRESASLAUTH);
         }
+        checkWrite(endpoint);
+        return user;
+    }
+
+    private void checkWrite(Endpoint endpoint) throws ApiException {
         if (endpoint.access() == Access.WRITE && !config.write()) {
             throw new ApiException(
                     403,
                     "READ_ONLY",
                     "This console is read-only. Set console.write=true to allow changes.");
         }
+    }
+
+    private Object counted(MemberRequests.Work work) throws ApiException {
         if (!calls.tryAcquire()) {
             throw ApiException.busy();
         }
         try {
-            return endpoint.handler().answer(user, ApiRequest.read(call.body()));
+            return work.run();
         } finally {
             calls.release();
         }

@@ -3,6 +3,8 @@ package zabra.server.console;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import zabra.json.JsonObject;
 import zabra.network.client.LocalConnection;
 import zabra.network.http.HttpCall;
@@ -19,6 +21,10 @@ import zabra.tree.acl.X509AuthProvider;
 final class LoginApi {
     private static final int CHARACTERS_MAX = 1024;
 
+    /** A token begins with the id of the server that has the login. */
+    private static final Pattern TOKEN = Pattern.compile("(\\d{1,18})-([0-9a-f]{64})");
+
+    private final long sid;
     private final AuthConfig auth;
     private final boolean ipIdentity;
     private final Logins logins;
@@ -26,7 +32,8 @@ final class LoginApi {
     /** The schemes for which a user can type a password. */
     private final List<String> schemes = new ArrayList<>();
 
-    LoginApi(ServerConfig config, boolean saslPasswords, Logins logins) {
+    LoginApi(ServerConfig config, boolean saslPasswords, Logins logins, long sid) {
+        this.sid = sid;
         this.auth = config.auth();
         this.ipIdentity = config.http().console().ipIdentity();
         this.logins = logins;
@@ -38,7 +45,7 @@ final class LoginApi {
         }
     }
 
-    UserSession user(HttpCall call) throws ApiException {
+    LocalConnection.Client client(HttpCall call) {
         List<Id> identities = new ArrayList<>();
         if (ipIdentity) {
             identities.add(new Id(IpAuthProvider.SCHEME, call.remoteHost()));
@@ -46,17 +53,29 @@ final class LoginApi {
         call.subject()
                 .map(new X509AuthProvider(auth.x509SuperUser())::identities)
                 .ifPresent(identities::addAll);
-        return logins.find(
-                new LocalConnection.Client(
-                        call.remoteHost(), call.secure(), List.copyOf(identities)),
-                call.header("Zabra-Token").orElse(""));
+        return new LocalConnection.Client(
+                call.remoteHost(), call.secure(), List.copyOf(identities));
+    }
+
+    /** The server that has the login of a token; this one for any other text. */
+    long serverOf(String token) {
+        Matcher parts = TOKEN.matcher(token);
+        return parts.matches() ? Long.parseLong(parts.group(1)) : sid;
+    }
+
+    UserSession user(LocalConnection.Client client, String token) throws ApiException {
+        Matcher parts = TOKEN.matcher(token);
+        return logins.find(client, parts.matches() ? parts.group(2) : token);
     }
 
     /** Whether the user has an identity of a scheme that this server requires. */
     boolean isAdmitted(UserSession user) {
+        return isAdmitted(auth, user.identities());
+    }
+
+    static boolean isAdmitted(AuthConfig auth, List<Id> identities) {
         return !auth.enforceEnabled()
-                || user.identities().stream()
-                        .anyMatch(id -> auth.enforceSchemes().contains(id.scheme()));
+                || identities.stream().anyMatch(id -> auth.enforceSchemes().contains(id.scheme()));
     }
 
     /** Who the user is, and how to log in. */
@@ -111,7 +130,7 @@ final class LoginApi {
                 || password.user().length() + password.secret().length() > CHARACTERS_MAX) {
             throw ApiException.of(ErrorCode.AUTHFAILED);
         }
-        return new JsonObject().put("token", logins.logIn(user.client(), password));
+        return new JsonObject().put("token", sid + "-" + logins.logIn(user.client(), password));
     }
 
     JsonObject logOut(UserSession user) {

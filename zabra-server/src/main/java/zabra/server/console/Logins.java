@@ -16,9 +16,10 @@ import zabra.peer.port.Clock;
 import zabra.protocol.OpCode;
 
 /**
- * The users of the console. A user with a password has a random token, which only works from the
- * same address and with the same certificate. Users without a password share a session if they have
- * the same address and certificate. Thread-safe.
+ * The users of the console. A user with a password has a random token, which only works with the
+ * same certificate and, if that is an identity, the same address. A proxy may have several
+ * addresses. Users without a password share a session if they have the same address and
+ * certificate. Thread-safe.
  */
 final class Logins {
     static final int USERS_MAX = 64;
@@ -27,18 +28,28 @@ final class Logins {
     private static final int TOKEN_BYTES = 32;
 
     /** The token is empty without a password. */
-    private record Key(LocalConnection.Client client, String token) {}
+    private record Key(LocalConnection.Client client, String token) {
+        Key {
+            client =
+                    token.isEmpty()
+                            ? client
+                            : new LocalConnection.Client("", client.secure(), client.identities());
+        }
+    }
 
     private record Login(UserSession session, long usedMillis) {}
 
     private final BiFunction<LocalConnection.Client, Optional<Password>, UserSession> sessions;
+    private final Predicate<UserSession> administrators;
     private final Clock clock;
     private final SecureRandom random = new SecureRandom();
     private final Map<Key, Login> logins = new HashMap<>();
 
     Logins(
             BiFunction<LocalConnection.Client, Optional<Password>, UserSession> sessions,
+            Predicate<UserSession> administrators,
             Clock clock) {
+        this.administrators = administrators;
         this.sessions = sessions;
         this.clock = clock;
     }
@@ -81,22 +92,34 @@ final class Logins {
     }
 
     /**
-     * If there is no room, the address with the most logins loses the one that it used least
-     * recently.
+     * If there is no room, a login of the lowest {@link #rank} ends: of the address with the most
+     * logins, the one that was used least recently.
      */
     private synchronized void put(Key key, UserSession session) {
         if (logins.size() >= USERS_MAX && !logins.containsKey(key)) {
             Map<String, Integer> counts = new HashMap<>();
-            logins.keySet().forEach(each -> counts.merge(each.client().host(), 1, Integer::sum));
+            logins.values()
+                    .forEach(each -> counts.merge(each.session().client().host(), 1, Integer::sum));
             logOut(
                     Collections.min(
                                     logins.values(),
-                                    Comparator.<Login>comparingInt(login ->
+                                    Comparator.<Login>comparingInt(login -> rank(login.session()))
+                                            .thenComparingInt(login ->
                                                     -counts.get(login.session().client().host()))
                                             .thenComparingLong(Login::usedMillis))
                             .session());
         }
         logins.put(key, new Login(session, clock.monotonicMillis()));
+    }
+
+    /**
+     * Anybody can make digest logins, so they must not displace those that the server has checked.
+     */
+    private int rank(UserSession user) {
+        if (administrators.test(user)) {
+            return 2;
+        }
+        return user.hasPassword() && !user.hasUncheckedPassword() ? 1 : 0;
     }
 
     /** Ends idle logins, and closes idle sessions. It does not wait for the server. */

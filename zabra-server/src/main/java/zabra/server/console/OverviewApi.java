@@ -13,7 +13,6 @@ import zabra.json.JsonObject;
 import zabra.protocol.Zxid;
 import zabra.protocol.quorum.PeerAddress;
 import zabra.server.config.ServerConfig;
-import zabra.server.events.Timeline;
 import zabra.server.status.LearnerStatus;
 import zabra.server.status.QuorumStatus;
 import zabra.server.status.ServerStatus;
@@ -31,21 +30,18 @@ final class OverviewApi {
     private final TreeBrowser browser;
     private final MemberProbes probes;
     private final ChartSamples samples;
-    private final Timeline timeline;
 
     OverviewApi(
             ServerConfig config,
             ServerStatus status,
             TreeBrowser browser,
             MemberProbes probes,
-            ChartSamples samples,
-            Timeline timeline) {
+            ChartSamples samples) {
         this.config = config;
         this.status = status;
         this.browser = browser;
         this.probes = probes;
         this.samples = samples;
-        this.timeline = timeline;
     }
 
     /** What every view shows about this server. */
@@ -78,13 +74,12 @@ final class OverviewApi {
         }
         if (seesMembers(user)) {
             status.member().ifPresent(member -> overview.put("ensemble", ensemble(member)));
-            overview.put("timeline", timeline.entries().stream().map(Timeline.Entry::json));
         }
         return overview;
     }
 
     private boolean seesMembers(UserSession user) {
-        return browser.isReadable("/zookeeper/config", user.identities());
+        return browser.showsMembers(user.identities());
     }
 
     private JsonObject ensemble(QuorumStatus quorum) {

@@ -1,18 +1,19 @@
 package zabra.server.console;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Consumer;
 import zabra.json.JsonObject;
+import zabra.peer.load.Accounting;
 import zabra.protocol.Acl;
 import zabra.protocol.ErrorCode;
-import zabra.protocol.Id;
 import zabra.protocol.JuteReader;
 import zabra.protocol.JuteWriter;
+import zabra.protocol.MultiHeader;
 import zabra.protocol.OpCode;
+import zabra.protocol.Paths;
+import zabra.protocol.Printable;
 import zabra.protocol.Stat;
 import zabra.protocol.Zxid;
 
@@ -48,20 +49,13 @@ final class TreeApi {
         String path = request.path();
         JuteReader reply =
                 user.request(OpCode.GET_DATA, out -> out.writeString(path).writeBoolean(false));
-        byte[] data = Objects.requireNonNullElse(reply.readBuffer(), new byte[0]);
+        byte[] data = reply.readBuffer();
         List<Acl> acl = Acl.readList(user.request(OpCode.GET_ACL, out -> out.writeString(path)));
         return new JsonObject()
                 .put("path", path)
-                .put(
-                        "data",
-                        Base64.getEncoder()
-                                .encodeToString(
-                                        Arrays.copyOf(data, Math.min(data.length, DATA_BYTES_MAX))))
+                .put("data", piece(data, 0))
                 .put("stat", json(Stat.read(reply)))
-                .put(
-                        "descendants",
-                        user.request(OpCode.GET_ALL_CHILDREN_NUMBER, out -> out.writeString(path))
-                                .readInt())
+                .put("descendants", descendants(user, path))
                 .put(
                         "acl",
                         acl.stream()
@@ -72,15 +66,38 @@ final class TreeApi {
                                                 .put("perms", entry.perms())));
     }
 
+    /** One piece of the data, if the znode is unchanged. */
+    static JsonObject download(UserSession user, ApiRequest request) throws ApiException {
+        String path = request.path();
+        JuteReader reply =
+                user.request(OpCode.GET_DATA, out -> out.writeString(path).writeBoolean(false));
+        byte[] data = reply.readBuffer();
+        checkUnchanged(Stat.read(reply).mzxid(), request.text("mzxid"));
+        return new JsonObject().put("data", piece(data, request.number("offset")));
+    }
+
+    private static String piece(byte[] data, int offset) {
+        if (data == null) {
+            return null;
+        }
+        int from = Math.clamp(offset, 0, data.length);
+        return Base64.getEncoder()
+                .encodeToString(
+                        Arrays.copyOfRange(
+                                data, from, from + Math.min(data.length - from, DATA_BYTES_MAX)));
+    }
+
+    private static int descendants(UserSession user, String path) throws ApiException {
+        return user.request(OpCode.GET_ALL_CHILDREN_NUMBER, out -> out.writeString(path)).readInt();
+    }
+
     static JsonObject create(UserSession user, ApiRequest request) throws ApiException {
         String path = request.path();
         byte[] data = request.base64("data");
         int flags = request.flag("sequential") ? SEQUENTIAL_FLAG : 0;
-        List<Acl> acl = new ArrayList<>();
-        for (ApiRequest entry : request.objects("acl")) {
-            acl.add(new Acl(entry.number("perms"), new Id(entry.text("scheme"), entry.text("id"))));
-        }
-        JuteReader reply = user.request(OpCode.CREATE, createRecord(path, data, acl, flags));
+
+        JuteReader reply =
+                user.request(OpCode.CREATE, createRecord(path, data, request.acl(), flags));
         return new JsonObject().put("path", reply.readString());
     }
 
@@ -108,20 +125,99 @@ final class TreeApi {
         return new JsonObject();
     }
 
+    JsonObject setAcl(UserSession user, ApiRequest request) throws ApiException {
+        String path = request.path();
+        List<Acl> acl = request.acl();
+        int version = request.number("aversion");
+        checkUnchanged(stat(user, path).czxid(), request.text("czxid"));
+        if (!request.flag("giveUpAccess") && !browser.keepsAccess(acl, user.identities())) {
+            throw new ApiException(
+                    409,
+                    "LOSES_ACCESS",
+                    "With this ACL you lose the permission read or admin, so you could not change"
+                            + " it back here.");
+        }
+        user.request(
+                OpCode.SET_ACL,
+                out -> {
+                    out.writeString(path);
+                    Acl.writeList(out, acl);
+                    out.writeInt(version);
+                });
+        return new JsonObject();
+    }
+
+    /**
+     * Deletes the next descendants in one multi. The page repeats the call, and says how many the
+     * user still expects.
+     */
+    JsonObject deleteBelow(UserSession user, ApiRequest request) throws ApiException {
+        String path = request.path();
+        if (path.equals(Paths.ROOT) || Paths.isIn(path, "/zookeeper")) {
+            throw ApiException.invalid(
+                    "The console does not delete the root, or subtrees of /zookeeper.");
+        }
+        List<String> batch = browser.nextToDelete(path, user.identities());
+        // After the listing, so that both checks cover it.
+        checkUnchanged(stat(user, path).mzxid(), request.text("mzxid"));
+        if (Math.max(batch.size(), descendants(user, path)) > request.number("expected")) {
+            throw new ApiException(
+                    409, "GROWN", "Another client has added znodes. Check the new count.");
+        }
+        if (!batch.isEmpty()) {
+            deleteAll(user, batch);
+        }
+        return new JsonObject().put("deleted", batch.size());
+    }
+
+    private static void deleteAll(UserSession user, List<String> paths) throws ApiException {
+        JuteReader results =
+                user.request(
+                        OpCode.MULTI,
+                        out -> {
+                            for (String path : paths) {
+                                new MultiHeader(OpCode.DELETE.code(), false, -1).write(out);
+                                out.writeString(path).writeInt(-1);
+                            }
+                            MultiHeader.END.write(out);
+                        });
+        for (String path : paths) {
+            ErrorCode error =
+                    MultiHeader.read(results).type() == OpCode.ERROR.code()
+                            ? ErrorCode.of(results.readInt())
+                            : ErrorCode.OK;
+            if (error != ErrorCode.OK) {
+                throw new ApiException(
+                        409,
+                        error.name(),
+                        "The delete stopped at "
+                                + Printable.line(Accounting.cut(path))
+                                + ". "
+                                + ApiException.of(error).getMessage());
+            }
+        }
+    }
+
     /**
      * The page sends the mzxid that it showed, because a znode that was deleted and created again
      * can have the same version.
      */
     private static int versionIfUnchanged(UserSession user, String path, String mzxid)
             throws ApiException {
-        Stat now =
-                Stat.read(
-                        user.request(
-                                OpCode.EXISTS, out -> out.writeString(path).writeBoolean(false)));
-        if (!Zxid.toString(now.mzxid()).equals(mzxid)) {
+        Stat now = stat(user, path);
+        checkUnchanged(now.mzxid(), mzxid);
+        return now.version();
+    }
+
+    private static Stat stat(UserSession user, String path) throws ApiException {
+        return Stat.read(
+                user.request(OpCode.EXISTS, out -> out.writeString(path).writeBoolean(false)));
+    }
+
+    private static void checkUnchanged(long zxid, String shown) throws ApiException {
+        if (!Zxid.toString(zxid).equals(shown)) {
             throw ApiException.of(ErrorCode.BADVERSION);
         }
-        return now.version();
     }
 
     private static JsonObject json(Stat stat) {

@@ -78,6 +78,29 @@ public final class TreeBrowser {
                 .put("rows", rows);
     }
 
+    /** The next znodes to delete below a path: see {@link DeleteBatch}. */
+    synchronized List<String> nextToDelete(String path, List<Id> identities) throws ApiException {
+        ZnodeView view = new ZnodeView();
+        return new DeleteBatch((parent, visitor, enough) ->
+                visit(parent, view, identities, visitor, enough))
+                .below(path);
+    }
+
+    /**
+     * Whether the user could still read a znode with this ACL, and change the ACL. True for an
+     * invalid one, which the server refuses.
+     */
+    boolean keepsAccess(List<Acl> acl, List<Id> identities) {
+        List<Acl> stored = acls.normalize(acl, identities);
+        return stored == null
+                || (acls.allows(stored, Acl.READ, identities)
+                        && acls.allows(stored, Acl.ADMIN, identities));
+    }
+
+    boolean showsMembers(List<Id> identities) {
+        return isReadable("/zookeeper/config", identities);
+    }
+
     boolean isReadable(String path, List<Id> identities) {
         return read(path, new ZnodeView(), identities, () -> true).isPresent();
     }

@@ -41,7 +41,7 @@ final class UserSession {
     /** Null while there is none. */
     private LocalConnection connection;
 
-    private ConnectResponse session = NO_SESSION;
+    private volatile ConnectResponse session = NO_SESSION;
     private int xid;
     private long sentMillis;
     private boolean ended;
@@ -69,6 +69,16 @@ final class UserSession {
         return password.isPresent();
     }
 
+    /** The scheme digest accepts any password. */
+    boolean hasUncheckedPassword() {
+        return password.isPresent() && !password.get().sasl();
+    }
+
+    /** 0 while no session is open. */
+    long sessionId() {
+        return session.sessionId();
+    }
+
     /** The identities that the server accepted last. They stay known without a quorum. */
     List<Id> identities() {
         return identities;
@@ -79,7 +89,7 @@ final class UserSession {
         lock.lock();
         try {
             if (!status.isServing()) {
-                throw new ApiException(503, "NO_QUORUM", "This server has no quorum.");
+                throw ApiException.noQuorum();
             }
             if (ended) {
                 throw Logins.ended();

@@ -16,6 +16,7 @@ class LoginsTest {
     private final Logins logins =
             new Logins(
                     (client, password) -> new UserSession(null, null, clock, client, password),
+                    user -> user.identities().contains(new Id("x509", "admin")),
                     clock);
 
     private UserSession find(String host, String subject) throws ApiException {
@@ -60,8 +61,17 @@ class LoginsTest {
                         clock,
                         new LocalConnection.Client(host, secure, List.of()),
                         Optional.empty());
-        return new LoginApi(ServerConfig.standalone(Path.of("data"), 0), true, logins)
+        return new LoginApi(ServerConfig.standalone(Path.of("data"), 0), true, logins, 1)
                 .describe(user)
                 .toString();
+    }
+
+    @Test
+    void strangersBehindTheSameProxyDoNotDisplaceAnAdministrator() throws ApiException {
+        UserSession admin = find("192.0.2.1", "admin");
+        for (int i = 0; i < 2 * Logins.USERS_MAX; i++) {
+            find("192.0.2.1", "user" + i);
+        }
+        assertThat(find("192.0.2.1", "admin")).isSameAs(admin);
     }
 }

@@ -1,13 +1,13 @@
 import { useCall } from "../api.js";
 import { moment, visible, whole } from "../ui/format.js";
-import { badge, card, dataTable, loaded, staleNotice } from "../ui/parts.js";
+import { badge, card, dataTable, loaded, reportNotices } from "../ui/parts.js";
 import { span } from "../ui/tags.js";
 import { clientCell, znodeCell } from "./cells.js";
 
 export function Events() {
   const result = useCall("events", { of: "" }, 3000);
   return [
-    staleNotice(result),
+    reportNotices(result),
     loaded(result, ({ slow, ended }) => [
       card(
         "Slow requests",

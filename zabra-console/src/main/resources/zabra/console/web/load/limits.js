@@ -4,7 +4,7 @@ import { call, useCall } from "../api.js";
 import { link } from "../route.js";
 import { checkbox, Dialog, field, useDialog } from "../ui/form.js";
 import { capitalize, plural, visible, whole } from "../ui/format.js";
-import { badge, card, dataTable, loaded, notice, staleNotice } from "../ui/parts.js";
+import { badge, card, dataTable, loaded, notice, reportNotices } from "../ui/parts.js";
 import { button, div, fieldset, input, legend, p, span, strong } from "../ui/tags.js";
 
 const SELECTORS = /** @type {const} */ ([
@@ -36,7 +36,7 @@ export function Limits({ server, query }) {
     }
   }, [Boolean(report)]);
   return [
-    staleNotice(result),
+    reportNotices(result),
     loaded(result, ({ limits, problems }) => [
       problems.map((text) => notice("warn", visible(text))),
       card(
@@ -45,22 +45,36 @@ export function Limits({ server, query }) {
           "Every server applies them to its own clients.",
           server.write && button({ class: "primary", onClick: () => change(LimitDialog, {}) }, "New limit"),
         ],
-        dataTable(limits, "There are no limits", [
-          ["Name", (limit) => strong("", limit.name)],
-          ["Applies to", selectorCell],
-          ["At most", amountCell],
-          ["Mode", (limit) => (limit.mode === "enforce" ? badge("good", "Enforced") : badge("plain", "Only reports"))],
+        dataTable(
+          limits.filter((limit, index) => limit.name !== limits[index - 1]?.name),
+          "There are no limits",
           [
-            "",
-            (limit) =>
-              server.write &&
-              span(
-                "row end",
-                button({ onClick: () => change(LimitDialog, limit) }, "Edit"),
-                button({ onClick: () => change(RemoveDialog, limit) }, "Remove"),
-              ),
+            ["Name", (limit) => strong("", limit.name)],
+            ["Applies to", selectorCell],
+            [
+              "At most",
+              (limit) =>
+                amountCell(
+                  limit,
+                  limits.filter((each) => each.name === limit.name),
+                ),
+            ],
+            [
+              "Mode",
+              (limit) => (limit.mode === "enforce" ? badge("good", "Enforced") : badge("plain", "Only reports")),
+            ],
+            [
+              "",
+              (limit) =>
+                server.write &&
+                span(
+                  "row end",
+                  button({ onClick: () => change(LimitDialog, limit) }, "Edit"),
+                  button({ onClick: () => change(RemoveDialog, limit) }, "Remove"),
+                ),
+            ],
           ],
-        ]),
+        ),
       ),
     ]),
     shownDialog,
@@ -75,16 +89,18 @@ function selectorCell(limit) {
   return [lines, limit.perSession && div("muted", "each session by itself")];
 }
 
-/** @param {Limit} limit */
-function amountCell({ max, used, exceeded }) {
+/** @param {Limit} limit @param {Limit[]} onServers */
+function amountCell({ max }, onServers) {
   return AMOUNTS.map(
     ([name, unit]) =>
       max[name] !== undefined &&
       div(
         "row",
         `${whole(max[name])} ${unit}`,
-        used[name] !== undefined && span("muted", `${whole(used[name])} in use`),
-        exceeded[name] ? badge("warn", `exceeded ${plural(exceeded[name], "time")}`) : null,
+        onServers.map(({ server, used, exceeded }) => [
+          used[name] ? span("muted", `server ${server}: ${whole(used[name])} in use`) : null,
+          exceeded[name] ? badge("warn", `server ${server}: exceeded ${plural(exceeded[name], "time")}`) : null,
+        ]),
       ),
   );
 }

@@ -4,19 +4,24 @@ import { h } from "preact";
 import { call, useCall } from "../api.js";
 import { link } from "../route.js";
 import { Dialog, useDialog } from "../ui/form.js";
-import { capitalize, duration, plural, visible } from "../ui/format.js";
+import { brief, capitalize, duration, plural, visible } from "../ui/format.js";
 import { card, empty, facts, loaded } from "../ui/parts.js";
 import { a, button, details, div, p, span, summary } from "../ui/tags.js";
-import { provedIdentities, znodeCell } from "./cells.js";
+import { limitBadge, provedIdentities, znodeCell } from "./cells.js";
+import { noConnection } from "./sessions.js";
 
 /** @param {Pick<ViewProps, "server" | "query">} props */
 export function Selection({ server, query: { session, identity, path, window, by } }) {
   const all = a({ href: link("load", { window, by }) }, "Show all load");
   if (session) return h(SessionCard, { key: session, session, write: server.write, all });
-  if (identity) return card(`Identity ${visible(identity)}`, [all, server.write && limitLink({ identity })]);
+  if (identity)
+    return card(`Identity ${brief(identity)}`, [
+      all,
+      server.write && limitLink(identity.startsWith("ip:") ? { address: identity.slice(3) } : { identity }),
+    ]);
   return (
     path &&
-    card(`Path ${visible(path)}`, [
+    card(`Path ${brief(path)}`, [
       all,
       a({ class: "button", href: link("tree", { path }) }, "Open in tree"),
       server.write && limitLink({ path }),
@@ -81,9 +86,11 @@ function selectorOf(client) {
 function sessionFacts(client) {
   return [
     facts("facts", {
-      Address: client.connected ? span("mono", client.address) : "Not connected to this server",
+      Address: client.connected
+        ? span("row", span("mono", client.address), `on server ${client.server}`, limitBadge(client))
+        : noConnection(client.complete),
       Identities: span("mono", visible(client.identities.join(", ")) || "–"),
-      Timeout: duration(client.timeoutMillis),
+      Timeout: client.timeoutMillis ? duration(client.timeoutMillis) : "–",
     }),
     client.ephemeralCount > 0 &&
       details(

@@ -1,13 +1,13 @@
 import { useCall } from "../api.js";
 import { size, whole } from "../ui/format.js";
-import { card, dataTable, loaded, staleNotice } from "../ui/parts.js";
+import { card, dataTable, loaded, reportNotices } from "../ui/parts.js";
 import { div } from "../ui/tags.js";
 import { barCell, znodeCell } from "./cells.js";
 
 export function Subtrees() {
   const result = useCall("subtrees", { of: "" }, 10_000);
   return [
-    staleNotice(result),
+    reportNotices(result),
     loaded(result, ({ largest, watched }) => {
       const bytes = Math.max(...largest.map((row) => row.bytes));
       const znodes = Math.max(...largest.map((row) => row.znodes));
@@ -26,7 +26,7 @@ export function Subtrees() {
         card(
           "Most watched subtrees",
           null,
-          dataTable(watched, "This server has no watches", [
+          dataTable(watched, "There are no watches", [
             ["Subtree", znodeCell],
             ["Watches", (row) => barCell(whole(row.watches), row.watches / watches), "number"],
           ]),

@@ -2,8 +2,8 @@ import { h } from "preact";
 import { useRef } from "preact/hooks";
 import { useCall } from "../api.js";
 import { link } from "../route.js";
-import { decimal, size, visible } from "../ui/format.js";
-import { card, choices, dataTable, facts, loaded, staleNotice } from "../ui/parts.js";
+import { brief, decimal, size } from "../ui/format.js";
+import { card, choices, dataTable, facts, loaded, reportNotices } from "../ui/parts.js";
 import { a, div, span } from "../ui/tags.js";
 import { barCell, clientCell } from "./cells.js";
 import { Selection } from "./selection.js";
@@ -19,7 +19,7 @@ const ROWS_MAX = 10;
 export function Traffic({ server, query }) {
   const result = useCall("load", { of: (query.window ? "/recent" : "/now") + filterPath(query) }, 2000);
   return [
-    staleNotice(result),
+    reportNotices(result),
     result.error?.code !== "NOT_ADMINISTRATOR" && h(Selection, { server, query }),
     loaded(result, (report) => [
       div(
@@ -55,12 +55,12 @@ function Tables({ report, query }) {
   const shown = useRef(report);
   const paused = document.querySelector("td a:hover, td a:focus-visible");
   if (!paused) shown.current = report;
-  const { total, clients, identities, paths, subtrees } = shown.current;
+  const { total, servers, clients, identities, paths, subtrees } = shown.current;
   const by = query.by ? "bytes" : "requests";
   const kept = { window: query.window, by: query.by };
   /** @param {{path: string}} row */
   const pathCell = ({ path }) =>
-    path ? a({ class: "mono", href: link("load", { ...kept, path }) }, visible(path)) : "–";
+    path ? a({ class: "mono", href: link("load", { ...kept, path }) }, brief(path)) : "–";
   /**
    * @template {Rate} T
    * @param {string} title
@@ -80,19 +80,29 @@ function Tables({ report, query }) {
     !query.session &&
       ranking("Clients", clients, [
         ["Client", (row) => clientCell(row, kept)],
-        ["Mostly", (row) => [span("muted", row.operation, " "), pathCell(row)], "optional"],
+        [
+          "Mostly",
+          (row) => [span("muted", row.operation, " "), row.operation !== "createSession" && pathCell(row)],
+          "optional",
+        ],
       ]),
     div(
       "columns",
       ranking("Paths", paths, [["Path", pathCell]]),
       div(
         "stack",
+        servers.length > 1 &&
+          ranking(
+            "Servers",
+            servers.filter((row) => !row.problem).map((row) => ({ ...total, ...row })),
+            [["Server", (row) => `Server ${row.server}`]],
+          ),
         ranking("Subtrees", subtrees, [["Subtree", pathCell]]),
         !query.session &&
           ranking("Identities", identities, [
             [
               "Identity",
-              ({ identity }) => a({ class: "mono", href: link("load", { ...kept, identity }) }, visible(identity)),
+              ({ identity }) => a({ class: "mono", href: link("load", { ...kept, identity }) }, brief(identity)),
             ],
           ]),
       ),

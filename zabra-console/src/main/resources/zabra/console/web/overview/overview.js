@@ -1,20 +1,32 @@
 import { h } from "preact";
 import { useCall } from "../api.js";
+import { capacityNotice } from "../load/capacity.js";
+import { link } from "../route.js";
 import { capitalize, duration, moment, plural, size, whole } from "../ui/format.js";
 import { icon } from "../ui/icon.js";
 import { card, empty, facts, loaded } from "../ui/parts.js";
-import { div, h1, h2, li, ol, p, section, span } from "../ui/tags.js";
+import { a, div, h1, h2, li, ol, p, section, span } from "../ui/tags.js";
 import { Chart } from "./chart.js";
-import { health } from "./health.js";
+import { health, withWarnings } from "./health.js";
 import { MemberCard } from "./member.js";
+
+const WARNINGS_MAX = 4;
+
+/** Members that see the same event within this time share a line. */
+const SAME_EVENT_MILLIS = 5000;
 
 /** @param {ViewProps} props */
 export function Overview({ server }) {
   const result = useCall("overview", {}, 2000);
+  // A call of its own, because a silent member delays it.
+  const outlook = useCall("outlook", {}, 2000);
+  const warnings = outlook.value?.capacity.filter((row) => row.warning) ?? [];
   return loaded(result, (report) => {
-    const { ensemble, samples, totals, timeline } = report;
+    const { ensemble, samples, totals } = report;
     /** @type {ReturnType<typeof health>} */
-    const [tone, title, text] = result.error ? ["plain", "Unknown", result.error.message] : health(server.mode, report);
+    const [tone, title, text] = result.error
+      ? ["plain", "Unknown", result.error.message]
+      : withWarnings(health(server.mode, report), warnings.length);
     return [
       section(
         "summary",
@@ -27,6 +39,9 @@ export function Overview({ server }) {
             Ephemerals: whole(totals.ephemerals),
           }),
       ),
+      warnings.slice(0, WARNINGS_MAX).map(capacityNotice),
+      warnings.length > WARNINGS_MAX &&
+        a({ href: link("load", { tab: "capacity" }) }, `Show all ${warnings.length} warnings`),
       ensemble &&
         div(
           "members",
@@ -50,7 +65,19 @@ export function Overview({ server }) {
           h(Chart, { title: "Mean write latency", unit: " ms", samples, series: "writeMillis" }),
           h(Chart, { title: "Connections", unit: "", samples, series: "connections" }),
         ),
-        timeline && card("Timeline", "newest first", timelineList(timeline)),
+        (ensemble || server.mode === "standalone") &&
+          card(
+            "Timeline",
+            ensemble ? "of all members" : "newest first",
+            loaded(outlook, ({ timeline, servers }) => [
+              timelineList(timeline),
+              servers.map(
+                (row) =>
+                  row.problem &&
+                  p("note", `The events and warnings of server ${row.server} are missing: ${row.problem}`),
+              ),
+            ]),
+          ),
       ),
     ];
   });
@@ -61,6 +88,29 @@ function timelineList(entries) {
   if (entries.length === 0) return empty("Nothing has happened yet", "Elections and changes of members appear here.");
   return ol(
     { class: "timeline", tabIndex: 0 },
-    entries.map((entry) => li(entry.kind, div("muted", moment(entry.time)), capitalize(entry.text))),
+    grouped(entries).map(({ entry, servers }) =>
+      li(
+        entry.kind,
+        div("muted", `${moment(entry.time)} · seen by ${servers.toSorted((one, other) => one - other).join(", ")}`),
+        capitalize(entry.text),
+      ),
+    ),
   );
+}
+
+/** @param {TimelineEntry[]} entries newest first */
+function grouped(entries) {
+  /** @type {{entry: TimelineEntry, servers: number[]}[]} */
+  const groups = [];
+  for (const entry of entries) {
+    const same = groups.findLast(
+      (group) =>
+        group.entry.text === entry.text &&
+        group.entry.time - entry.time < SAME_EVENT_MILLIS &&
+        !group.servers.includes(entry.server),
+    );
+    if (same) same.servers.push(entry.server);
+    else groups.push({ entry, servers: [entry.server] });
+  }
+  return groups;
 }

@@ -1,7 +1,7 @@
 import { h } from "preact";
-import { useEffect, useLayoutEffect, useState } from "preact/hooks";
+import { useEffect } from "preact/hooks";
 import { useCall } from "../api.js";
-import { link } from "../route.js";
+import { link, useFilterText } from "../route.js";
 import { checkbox } from "../ui/form.js";
 import { plural, size, visible, whole } from "../ui/format.js";
 import { icon } from "../ui/icon.js";
@@ -32,7 +32,7 @@ export function ChildList({ parent, query, changes }) {
   }, []);
   return section(
     { class: "card children", "aria-label": "Children" },
-    h(SearchBox, { parent, query }),
+    h(SearchBox, { query }),
     parent !== "/" &&
       a(
         { id: "up", class: "child muted", href: link("tree", { path: parentPath(parent) }) },
@@ -54,17 +54,10 @@ export function ChildList({ parent, query, changes }) {
 
 /**
  * Filters while the user types. Enter opens a path.
- * @param {{parent: string, query: ViewProps["query"]}} props
+ * @param {{query: ViewProps["query"]}} props
  */
-function SearchBox({ parent, query }) {
-  const filter = query.find ?? "";
-  const [text, setText] = useState(filter);
-  useLayoutEffect(() => setText(filter), [parent, filter]);
-  useLayoutEffect(() => {
-    if (text === filter || text.startsWith("/")) return;
-    const timer = setTimeout(() => location.replace(link("tree", { ...query, find: text, after: "" })), 300);
-    return () => clearTimeout(timer);
-  }, [text, link("tree", query)]);
+function SearchBox({ query }) {
+  const { text, setText } = useFilterText("tree", query, (typed) => !typed.startsWith("/"));
   return div(
     "search",
     input({

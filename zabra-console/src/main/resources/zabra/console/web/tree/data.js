@@ -1,7 +1,7 @@
 // Converts the data of a znode. No conversion may change a byte that the user has not edited.
 
-/** @param {string} base64 */
-export const fromBase64 = (base64) => Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0));
+/** @param {string | null} base64 */
+export const fromBase64 = (base64) => Uint8Array.from(atob(base64 ?? ""), (letter) => letter.charCodeAt(0));
 
 /** @param {Uint8Array} bytes */
 export const toBase64 = (bytes) => btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
@@ -20,10 +20,31 @@ export function asText(bytes) {
 }
 
 /**
- * Also null for text with carriage returns, which a text area would drop.
- * @param {Uint8Array} bytes
+ * What a text area shows. It knows only LF, so the form says how the text becomes bytes again.
+ * @typedef {{text: string, form: "lf" | "crlf" | "hex"}} Draft
  */
-export const asEditableText = (bytes) => (bytes.includes(13) ? null : asText(bytes));
+
+/**
+ * Null if a text area would change a byte: for binary data, and for mixed line ends.
+ * @param {Uint8Array} bytes
+ * @returns {Draft | null}
+ */
+export function textDraft(bytes) {
+  const text = asText(bytes);
+  if (text === null) return null;
+  if (!text.includes("\r")) return { text, form: "lf" };
+  return /\r(?!\n)|(?<!\r)\n/.test(text) ? null : { text: text.replaceAll("\r\n", "\n"), form: "crlf" };
+}
+
+/** @param {Uint8Array} bytes @returns {Draft} */
+export const hexDraft = (bytes) => ({ text: toHex(bytes), form: "hex" });
+
+/** @param {Draft} draft */
+export function draftBytes({ text, form }) {
+  return form === "hex"
+    ? fromHex(text)
+    : new TextEncoder().encode(text.replace(/\r?\n/g, form === "crlf" ? "\r\n" : "\n"));
+}
 
 /** @param {Uint8Array} bytes */
 function lines(bytes) {

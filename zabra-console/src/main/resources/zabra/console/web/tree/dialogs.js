@@ -1,15 +1,15 @@
-// The dialogs that change the tree.
+// The dialogs that create and edit a znode.
 
 import { h } from "preact";
 import { useState } from "preact/hooks";
 import { ApiError, call } from "../api.js";
 import { link } from "../route.js";
 import { checkbox, Dialog, field } from "../ui/form.js";
-import { size, visible } from "../ui/format.js";
+import { brief, visible } from "../ui/format.js";
 import { badge, notice } from "../ui/parts.js";
 import { div, input, option, p, pre, select, span, textarea } from "../ui/tags.js";
-import { asEditableText, asText, fromBase64, fromHex, isJson, toBase64, toHex } from "./data.js";
-import { childPath, parentPath } from "./paths.js";
+import { asText, draftBytes, fromBase64, hexDraft, isJson, textDraft, toBase64, toHex } from "./data.js";
+import { childPath } from "./paths.js";
 
 /** @typedef {{znode: Znode, close: () => void, done: () => void}} ChangeProps */
 
@@ -39,7 +39,7 @@ export function CreateDialog({ znode, user, close, done }) {
   }
   return h(
     Dialog,
-    { title: `New child of ${visible(znode.path)}`, action: "Create", submit, close },
+    { title: `New child of ${brief(znode.path)}`, action: "Create", submit, close },
     field("Name", input({ name: "name", class: "mono", required: true, autocomplete: "off" })),
     checkbox("Append a sequence number", { name: "sequential" }),
     h(DataField, { data: "" }),
@@ -74,7 +74,7 @@ export function EditDialog({ znode, close, done }) {
   return h(
     Dialog,
     {
-      title: `Edit ${visible(path)}`,
+      title: `Edit ${brief(path)}`,
       action: newer ? `Overwrite version ${stat.version}` : "Save",
       danger: Boolean(newer),
       submit,
@@ -91,27 +91,21 @@ export function EditDialog({ znode, close, done }) {
   );
 }
 
-/** @param {ChangeProps} props */
-export function DeleteDialog({ znode: { path, stat }, close, done }) {
-  async function submit() {
-    await call("delete", { path, mzxid: stat.mzxid });
-    location.assign(link("tree", { path: parentPath(path) }));
-    done();
-  }
-  return h(
-    Dialog,
-    { title: "Delete this znode?", action: "Delete", danger: true, submit, close },
-    p("mono", visible(path)),
-    p("muted", `It has version ${stat.version} and ${size(stat.bytes)} of data.`),
-    stat.owner && notice("warn", "It is ephemeral. Its owner may use it as a lock, and may not notice the delete."),
-  );
-}
-
-/** @param {{data: string}} props */
+/** @param {{data: string | null}} props */
 function DataField({ data }) {
-  const [original] = useState(() => asEditableText(fromBase64(data)));
-  const [text, setText] = useState(() => original ?? toHex(fromBase64(data)));
-  const [hex, setHex] = useState(original === null);
+  const [draft, setDraft] = useState(() => textDraft(fromBase64(data)) ?? hexDraft(fromBase64(data)));
+  const [refusal, setRefusal] = useState({ text: "" });
+  const { text, form } = draft;
+  const hex = form === "hex";
+  function convert() {
+    try {
+      const next = hex ? textDraft(draftBytes(draft)) : hexDraft(draftBytes(draft));
+      if (next) setDraft(next);
+      setRefusal({ text: next ? "" : "These bytes stay in hex: they are not UTF-8 text, or have mixed line ends." });
+    } catch (error) {
+      setRefusal({ text: /** @type {Error} */ (error).message });
+    }
+  }
   return [
     field(
       "Data",
@@ -121,18 +115,24 @@ function DataField({ data }) {
         rows: data ? 10 : 5,
         spellcheck: false,
         value: text,
-        onInput: (event) => setText(event.currentTarget.value),
+        onInput: (event) => setDraft({ form, text: event.currentTarget.value }),
       }),
     ),
     div(
       "row spread",
-      checkbox("These are bytes in hex", { name: "hex", checked: hex, onChange: () => setHex(!hex) }),
+      input({ type: "hidden", name: "form", value: form }),
+      checkbox("Edit the bytes in hex", { checked: hex, onChange: convert }),
+      text === "" && checkbox("Store null instead of empty data", { name: "none", defaultChecked: data === null }),
+      form === "crlf" && badge("plain", "Line ends: CRLF"),
       !hex && /^\s*[{[]/.test(text) && (isJson(text) ? badge("good", "Valid JSON") : badge("warn", "Not valid JSON")),
     ),
+    refusal.text && notice("warn", refusal.text),
   ];
 }
 
 /** @param {Record<string, string>} values */
-function encode({ data, hex }) {
-  return toBase64(hex ? fromHex(data) : new TextEncoder().encode(data));
+function encode({ data, form, none }) {
+  return none
+    ? null
+    : toBase64(draftBytes({ text: data, form: /** @type {import("./data.js").Draft["form"]} */ (form) }));
 }

@@ -5,12 +5,16 @@ import { useState } from "preact/hooks";
 import { useCall } from "../api.js";
 import { link } from "../route.js";
 import { useDialog } from "../ui/form.js";
-import { visible } from "../ui/format.js";
+import { brief } from "../ui/format.js";
 import { loaded, staleNotice } from "../ui/parts.js";
 import { a, button, div, h1, span } from "../ui/tags.js";
+import { AclDialog } from "./acl.js";
 import { ChildList } from "./children.js";
-import { CreateDialog, DeleteDialog, EditDialog } from "./dialogs.js";
+import { DeleteDialog } from "./delete.js";
+import { CreateDialog, EditDialog } from "./dialogs.js";
 import { isCut, ZnodeDetails } from "./znode.js";
+
+const CRUMBS_MAX = 8;
 
 /** @param {ViewProps} props */
 export function Tree({ server, user, query }) {
@@ -44,10 +48,10 @@ export function Tree({ server, user, query }) {
             { disabled: isCut(znode), onClick: () => open((close) => h(EditDialog, { znode, close, done })) },
             "Edit",
           ),
+          button({ onClick: () => open((close) => h(AclDialog, { znode, close, done })) }, "Edit ACL"),
           button(
             {
-              disabled: znode.stat.children > 0,
-              title: znode.stat.children > 0 ? "Delete its children first, or use deleteall in the shell." : undefined,
+              disabled: path === "/" || path === "/zookeeper",
               onClick: () => open((close) => h(DeleteDialog, { znode, close, done })),
             },
             "Delete",
@@ -72,9 +76,13 @@ function breadcrumbs(path) {
   return h1(
     "crumbs",
     a({ href: link("tree") }, "Root"),
-    names.map((name, index) => [
-      span("", "/"),
-      a({ href: link("tree", { path: `/${names.slice(0, index + 1).join("/")}` }) }, visible(name)),
-    ]),
+    names.length > CRUMBS_MAX && span("", "/ …"),
+    names.map(
+      (name, index) =>
+        index >= names.length - CRUMBS_MAX && [
+          span("", "/"),
+          a({ href: link("tree", { path: `/${names.slice(0, index + 1).join("/")}` }) }, brief(name, 48)),
+        ],
+    ),
   );
 }

@@ -3,24 +3,27 @@ import { useMemo } from "preact/hooks";
 import { useCall } from "../api.js";
 import { clientCell } from "../load/cells.js";
 import { link } from "../route.js";
-import { dateTime, plural, size, visible, whole } from "../ui/format.js";
-import { badge, card, choices, dataTable, facts, loaded } from "../ui/parts.js";
+import { dateTime, moment, plural, size, visible, whole } from "../ui/format.js";
+import { badge, card, choices, dataTable, facts, loaded, reportNotices } from "../ui/parts.js";
 import { a, p, pre, span } from "../ui/tags.js";
+import { PERMISSIONS } from "./acl.js";
 import { asText, fromBase64, hexDump, isJson, jsonTokens } from "./data.js";
+import { Download } from "./download.js";
 
-const PERMISSIONS = ["read", "write", "create", "delete", "admin"];
+/** Longer JSON has no colours, because an element for each token would block the tab. */
+const COLOURED_CHARACTERS_MAX = 20_000;
 
 /**
  * Whether the server has sent only the first part of the data.
  * @param {Znode} znode
  */
-export const isCut = (znode) => atob(znode.data).length < znode.stat.bytes;
+export const isCut = (znode) => atob(znode.data ?? "").length < znode.stat.bytes;
 
 /** @param {{znode: Znode, query: ViewProps["query"]}} props */
 export function ZnodeDetails({ znode, query }) {
   const { stat } = znode;
   return [
-    useMemo(() => dataCard(znode, query), [znode.data, stat.bytes, link("tree", query)]),
+    useMemo(() => dataCard(znode, query), [znode.data, stat.bytes, stat.mzxid, link("tree", query)]),
     card(
       "Stat",
       stat.owner && badge("warn", "Ephemeral"),
@@ -59,22 +62,35 @@ export function ZnodeDetails({ znode, query }) {
 /** @param {Znode} znode @param {ViewProps["query"]} query */
 function dataCard(znode, query) {
   const bytes = fromBase64(znode.data);
-  if (bytes.length === 0) return card("Data", "This znode has no data.");
+  if (bytes.length === 0) return card("Data", znode.data === null ? "The data is null." : "The data is empty.");
   const text = new TextDecoder().decode(bytes);
   const formats = { text: "Text", ...(isJson(text) && { json: "JSON" }), hex: "Hex" };
   const readable = formats.json ? "json" : "text";
   const format = Object.keys(formats).find((each) => each === query.as) ?? (asText(bytes) === null ? "hex" : readable);
   return card(
     "Data",
-    [size(znode.stat.bytes), choices("Format", formats, format, (as) => link("tree", { ...query, as }))],
+    [
+      size(znode.stat.bytes),
+      choices("Format", formats, format, (as) => link("tree", { ...query, as })),
+      h(Download, { znode }),
+    ],
     pre(
       { class: `data ${format}`, tabIndex: 0 },
-      format === "text" && visible(text),
+      format === "text" && visible(text.replaceAll("\r\n", "\n")),
       format === "hex" && hexDump(bytes),
-      format === "json" && jsonTokens(text).map(([token, kind]) => (kind ? span(kind, visible(token)) : token)),
+      format === "json" && indented(text),
     ),
-    isCut(znode) && p("note", `These are the first ${size(bytes.length)}. Use the shell to read or change all data.`),
+    isCut(znode) &&
+      p("note", `These are the first ${size(bytes.length)}. Download all data, or change it with the shell.`),
   );
+}
+
+/** @param {string} json */
+function indented(json) {
+  const tokens = jsonTokens(json);
+  return json.length > COLOURED_CHARACTERS_MAX
+    ? visible(tokens.map(([token]) => token).join(""))
+    : tokens.map(([token, kind]) => (kind ? span(kind, visible(token)) : token));
 }
 
 /** @param {{path: string}} props */
@@ -85,13 +101,16 @@ function Watchers({ path }) {
   return card(
     title,
     result.value && [
-      `${plural(result.value.watcherCount, "watcher")} on this server`,
+      plural(result.value.watcherCount, "watcher") +
+        (result.value.queueLength ? `, and a queue of ${whole(result.value.queueLength)}` : ""),
       a({ href: link("load", { path }) }, "Show load"),
     ],
-    loaded(result, ({ owner, watchers }) => {
+    reportNotices(result),
+    loaded(result, ({ owner, watchers, queue }) => {
       const rows = watchers.map((each) => ({ ...each, kind: `${each.kind} watch` }));
+      rows.unshift(...queue.map((each) => ({ ...each, kind: `${each.role}, asked at ${moment(each.since)}` })));
       if (owner) rows.unshift({ ...owner, kind: "owner" });
-      return dataTable(rows, "No owner, and no watcher on this server", [
+      return dataTable(rows, "No owner, and no watcher", [
         ["Client", clientCell],
         ["Role", (row) => row.kind],
       ]);

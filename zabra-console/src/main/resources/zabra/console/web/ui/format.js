@@ -56,3 +56,10 @@ export const capitalize = (text) => text.charAt(0).toUpperCase() + text.slice(1)
  */
 export const visible = (text) =>
   text.replace(/(?![\n\t])[\p{Cc}\p{Cf}]/gu, (found) => `\\u${found.codePointAt(0)?.toString(16).padStart(4, "0")}`);
+
+/**
+ * Like {@link visible}, without the middle of a text that would fill the screen.
+ * @param {string} text
+ */
+export const brief = (text, max = 120) =>
+  visible(text.length > max ? `${text.slice(0, max / 2)}…${text.slice(-max / 2)}` : text);

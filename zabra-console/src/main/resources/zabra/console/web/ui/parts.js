@@ -1,6 +1,7 @@
 // Small parts that all views use.
 
 import { link } from "../route.js";
+import { visible } from "./format.js";
 import { icon } from "./icon.js";
 import {
   a,
@@ -137,4 +138,17 @@ export function loaded({ value, error }, content) {
  */
 export function staleNotice({ value, error }) {
   return Boolean(value) && error && notice("warn", `${error.message} What you see may be out of date.`);
+}
+
+/**
+ * The same, and names each member that a report lacks.
+ * @param {import("../api.js").Result<Merged>} result
+ */
+export function reportNotices(result) {
+  return [
+    staleNotice(result),
+    result.value?.servers.map(
+      ({ server, problem }) => problem && notice("warn", `Server ${server} is missing: ${visible(problem)}`),
+    ),
+  ];
 }

@@ -1,0 +1,72 @@
+import { h } from "preact";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import { call } from "../api.js";
+import { link } from "../route.js";
+import { checkbox, Dialog } from "../ui/form.js";
+import { brief, plural, size } from "../ui/format.js";
+import { notice } from "../ui/parts.js";
+import { p } from "../ui/tags.js";
+import { parentPath } from "./paths.js";
+
+/**
+ * Deletes a znode and its subtree, but never more znodes than the user has confirmed.
+ * @param {import("./dialogs.js").ChangeProps} props
+ */
+export function DeleteDialog({ znode: { path, stat, descendants }, close, done }) {
+  const [below, setBelow] = useState(descendants);
+  const [deleted, setDeleted] = useState(0);
+  const cancelled = useRef(false);
+  useLayoutEffect(
+    () => () => {
+      cancelled.current = true;
+    },
+    [],
+  );
+  async function deleteAll() {
+    for (let expected = below; expected > 0 && !cancelled.current; ) {
+      const step = await call("delete-below", { path, mzxid: stat.mzxid, expected });
+      expected = step.deleted && expected - step.deleted;
+      setBelow(expected);
+      setDeleted((count) => count + step.deleted);
+    }
+    if (cancelled.current) return;
+    await call("delete", { path, mzxid: stat.mzxid });
+    location.assign(link("tree", { path: parentPath(path) }));
+  }
+  /** @param {Record<string, string>} values */
+  async function submit({ sure }) {
+    if (below > 0 && !sure) throw new Error("Tick the box to delete the whole subtree.");
+    try {
+      await deleteAll();
+    } catch (error) {
+      await call("get", { path }).then(
+        (now) => setBelow(now.descendants),
+        () => {},
+      );
+      throw error;
+    } finally {
+      done();
+    }
+  }
+  return h(
+    Dialog,
+    {
+      title: below ? "Delete this subtree?" : "Delete this znode?",
+      action: below ? `Delete ${plural(below + 1, "znode")}` : "Delete",
+      danger: true,
+      submit,
+      close,
+    },
+    p("mono", brief(path, 300)),
+    p("muted", `It has version ${stat.version} and ${size(stat.bytes)} of data.`),
+    stat.owner && notice("warn", "It is ephemeral. Its owner may use it as a lock, and may not notice the delete."),
+    below > 0 && [
+      notice(
+        "warn",
+        "This also deletes other clients' locks in it. It takes several steps: Cancel stops it, but brings nothing back.",
+      ),
+      checkbox(`Also delete the ${plural(below, "znode")} below it`, { name: "sure" }),
+    ],
+    deleted > 0 && p({ role: "status" }, `Deleted so far: ${plural(deleted, "znode")}.`),
+  );
+}

@@ -1,0 +1,122 @@
+package zabra.server.console;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
+import zabra.json.JsonObject;
+import zabra.peer.connection.ConnectionContext;
+import zabra.peer.port.AdminRequests;
+import zabra.protocol.ErrorCode;
+import zabra.protocol.Id;
+import zabra.protocol.OpCode;
+import zabra.server.config.AuthConfig;
+import zabra.server.events.Timeline;
+import zabra.server.reports.Row;
+import zabra.server.status.ServerStatus;
+
+/**
+ * Gives this server's reports to the console of any member. It decides by the user's identities and
+ * by its own configuration, as it does for a client. The asking server has no rights of its own.
+ * Thread-safe.
+ */
+public final class ReportService {
+    static final String NAME = "reports";
+
+    /** The timeline and the capacity warnings. It needs no quorum, and no administrator. */
+    static final String OVERVIEW = "/overview";
+
+    /** Reports run one at a time, and go on after their callers have timed out. */
+    private final Semaphore waiting = new Semaphore(32);
+
+    private final AuthConfig auth;
+    private final ConnectionContext clients;
+    private final ServerStatus status;
+    private final TreeBrowser browser;
+    private final Timeline timeline;
+
+    public ReportService(
+            AuthConfig auth,
+            ConnectionContext clients,
+            ServerStatus status,
+            TreeBrowser browser,
+            Timeline timeline) {
+        this.auth = auth;
+        this.clients = clients;
+        this.status = status;
+        this.browser = browser;
+        this.timeline = timeline;
+    }
+
+    public void addTo(MemberRequests members) {
+        members.serve(NAME, this::answer);
+    }
+
+    static JsonObject request(UserSession user, boolean delete, String path) {
+        return new JsonObject()
+                .put("delete", delete)
+                .put("path", path)
+                .put("session", Long.toHexString(user.sessionId()))
+                .put("host", user.client().host())
+                .put("identities", ApiRequest.json(user.identities()));
+    }
+
+    private Object answer(ApiRequest request) throws ApiException {
+        List<Id> identities = request.identities();
+        if (!LoginApi.isAdmitted(auth, identities)) {
+            throw ApiException.of(ErrorCode.SESSIONCLOSEDREQUIRESASLAUTH);
+        }
+        String path = request.text("path");
+        if (path.equals(OVERVIEW)) {
+            return overview(request, identities);
+        }
+        if (!clients.isAdministrator(identities)) {
+            throw new ApiException(403, "NOT_ADMINISTRATOR", "you are not an administrator there");
+        }
+        if (!status.isServing()) {
+            throw new ApiException(503, "NO_QUORUM", "it has no quorum");
+        }
+        return ask(request, request.flag("delete") ? OpCode.DELETE : OpCode.GET_DATA, path)
+                .fields();
+    }
+
+    private JsonObject overview(ApiRequest request, List<Id> identities) throws ApiException {
+        return new JsonObject()
+                .put(
+                        "timeline",
+                        browser.showsMembers(identities)
+                                ? timeline.entries().stream().map(Timeline.Entry::json)
+                                : List.of())
+                .put(
+                        "capacity",
+                        clients.isAdministrator(identities)
+                                ? ask(request, OpCode.GET_DATA, "/capacity").list("capacity")
+                                : warningsWithoutSubjects());
+    }
+
+    private List<JsonObject> warningsWithoutSubjects() {
+        return List.of();
+    }
+
+    private Row ask(ApiRequest request, OpCode op, String path) throws ApiException {
+        CompletableFuture<AdminRequests.Answer> result = new CompletableFuture<>();
+        AdminRequests.Request asked =
+                new AdminRequests.Request(
+                        op,
+                        path,
+                        Long.parseUnsignedLong(request.text("session"), 16),
+                        request.identities(),
+                        "/" + request.text("host") + ":0");
+        if (!waiting.tryAcquire()) {
+            throw ApiException.noAnswer("it is busy with other reports");
+        }
+        clients.admin().handle(asked, result::complete);
+        AdminRequests.Answer answer = result.join();
+        waiting.release();
+        if (answer.error() != ErrorCode.OK) {
+            throw ApiException.of(answer.error());
+        }
+        return answer.text() == null
+                ? Row.empty()
+                : Row.of(ApiRequest.parse(answer.text()).fields());
+    }
+}
