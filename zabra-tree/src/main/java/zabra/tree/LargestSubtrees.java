@@ -15,7 +15,8 @@ final class LargestSubtrees {
 
     private static final int PATH_CHARS_MAX = 256;
 
-    private record Found(int node, SubtreeSize size) {}
+    /** A link of a chain is an only child with only one child. It would repeat its parent's row. */
+    private record Found(int node, SubtreeSize size, boolean linkOfChain) {}
 
     private final Znodes znodes;
     private final PriorityQueue<Found> candidates;
@@ -36,7 +37,9 @@ final class LargestSubtrees {
         open(root, "");
         while (largest.size() < count && !candidates.isEmpty()) {
             Found next = candidates.remove();
-            largest.add(next.size());
+            if (!next.linkOfChain()) {
+                largest.add(next.size());
+            }
             open(next.node(), next.size().path());
         }
         return largest;
@@ -63,7 +66,10 @@ final class LargestSubtrees {
                                 new SubtreeSize(
                                         path + "/" + name(node),
                                         1 + znodes.descendants(node),
-                                        bytes)));
+                                        bytes),
+                                !path.isEmpty()
+                                        && znodes.childCount(parent) == 1
+                                        && znodes.childCount(node) == 1));
             }
         }
     }

@@ -375,4 +375,16 @@ class DataTreeTest {
         Thread.ofPlatform().stackSize(160 << 10).start(task);
         task.get();
     }
+
+    @Test
+    void aChainOfSingleChildrenHidesNoOtherSubtree() {
+        for (int depth = 1; depth <= 60; depth++) {
+            apply(depth, create("/c".repeat(depth), "", 1));
+        }
+        apply(61, create("/data", "", 2));
+        apply(62, create("/data/x", "", 1));
+        assertThat(tree.largestSubtrees(2, SubtreeSize::znodes))
+                .map(SubtreeSize::path)
+                .containsExactly("/c", "/data");
+    }
 }
