@@ -19,6 +19,7 @@ import zabra.peer.port.Clock;
 import zabra.peer.port.PeerPorts;
 import zabra.server.admin.AdminAccess;
 import zabra.server.admin.AdminPages;
+import zabra.server.capacity.CapacityMonitor;
 import zabra.server.config.EnsembleConfig;
 import zabra.server.config.ServerConfig;
 import zabra.server.console.Console;
@@ -80,6 +81,7 @@ public final class ZabraServer implements AutoCloseable {
     private final ClientListener listener;
     private final ClientPorts ports;
     private final HeapMonitor heap;
+private final CapacityMonitor capacity;
     private final LiveServerStatus status;
     private final Optional<ClientRebalancer> rebalancer;
     private final AdminPages admin;
@@ -151,7 +153,8 @@ public final class ZabraServer implements AutoCloseable {
         listener = new ClientListener(loops, config.connections(), words, x509, sasl);
         parts.push(listener::stop);
         ports = new ClientPorts(config.clientPort(), config.tls(), certificates);
-        status.connect(loops, listener, ports);
+        capacity = new CapacityMonitor(config, peer, listener, certificates, clock);
+status.connect(loops, listener, ports, capacity);
         rebalancer = config.ensemble().map(this::newRebalancer);
         admin = newAdmin(words, acls, x509);
         console = newConsole(acls, certificates);
@@ -303,8 +306,7 @@ public final class ZabraServer implements AutoCloseable {
         }
         events.sessionFile().start(config.dirs().snapshotFiles());
         parts.push(events.sessionFile());
-        AdminZnodes.install(
-                peer, listener, environment.clock(), events, config.monitor().administrators());
+        startReports();
         RootAcl.warning(config, status.rootAcl()).ifPresent(LOG::warn);
         ServerBeans beans = new ServerBeans(status, config);
         parts.push(beans);
@@ -366,7 +368,13 @@ public final class ZabraServer implements AutoCloseable {
         parts.push(events.audit()::stopping);
     }
 
-    private void openLocalAccess() {
+    private void startReports() {
+capacity.start();
+parts.push(capacity);
+AdminZnodes.install(peer, listener, environment.clock(), events, capacity, config.monitor().administrators());
+}
+
+private void openLocalAccess() {
         if (config.monitor().localAccess()) {
             LocalAccess.open(listener, config.dirs().data(), events.audit()).ifPresent(parts::push);
         }

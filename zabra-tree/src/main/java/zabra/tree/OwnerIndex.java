@@ -17,8 +17,17 @@ final class OwnerIndex {
     /** An entry of a set, and its places in the lists that closing a session makes. */
     private static final int ENTRY_BYTES = 48;
 
+    private static final int RANKED_BYTES_MIN = 16 << 10;
+
+    /** The ephemerals of one session. */
+    private static final class Owned {
+        private final Set<String> paths = new HashSet<>(2);
+        private long listBytes;
+    }
+
     private final TreeOptions options;
-    private final Map<Long, Set<String>> ephemerals = new HashMap<>();
+    private final Ranking<Long> ranking = new Ranking<>(RANKED_BYTES_MIN, Long::compare, _ -> 0);
+    private final Map<Long, Owned> ephemerals = new HashMap<>();
     private final Set<String> containers = new HashSet<>();
     private final Set<String> ttlNodes = new HashSet<>();
     private int ephemeralCount;
@@ -36,10 +45,9 @@ final class OwnerIndex {
             containers.add(path);
         } else if (options.isTtl(owner)) {
             ttlNodes.add(path);
-        } else if (owner != 0
-                && ephemerals.computeIfAbsent(owner, _ -> new HashSet<>(2)).add(path)) {
-            ephemeralCount++;
-            listener.changed(owner, path, 1);
+        } else if (owner != 0) {
+Owned owned = ephemerals.computeIfAbsent(owner, _ -> new Owned());
+if (owned.paths.add(path)) { count(owner, owned, path, 1); }
         }
     }
 
@@ -51,23 +59,34 @@ final class OwnerIndex {
         } else if (options.isTtl(owner)) {
             ttlNodes.remove(path);
         } else if (owner != 0) {
-            Set<String> paths = ephemerals.get(owner);
-            if (paths != null && paths.remove(path)) {
-                ephemeralCount--;
-                listener.changed(owner, path, -1);
-                if (paths.isEmpty()) {
+            Owned owned = ephemerals.get(owner);
+if (owned != null && owned.paths.remove(path)) { count(owner, owned, path, -1); if (owned.paths.isEmpty()) {
                     ephemerals.remove(owner);
                 }
             }
         }
     }
 
-    private static long heapBytes(String path, long owner) {
+    private void count(long session, Owned owned, String path, int change) {
+ephemeralCount += change;
+long before = owned.listBytes;
+owned.listBytes += change * encodedBytes(path);
+if (ranking.moves(before, owned.listBytes)) { ranking.move(session, before, owned.listBytes); }
+listener.changed(session, path, change);
+}
+
+private static long encodedBytes(String path) { return (long) Integer.BYTES + JuteWriter.utf8Length(path); }
+
+List<Ranked<Long>> largestOwners(int count) { return ranking.first(count, session -> ephemerals.get(session).listBytes); }
+
+private Set<String> pathsOf(long session) { Owned owned = ephemerals.get(session); return owned == null ? Set.of() : owned.paths; }
+
+private static long heapBytes(String path, long owner) {
         return owner == 0 ? 0 : ENTRY_BYTES + HeapBytes.of(path);
     }
 
     long heapBytes() {
-        return heapBytes;
+        return heapBytes + ranking.heapBytes();
     }
 
     void reportTo(EphemeralListener next) {
@@ -83,12 +102,11 @@ final class OwnerIndex {
     }
 
     int ephemeralCount(long session) {
-        return ephemerals.getOrDefault(session, Set.of()).size();
+        return pathsOf(session).size();
     }
 
     List<String> ephemerals(long session) {
-        Set<String> paths = ephemerals.get(session);
-        return paths == null ? List.of() : sorted(paths);
+        Set<String> paths = pathsOf(session); return paths.isEmpty() ? List.of() : sorted(paths);
     }
 
     List<String> ephemerals(long session, String prefix) {
@@ -96,13 +114,13 @@ final class OwnerIndex {
     }
 
     private Stream<String> withPrefix(long session, String prefix) {
-        return ephemerals.getOrDefault(session, Set.of()).stream()
+        return pathsOf(session).stream()
                 .filter(path -> path.startsWith(prefix));
     }
 
     long pathBytes(long session, String prefix) {
         return withPrefix(session, prefix)
-                .mapToLong(path -> Integer.BYTES + JuteWriter.utf8Length(path))
+                .mapToLong(OwnerIndex::encodedBytes)
                 .sum();
     }
 
@@ -111,7 +129,7 @@ final class OwnerIndex {
         List<Long> sessions = new ArrayList<>(ephemerals.keySet());
         sessions.sort(null);
         for (Long session : sessions) {
-            consumer.accept(session, sorted(ephemerals.get(session)));
+            consumer.accept(session, sorted(pathsOf(session)));
         }
     }
 

@@ -166,7 +166,7 @@ final class TreeState {
         if (znode.ephemeralOwner != 0) {
             owners.remove(path, znode.ephemeralOwner);
         }
-        store.remove(znode);
+        store.remove(znode, utf8.lastSlash);
         if (!listener.equals(TreeListener.NONE)) {
             listener.deleted(path, acl, parentPath(path), store.aclAtPlace(), zxid);
         }
@@ -246,7 +246,7 @@ final class TreeState {
         return names.space().heapBytes()
                 + names.tableBytes()
                 + acls.heapBytes()
-                + owners.heapBytes()
+                + owners.heapBytes() + store.rankings.heapBytes()
                 + quotas.heapBytes();
     }
 

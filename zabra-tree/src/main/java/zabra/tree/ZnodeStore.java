@@ -19,6 +19,7 @@ final class ZnodeStore {
     final Namespace names;
     final Znodes znodes;
     final AclTable acls = new AclTable();
+    final ZnodeRankings rankings = new ZnodeRankings();
 
     /** One that holds a root as it is at zxid 0. */
     ZnodeStore(TreeOptions options, ChunkLayout layout, long hashSeed) {
@@ -85,6 +86,7 @@ final class ZnodeStore {
         acls.retain((int) child.aclKey);
         names.add(parent, child, from + parentLength + 1, (int) added);
         digest += added;
+rankings.added(child, parent, parentLength);
         return parent;
     }
 
@@ -97,14 +99,16 @@ final class ZnodeStore {
         long now = digestOf(znode);
         digest += now - znodes.digest(names.node());
         names.replace(znode, (int) now, moreData);
+rankings.dataChanged(znode, moreData);
     }
 
     /** Removes the childless znode at the place, which moves to its parent. */
-    void remove(ZnodeRecord leaf) {
+    void remove(ZnodeRecord leaf, int parentLength) {
         digest -= znodes.digest(names.node());
         acls.release(leaf.aclKey);
         names.remove(leaf.pathLength, Math.max(0, leaf.dataLength));
         int parent = names.node();
+rankings.removed(leaf, znodes.directory(parent), parentLength);
         if (znodes.childCount(parent) == 0 && !names.atRoot()) {
             znodes.unpack(parent, scratch);
             names.close(scratch, (int) znodes.digest(parent));
@@ -114,6 +118,7 @@ final class ZnodeStore {
     /** A child was created: counts in the parent's cversion and pzxid where that is news. */
     void raiseCversion(Directory parent, byte[] path, int pathLength, int cversion, long zxid) {
         if (cversion > parent.cversion) {
+rankings.counterChanged(path, 0, pathLength, parent.cversion, cversion);
             changeParent(parent, path, pathLength, cversion, zxid);
         }
     }

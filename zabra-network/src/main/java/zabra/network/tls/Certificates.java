@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -26,7 +27,7 @@ public final class Certificates implements AutoCloseable {
     private static final long LOOK_SECONDS = 5;
 
     /** Somebody who renews certificates by hand needs some time. */
-    static final int WARNING_DAYS = 21;
+    public static final int WARNING_DAYS = 21;
 
     private static final Duration BETWEEN_WARNINGS = Duration.ofDays(1);
 
@@ -128,7 +129,10 @@ public final class Certificates implements AutoCloseable {
         warnOfExpiry();
     }
 
-    /** Whole days until the first of them expires; negative when it has. */
+    /** The certificates that the ports present now, with those of their chains. */
+public List<X509Certificate> inUse() { return all.values().stream().flatMap(port -> port.context.certificates().stream()).distinct().toList(); }
+
+/** Whole days until the first of them expires; negative when it has. */
     public long daysLeft() {
         return all.values().stream()
                 .mapToLong(port -> Days.between(clock.instant(), port.first().getNotAfter()))

@@ -11,6 +11,7 @@ import zabra.peer.load.EndedSessions;
 import zabra.peer.output.Backlog;
 import zabra.peer.port.Transport;
 import zabra.peer.stats.ConnectionStats;
+import zabra.peer.tenant.ClientLimits;
 import zabra.protocol.Id;
 import zabra.tree.session.SessionTracker;
 
@@ -98,7 +99,9 @@ public final class ClientConnection implements ClientHandle.Connection {
         return handle.session();
     }
 
-    public ConnectionStats stats() {
+    public ClientLimits limits() { return handle.limits(); }
+
+public ConnectionStats stats() {
         return stats;
     }
 

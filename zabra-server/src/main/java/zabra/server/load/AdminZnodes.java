@@ -20,6 +20,7 @@ import zabra.protocol.Id;
 import zabra.protocol.OpCode;
 import zabra.protocol.Paths;
 import zabra.protocol.Printable;
+import zabra.server.capacity.CapacityMonitor;
 import zabra.server.events.ServerEvents;
 import zabra.server.reports.SessionQuery;
 import zabra.tree.prepare.AskedChange;
@@ -33,8 +34,10 @@ public final class AdminZnodes implements AdminRequests {
     private final ServerEvents events;
     private final SessionControl sessions;
     private final TreeReports tree;
+private final CapacityMonitor capacity;
 
-    private AdminZnodes(Peer peer, ClientListener listener, Clock clock, ServerEvents events) {
+    private AdminZnodes(Peer peer, ClientListener listener, Clock clock, ServerEvents events, CapacityMonitor capacity) {
+this.capacity = capacity;
         this.peer = peer;
         this.clock = clock;
         this.events = events;
@@ -48,8 +51,8 @@ public final class AdminZnodes implements AdminRequests {
             ClientListener listener,
             Clock clock,
             ServerEvents events,
-            List<Id> administrators) {
-        AdminZnodes znodes = new AdminZnodes(peer, listener, clock, events);
+            CapacityMonitor capacity, List<Id> administrators) {
+        AdminZnodes znodes = new AdminZnodes(peer, listener, clock, events, capacity);
         peer.connections().administer(znodes, administrators);
         peer.limits().onChange(znodes::logLimits);
         if (peer.limits().current().znodeVersion() >= 0) {
@@ -102,6 +105,7 @@ public final class AdminZnodes implements AdminRequests {
                 switch (step.name()) {
                     case "load" -> load(step.next());
                     case "subtrees" -> tree.subtrees();
+case "capacity" -> capacity.report().json();
                     case "events" -> ReportJson.events(peer.accounting(), events.timeline());
                     case "limits" -> ReportJson.limits(peer.limits().current());
                     case "znode" -> tree.znode(step.rest());

@@ -12,6 +12,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 import zabra.network.client.ClientListener;
 import zabra.network.client.EventLoops;
 import zabra.peer.Peer;
@@ -20,6 +21,7 @@ import zabra.peer.stats.LaneStats;
 import zabra.protocol.Acl;
 import zabra.protocol.HeapBytes;
 import zabra.server.admin.AdminCounts;
+import zabra.server.capacity.CapacityMonitor;
 import zabra.server.config.EnsembleConfig;
 import zabra.server.config.ServerConfig;
 import zabra.server.events.CountSinceReset;
@@ -28,6 +30,7 @@ import zabra.server.ports.ClientPorts;
 import zabra.server.run.DiskStats;
 import zabra.server.run.HeapMonitor;
 import zabra.server.run.ReplicaQueries;
+import zabra.server.status.CapacityWarning;
 import zabra.server.status.ClientControl;
 import zabra.server.status.ConnectionStatus;
 import zabra.server.status.Metric;
@@ -64,6 +67,7 @@ public final class LiveServerStatus implements ServerStatus {
     private EventLoops loops;
     private ClientListener listener;
     private OpenConnections connections;
+private CapacityMonitor capacity;
 
     private final CountSinceReset received =
             new CountSinceReset(() -> laneSum(LaneStats::received));
@@ -96,7 +100,8 @@ public final class LiveServerStatus implements ServerStatus {
                                         clock));
     }
 
-    public void connect(EventLoops loops, ClientListener listener, ClientPorts ports) {
+    public void connect(EventLoops loops, ClientListener listener, ClientPorts ports, CapacityMonitor capacity) {
+this.capacity = capacity;
         this.loops = loops;
         this.listener = listener;
         this.connections = new OpenConnections(listener, clock, config);
@@ -380,8 +385,10 @@ public final class LiveServerStatus implements ServerStatus {
 
     @Override
     public List<Metric> metrics() {
-        return metrics.all();
-    }
+        return Stream.concat(metrics.all().stream(), capacity.report().metrics().stream()).toList(); }
+
+@Override
+public List<CapacityWarning> capacityWarnings() { return capacity.report().warnings(); }
 
     @Override
     public boolean refusesGrowth() {

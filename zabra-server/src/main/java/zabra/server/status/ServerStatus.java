@@ -150,7 +150,10 @@ public interface ServerStatus {
     /** Authentications that failed. */
     long authFailedCount();
 
-    /** All further metrics, in report order. */
+    /** The limits that are near: at most one of each kind, the fullest first. */
+List<CapacityWarning> capacityWarnings();
+
+/** All further metrics, in report order. */
     List<Metric> metrics();
 
     /** {@code srst}: resets latency, packet counts and metrics. */

@@ -9,6 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import zabra.peer.ConnectionThrottle;
 import zabra.peer.limits.AdmissionLimits;
+import zabra.server.status.CapacityWarning;
 import zabra.server.status.ClientControl;
 import zabra.server.status.ConnectionStatus;
 import zabra.server.status.Metric;
@@ -226,7 +227,10 @@ final class FakeServerStatus implements ServerStatus {
     }
 
     @Override
-    public List<Metric> metrics() {
+    public List<CapacityWarning> capacityWarnings() { return List.of(); }
+
+@Override
+public List<Metric> metrics() {
         return metrics;
     }
 

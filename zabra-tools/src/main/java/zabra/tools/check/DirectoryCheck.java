@@ -16,6 +16,8 @@ import zabra.protocol.Zxid;
 import zabra.protocol.snapshot.StateVisitor;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.server.PeerLimits;
+import zabra.server.capacity.TreeCapacity;
+import zabra.server.capacity.Usage;
 import zabra.server.config.DataDirs;
 import zabra.server.config.ServerConfig;
 import zabra.server.data.OwnerProcess;
@@ -37,7 +39,7 @@ import zabra.tree.TreeOptions;
  * using the directory.
  */
 final class DirectoryCheck {
-    private static final double NEARLY_FULL = 0.85;
+    
 
     /** A file that a server is writing may look damaged for a moment. */
     private static final int ATTEMPTS = 3;
@@ -309,6 +311,7 @@ final class DirectoryCheck {
         }
         space(trial.tree.snapshotBytes());
         needs(trial.tree);
+CapacityCheck.check(trial.tree, dirs, config, report);
         AdministratorCheck.check(trial.tree, config, report);
         config.ifPresent(known -> memory(trial.tree.heapBytes(), PeerLimits.storedBytesMax(known)));
     }
@@ -343,12 +346,11 @@ final class DirectoryCheck {
                         + " MiB, and the memory budget has "
                         + (bytesMax >> 20)
                         + " MiB for them.";
-        String advice =
-                "Give the server more heap with ZK_SERVER_HEAP, or raise memory.budgetBytes if it"
-                        + " is set.";
+        Usage usage = TreeCapacity.memory(bytes, bytesMax);
+String advice = usage.kind().advice();
         if (bytes >= bytesMax) {
             report.blocker("data-memory", size + " The server would refuse creates.", advice);
-        } else if (bytes > bytesMax * NEARLY_FULL) {
+        } else if (usage.isWarning()) {
             report.warning("data-memory", size, advice);
         }
     }

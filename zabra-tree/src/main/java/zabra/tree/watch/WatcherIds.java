@@ -33,7 +33,10 @@ final class WatcherIds extends Ids<Watcher> {
         weights[id] += (long) change * (WATCH_BYTES + path.length());
     }
 
-    long weight(int id) {
+    /** The length of an encoded list of the watched paths, with one byte for each character. */
+long listBytes(int id) { return weights[id] - (long) uses(id) * (WATCH_BYTES - Integer.BYTES); }
+
+long weight(int id) {
         return weights[id];
     }
 }

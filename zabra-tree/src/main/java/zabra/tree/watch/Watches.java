@@ -7,6 +7,7 @@ import java.util.function.BiConsumer;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Predicate;
 import zabra.protocol.Acl;
+import zabra.tree.Ranked;
 import zabra.tree.TreeListener;
 import zabra.tree.acl.Acls;
 
@@ -25,7 +26,9 @@ public final class Watches implements TreeListener {
     /** Tables that never had more paths are not worth shrinking. */
     private static final int SHRINK_PATHS_MIN = 1 << 14;
 
-    // Watcher types on the wire.
+    private static final int WATCHERS_PER_LOCK = 1024;
+
+// Watcher types on the wire.
     private static final int CHILDREN = 1;
     private static final int DATA = 2;
     private static final int ANY = 3;
@@ -224,7 +227,20 @@ public final class Watches implements TreeListener {
         }
     }
 
-    /** The number of (connection, path, table) registrations. */
+    /**
+ * The sessions whose lists of watched paths take at least that many bytes, in no order. It holds the lock for a few connections at a time.
+ */
+public List<Ranked<Long>> longWatchLists(long bytesMin) {
+List<Ranked<Long>> found = new ArrayList<>();
+for (int from = 0; ; from += WATCHERS_PER_LOCK) {
+synchronized (lock) {
+if (from >= watchers.end()) { return found; }
+for (int id = from; id < Math.min(watchers.end(), from + WATCHERS_PER_LOCK); id++) {
+if (watchers.uses(id) > 0 && watchers.listBytes(id) >= bytesMin) {
+found.add(new Ranked<>(watchers.get(id).sessionId(), watchers.listBytes(id)));
+}}}}}
+
+/** The number of (connection, path, table) registrations. */
     public int count() {
         synchronized (lock) {
             return data.count() + child.count();

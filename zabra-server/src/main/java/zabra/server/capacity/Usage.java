@@ -1,0 +1,44 @@
+package zabra.server.capacity;
+
+import java.util.Locale;
+import zabra.json.JsonObject;
+import zabra.protocol.Printable;
+import zabra.server.status.CapacityWarning;
+
+/**
+ * How much of a limit one znode, session, directory or certificate uses.
+ *
+ * @param subject a very long one is cut
+ * @param limit 0 if it could not be measured, which counts as full
+ */
+public record Usage(CapacityKind kind, String subject, long used, long limit) {
+static final double WARNING_SHARE = 0.8;
+
+/** Reports have so many subjects of each kind. */
+static final int LISTED_MAX = 5;
+
+private static final int SUBJECT_CHARS_MAX = 1000;
+
+public Usage {
+if (subject.length() > SUBJECT_CHARS_MAX) { subject = subject.substring(0, SUBJECT_CHARS_MAX) + "..."; }
+}
+
+static String session(long sessionId) { return "0x" + Long.toHexString(sessionId); }
+
+double share() { return limit == 0 ? 1 : (double) used / limit; }
+
+public boolean isWarning() { return share() >= WARNING_SHARE; }
+
+/** One sentence that names the subject. Control characters are escaped. */
+public String message() { return sentence(kind.named.formatted(Printable.line(subject))); }
+
+private String sentence(String start) {
+return limit == 0 ? start + " cannot be measured." : start + " " + String.format(Locale.ROOT, kind.predicate, (long) (100.0 * used / limit)) + ".";
+}
+
+CapacityWarning withoutSubject() { return new CapacityWarning(kind.id, share(), sentence(kind.unnamed), kind.advice()); }
+
+JsonObject json() {
+return new JsonObject().put("kind", kind.id).put("subject", subject).put("used", used).put("limit", limit).put("unit", kind.unit).put("share", share()).put("warning", isWarning()).put("message", message()).put("advice", kind.advice()).put("replicated", kind.isReplicated());
+}
+}
