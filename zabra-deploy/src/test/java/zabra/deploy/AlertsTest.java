@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -75,7 +76,49 @@ final class AlertsTest {
         check(RULES + "replicas: 1\nbackup: {to: 's3://b'}\n", "0 1 0 - 0.3 0 0.1 " + age, alerts);
     }
 
+    @Test
+    void eachCapacityAlertFiresAtEightyPercentAndEndsBelowIt() throws Exception {
+        List<String> alerts =
+                List.of(
+                        "znode_size ZabraZnodeNearlyTooLarge",
+                        "child_list ZabraChildListNearlyTooLong",
+                        "sequence_counter ZabraSequenceNearlyUsedUp",
+                        "session_ephemerals ZabraSessionHasManyEphemerals",
+                        "session_watches ZabraSessionHasManyWatches",
+                        "tenant_ephemerals ZabraTenantNearLimit",
+                        "tenant_watches ZabraTenantNearLimit",
+                        "watch_memory ZabraWatchMemoryNearlyFull",
+                        "tree_memory ZabraTreeMemoryNearlyFull",
+                        "disk ZabraDiskNearlyFull",
+                        "certificate ZabraCertificateExpiresSoon");
+        ObjectNode file = capacityTest("disk", "0.79+0x100", null);
+        for (String line : alerts) {
+            String[] words = line.split(" ", -1);
+            ((ArrayNode) file.get("tests"))
+                    .add(capacityTest(words[0], "0.8+0x100", words[1]).at("/tests/0"))
+                    .add(capacityTest(words[0], "0.9+0x40 0.79+0x60", null).at("/tests/0"));
+        }
+        check(RULES + "replicas: 1\n", file);
+    }
+
+    private static ObjectNode capacityTest(String key, String values, String alert) {
+        ObjectNode file = test("0 1 0", alert);
+        ((ArrayNode) file.at("/tests/0/input_series"))
+                .addObject()
+                .put(
+                        "series",
+                        "capacity_used_ratio{namespace=\"default\", pod=\"zabra-0\", key=\""
+                                + key
+                                + "\"}")
+                .put("values", values);
+        return file;
+    }
+
     private void check(String values, String series, String alerts) throws Exception {
+        check(values, test(series, alerts));
+    }
+
+    private void check(String values, JsonNode tests) throws Exception {
         Optional<Path> promtool = promtool();
         assumeThat(promtool).as("promtool").isPresent();
         ObjectNode rules = Deploy.YAML.createObjectNode();
@@ -85,7 +128,7 @@ final class AlertsTest {
                         .at("/spec/groups"));
         Deploy.YAML.writeValue(directory.resolve("rules.yaml").toFile(), rules);
         Path test = directory.resolve("test.yaml");
-        Deploy.YAML.writeValue(test.toFile(), test(series, alerts));
+        Deploy.YAML.writeValue(test.toFile(), tests);
         Process run =
                 new ProcessBuilder(promtool.get().toString(), "test", "rules", test.toString())
                         .redirectErrorStream(true)
@@ -94,7 +137,7 @@ final class AlertsTest {
         assertThat(run.waitFor()).as(out).isZero();
     }
 
-    private static JsonNode test(String series, String alerts) {
+    private static ObjectNode test(String series, String alerts) {
         ObjectNode file = Deploy.YAML.createObjectNode();
         file.putArray("rule_files").add("rules.yaml");
         file.put("evaluation_interval", "30s");
