@@ -137,6 +137,10 @@ public final class Peer {
         return shared.treeLock();
     }
 
+    public Acls acls() {
+        return shared.acls();
+    }
+
     public Watches watches() {
         return shared.watches();
     }

@@ -81,7 +81,7 @@ public final class ZabraServer implements AutoCloseable {
     private final ClientListener listener;
     private final ClientPorts ports;
     private final HeapMonitor heap;
-private final CapacityMonitor capacity;
+    private final CapacityMonitor capacity;
     private final LiveServerStatus status;
     private final Optional<ClientRebalancer> rebalancer;
     private final AdminPages admin;
@@ -154,7 +154,7 @@ private final CapacityMonitor capacity;
         parts.push(listener::stop);
         ports = new ClientPorts(config.clientPort(), config.tls(), certificates);
         capacity = new CapacityMonitor(config, peer, listener, certificates, clock);
-status.connect(loops, listener, ports, capacity);
+        status.connect(loops, listener, ports, capacity);
         rebalancer = config.ensemble().map(this::newRebalancer);
         admin = newAdmin(words, acls, x509);
         console = newConsole(acls, certificates);
@@ -369,12 +369,18 @@ status.connect(loops, listener, ports, capacity);
     }
 
     private void startReports() {
-capacity.start();
-parts.push(capacity);
-AdminZnodes.install(peer, listener, environment.clock(), events, capacity, config.monitor().administrators());
-}
+        capacity.start();
+        parts.push(capacity);
+        AdminZnodes.install(
+                peer,
+                listener,
+                environment.clock(),
+                events,
+                capacity,
+                config.monitor().administrators());
+    }
 
-private void openLocalAccess() {
+    private void openLocalAccess() {
         if (config.monitor().localAccess()) {
             LocalAccess.open(listener, config.dirs().data(), events.audit()).ifPresent(parts::push);
         }

@@ -308,12 +308,16 @@ public final class DataTree {
     }
 
     /** The znodes with the largest amounts, largest first. Small amounts are not ranked. */
-public List<Ranked<String>> largestZnodes(ZnodeMeasure measure, int count) { return state.store.rankings.first(measure, count, state.store.names); }
+    public List<Ranked<String>> largestZnodes(ZnodeMeasure measure, int count) {
+        return state.store.rankings.first(measure, count, state.store.names);
+    }
 
-/** The sessions with the longest encoded lists of ephemerals. Short lists are not ranked. */
-public List<Ranked<Long>> largestEphemeralOwners(int count) { return state.owners.largestOwners(count); }
+    /** The sessions with the longest encoded lists of ephemerals. Short lists are not ranked. */
+    public List<Ranked<Long>> largestEphemeralOwners(int count) {
+        return state.owners.largestOwners(count);
+    }
 
-/** The paths of the ephemerals of a session; a copy, in path order. */
+    /** The paths of the ephemerals of a session; a copy, in path order. */
     public List<String> ephemerals(long sessionId) {
         return state.owners.ephemerals(sessionId);
     }

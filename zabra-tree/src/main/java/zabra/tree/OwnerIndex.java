@@ -46,8 +46,10 @@ final class OwnerIndex {
         } else if (options.isTtl(owner)) {
             ttlNodes.add(path);
         } else if (owner != 0) {
-Owned owned = ephemerals.computeIfAbsent(owner, _ -> new Owned());
-if (owned.paths.add(path)) { count(owner, owned, path, 1); }
+            Owned owned = ephemerals.computeIfAbsent(owner, _ -> new Owned());
+            if (owned.paths.add(path)) {
+                count(owner, owned, path, 1);
+            }
         }
     }
 
@@ -60,7 +62,9 @@ if (owned.paths.add(path)) { count(owner, owned, path, 1); }
             ttlNodes.remove(path);
         } else if (owner != 0) {
             Owned owned = ephemerals.get(owner);
-if (owned != null && owned.paths.remove(path)) { count(owner, owned, path, -1); if (owned.paths.isEmpty()) {
+            if (owned != null && owned.paths.remove(path)) {
+                count(owner, owned, path, -1);
+                if (owned.paths.isEmpty()) {
                     ephemerals.remove(owner);
                 }
             }
@@ -68,20 +72,29 @@ if (owned != null && owned.paths.remove(path)) { count(owner, owned, path, -1); 
     }
 
     private void count(long session, Owned owned, String path, int change) {
-ephemeralCount += change;
-long before = owned.listBytes;
-owned.listBytes += change * encodedBytes(path);
-if (ranking.moves(before, owned.listBytes)) { ranking.move(session, before, owned.listBytes); }
-listener.changed(session, path, change);
-}
+        ephemeralCount += change;
+        long before = owned.listBytes;
+        owned.listBytes += change * encodedBytes(path);
+        if (ranking.moves(before, owned.listBytes)) {
+            ranking.move(session, before, owned.listBytes);
+        }
+        listener.changed(session, path, change);
+    }
 
-private static long encodedBytes(String path) { return (long) Integer.BYTES + JuteWriter.utf8Length(path); }
+    private static long encodedBytes(String path) {
+        return (long) Integer.BYTES + JuteWriter.utf8Length(path);
+    }
 
-List<Ranked<Long>> largestOwners(int count) { return ranking.first(count, session -> ephemerals.get(session).listBytes); }
+    List<Ranked<Long>> largestOwners(int count) {
+        return ranking.first(count, session -> ephemerals.get(session).listBytes);
+    }
 
-private Set<String> pathsOf(long session) { Owned owned = ephemerals.get(session); return owned == null ? Set.of() : owned.paths; }
+    private Set<String> pathsOf(long session) {
+        Owned owned = ephemerals.get(session);
+        return owned == null ? Set.of() : owned.paths;
+    }
 
-private static long heapBytes(String path, long owner) {
+    private static long heapBytes(String path, long owner) {
         return owner == 0 ? 0 : ENTRY_BYTES + HeapBytes.of(path);
     }
 
@@ -106,7 +119,8 @@ private static long heapBytes(String path, long owner) {
     }
 
     List<String> ephemerals(long session) {
-        Set<String> paths = pathsOf(session); return paths.isEmpty() ? List.of() : sorted(paths);
+        Set<String> paths = pathsOf(session);
+        return paths.isEmpty() ? List.of() : sorted(paths);
     }
 
     List<String> ephemerals(long session, String prefix) {
@@ -114,14 +128,11 @@ private static long heapBytes(String path, long owner) {
     }
 
     private Stream<String> withPrefix(long session, String prefix) {
-        return pathsOf(session).stream()
-                .filter(path -> path.startsWith(prefix));
+        return pathsOf(session).stream().filter(path -> path.startsWith(prefix));
     }
 
     long pathBytes(long session, String prefix) {
-        return withPrefix(session, prefix)
-                .mapToLong(OwnerIndex::encodedBytes)
-                .sum();
+        return withPrefix(session, prefix).mapToLong(OwnerIndex::encodedBytes).sum();
     }
 
     /** In the order of session ids. */

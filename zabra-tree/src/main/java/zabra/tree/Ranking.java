@@ -51,14 +51,18 @@ final class Ranking<K> {
     }
 
     private long rounded(long amount) {
-        return amount < floor ? 0 : amount & -(Long.highestOneBit(amount) >> (SIGNIFICANT_BITS - 1));
+        return amount < floor
+                ? 0
+                : amount & -(Long.highestOneBit(amount) >> (SIGNIFICANT_BITS - 1));
     }
 
     /** The first keys, with their exact amounts. */
     List<Ranked<K>> first(int count, ToLongFunction<K> exactAmount) {
-        return entries.stream().limit(count)
+        return entries.stream()
+                .limit(count)
                 .map(entry -> new Ranked<>(entry.key(), exactAmount.applyAsLong(entry.key())))
-                .sorted(largestFirst()).toList();
+                .sorted(largestFirst())
+                .toList();
     }
 
     long heapBytes() {

@@ -246,7 +246,8 @@ final class TreeState {
         return names.space().heapBytes()
                 + names.tableBytes()
                 + acls.heapBytes()
-                + owners.heapBytes() + store.rankings.heapBytes()
+                + owners.heapBytes()
+                + store.rankings.heapBytes()
                 + quotas.heapBytes();
     }
 

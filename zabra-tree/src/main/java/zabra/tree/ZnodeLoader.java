@@ -46,7 +46,12 @@ final class ZnodeLoader {
         state.owners.add(path, record.ephemeralOwner);
         int moreData = Math.max(0, record.dataLength) - Math.max(0, replaced.dataLength);
         store.replace(record, moreData);
-store.rankings.counterChanged(record.pathBytes, record.pathOffset, record.pathLength, replaced.cversion, record.cversion);
+        store.rankings.counterChanged(
+                record.pathBytes,
+                record.pathOffset,
+                record.pathLength,
+                replaced.cversion,
+                record.cversion);
         Directory directory = store.names.own();
         if (directory != null) {
             directory.cversion = record.cversion;

@@ -1,6 +1,5 @@
 package zabra.tree;
 
-
 /** An amount by which the tree ranks its znodes. */
 public enum ZnodeMeasure {
     /** The length of the data. */

@@ -21,7 +21,8 @@ final class ZnodeRankings {
     private final Ranking<byte[]> counters = ranking(SEQUENCE_COUNTER_MIN);
 
     private static Ranking<byte[]> ranking(int floor) {
-        return new Ranking<>(floor, Arrays::compareUnsigned, path -> HeapBytes.ofArray(path.length));
+        return new Ranking<>(
+                floor, Arrays::compareUnsigned, path -> HeapBytes.ofArray(path.length));
     }
 
     /** The parent already has the child. */
@@ -49,10 +50,17 @@ final class ZnodeRankings {
 
     /** A counter that has overflowed ranks first. */
     void counterChanged(byte[] path, int from, int length, int before, int after) {
-        change(counters, path, from, length, Integer.toUnsignedLong(before), Integer.toUnsignedLong(after));
+        change(
+                counters,
+                path,
+                from,
+                length,
+                Integer.toUnsignedLong(before),
+                Integer.toUnsignedLong(after));
     }
 
-    private static void change(Ranking<byte[]> ranking, byte[] path, int from, int length, long before, long after) {
+    private static void change(
+            Ranking<byte[]> ranking, byte[] path, int from, int length, long before, long after) {
         if (ranking.moves(before, after)) {
             ranking.move(Arrays.copyOfRange(path, from, from + length), before, after);
         }
@@ -67,13 +75,15 @@ final class ZnodeRankings {
     }
 
     List<Ranked<String>> first(ZnodeMeasure measure, int count, Namespace names) {
-        Ranking<byte[]> ranking = switch (measure) {
-            case DATA_BYTES -> data;
-            case CHILD_LIST_BYTES -> childLists;
-            case SEQUENCE_COUNTER -> counters;
-        };
+        Ranking<byte[]> ranking =
+                switch (measure) {
+                    case DATA_BYTES -> data;
+                    case CHILD_LIST_BYTES -> childLists;
+                    case SEQUENCE_COUNTER -> counters;
+                };
         return ranking.first(count, path -> amount(measure, path, names)).stream()
-                .map(entry -> new Ranked<>(text(entry.key()), entry.amount())).toList();
+                .map(entry -> new Ranked<>(text(entry.key()), entry.amount()))
+                .toList();
     }
 
     private static long amount(ZnodeMeasure measure, byte[] path, Namespace names) {

@@ -86,7 +86,7 @@ final class ZnodeStore {
         acls.retain((int) child.aclKey);
         names.add(parent, child, from + parentLength + 1, (int) added);
         digest += added;
-rankings.added(child, parent, parentLength);
+        rankings.added(child, parent, parentLength);
         return parent;
     }
 
@@ -99,7 +99,7 @@ rankings.added(child, parent, parentLength);
         long now = digestOf(znode);
         digest += now - znodes.digest(names.node());
         names.replace(znode, (int) now, moreData);
-rankings.dataChanged(znode, moreData);
+        rankings.dataChanged(znode, moreData);
     }
 
     /** Removes the childless znode at the place, which moves to its parent. */
@@ -108,7 +108,7 @@ rankings.dataChanged(znode, moreData);
         acls.release(leaf.aclKey);
         names.remove(leaf.pathLength, Math.max(0, leaf.dataLength));
         int parent = names.node();
-rankings.removed(leaf, znodes.directory(parent), parentLength);
+        rankings.removed(leaf, znodes.directory(parent), parentLength);
         if (znodes.childCount(parent) == 0 && !names.atRoot()) {
             znodes.unpack(parent, scratch);
             names.close(scratch, (int) znodes.digest(parent));
@@ -118,7 +118,7 @@ rankings.removed(leaf, znodes.directory(parent), parentLength);
     /** A child was created: counts in the parent's cversion and pzxid where that is news. */
     void raiseCversion(Directory parent, byte[] path, int pathLength, int cversion, long zxid) {
         if (cversion > parent.cversion) {
-rankings.counterChanged(path, 0, pathLength, parent.cversion, cversion);
+            rankings.counterChanged(path, 0, pathLength, parent.cversion, cversion);
             changeParent(parent, path, pathLength, cversion, zxid);
         }
     }

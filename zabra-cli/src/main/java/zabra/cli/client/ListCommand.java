@@ -5,6 +5,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import zabra.client.ZabraClient;
 import zabra.json.JsonObject;
+import zabra.tools.subtree.LongChildList;
 
 /** Lists a znode's children. */
 @Command(name = "ls", description = "Lists a znode's children, sorted, one on each line.")
@@ -18,7 +19,7 @@ public final class ListCommand extends ZnodeCommand {
     @Override
     void run(ZabraClient client) throws InterruptedException {
         client.sync(path);
-        List<String> names = client.children(path).await().names().stream().sorted().toList();
+        List<String> names = LongChildList.read(client, path).names().stream().sorted().toList();
         if (report.isJson()) {
             report.jsonResult(new JsonObject().put("path", path).put("children", names));
         } else {

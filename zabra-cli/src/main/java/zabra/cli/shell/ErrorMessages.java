@@ -2,12 +2,18 @@ package zabra.cli.shell;
 
 import zabra.client.ClientException;
 import zabra.protocol.ErrorCode;
+import zabra.tools.subtree.LongChildList;
 
 /** The messages that ZooKeeper's shell prints for failed requests. */
 final class ErrorMessages {
     private ErrorMessages() {}
 
     static String text(ClientException refusal) {
+        return reason(refusal)
+                + (LongChildList.isTooLong(refusal) ? ". " + LongChildList.ADVICE : "");
+    }
+
+    private static String reason(ClientException refusal) {
         String path = refusal.path() == null ? "" : refusal.path();
         return switch (refusal.code()) {
             case NONODE -> "Node does not exist: " + path;

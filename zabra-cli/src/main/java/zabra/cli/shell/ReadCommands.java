@@ -14,6 +14,7 @@ import zabra.client.Children;
 import zabra.client.ZabraClient;
 import zabra.client.Znode;
 import zabra.protocol.Stat;
+import zabra.tools.subtree.LongChildList;
 import zabra.tools.subtree.TreeWalk;
 
 /** Commands that look at znodes. */
@@ -142,10 +143,9 @@ final class ReadCommands {
             return;
         }
         Children children =
-                (request.has("w") || legacy
-                                ? client.children(path, request.connection().watcher())
-                                : client.children(path))
-                        .await();
+                request.has("w") || legacy
+                        ? client.children(path, request.connection().watcher()).await()
+                        : LongChildList.read(client, path);
         List<String> names = children.names().stream().sorted().toList();
         output.line(names.toString());
         output.fact("children", names);

@@ -121,6 +121,17 @@ class CheckCommandTest {
     }
 
     @Test
+    void aCapacityWarningNamesThePathAndDoesNotBlock() throws Exception {
+        Path data = directory.resolve("data");
+        try (ZabraServer _ = server(data, "/" + "n".repeat(45_000))) {
+            assertThat(check(data)).isZero();
+        }
+        assertThat(out.toString())
+                .contains("warning   The list of children of / takes 85 %")
+                .contains("The disk of " + data);
+    }
+
+    @Test
     void aDirectoryThatIsInUseCanBeLookedAt() throws Exception {
         Path data = directory.resolve("data");
         try (ZabraServer _ = server(data)) {

@@ -130,9 +130,14 @@ public final class Certificates implements AutoCloseable {
     }
 
     /** The certificates that the ports present now, with those of their chains. */
-public List<X509Certificate> inUse() { return all.values().stream().flatMap(port -> port.context.certificates().stream()).distinct().toList(); }
+    public List<X509Certificate> inUse() {
+        return all.values().stream()
+                .flatMap(port -> port.context.certificates().stream())
+                .distinct()
+                .toList();
+    }
 
-/** Whole days until the first of them expires; negative when it has. */
+    /** Whole days until the first of them expires; negative when it has. */
     public long daysLeft() {
         return all.values().stream()
                 .mapToLong(port -> Days.between(clock.instant(), port.first().getNotAfter()))

@@ -99,9 +99,11 @@ public final class ClientConnection implements ClientHandle.Connection {
         return handle.session();
     }
 
-    public ClientLimits limits() { return handle.limits(); }
+    public ClientLimits limits() {
+        return handle.limits();
+    }
 
-public ConnectionStats stats() {
+    public ConnectionStats stats() {
         return stats;
     }
 

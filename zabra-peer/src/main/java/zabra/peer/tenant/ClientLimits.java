@@ -232,12 +232,16 @@ public final class ClientLimits {
     }
 
     /** What counts against that limit for this connection; 0 if it does not apply. Any thread. */
-public long used(ActiveLimit limit, Resource resource) {
-for (LimitShare share : shares) { if (share.limit == limit) { return share.allowance.used.get(resource); } }
-return 0;
-}
+    public long used(ActiveLimit limit, Resource resource) {
+        for (LimitShare share : shares) {
+            if (share.limit == limit) {
+                return share.allowance.used.get(resource);
+            }
+        }
+        return 0;
+    }
 
-public boolean refusesWatch(String path, int count) {
+    public boolean refusesWatch(String path, int count) {
         for (LimitShare share : shares) {
             if (share.rule.covers(path) && share.refuses(Resource.WATCHES, count)) {
                 return true;

@@ -13,40 +13,56 @@ import zabra.peer.port.Clock;
 import zabra.server.config.ServerConfig;
 
 /**
- * Measures how near a running server is to its limits. Its own thread measures the disks, so a report never waits for one. Thread-safe.
+ * Measures how near a running server is to its limits. Its own thread measures the disks, so a
+ * report never waits for one. Thread-safe.
  */
 public final class CapacityMonitor implements AutoCloseable {
-private static final Duration DISK_PAUSE = Duration.ofSeconds(5);
+    private static final Duration DISK_PAUSE = Duration.ofSeconds(5);
 
-private final ServerConfig config;
-private final Peer peer;
-private final SessionCapacity sessions;
-private final Certificates certificates;
-private final Clock clock;
-private final PeriodicTask timer = new PeriodicTask("zabra-capacity");
-private volatile List<Usage> disks;
+    private final ServerConfig config;
+    private final Peer peer;
+    private final SessionCapacity sessions;
+    private final Certificates certificates;
+    private final Clock clock;
+    private final PeriodicTask timer = new PeriodicTask("zabra-capacity");
+    private volatile List<Usage> disks;
 
-public CapacityMonitor(ServerConfig config, Peer peer, ClientListener listener, Certificates certificates, Clock clock) {
-this.config = config; this.peer = peer; this.certificates = certificates; this.clock = clock;
-sessions = new SessionCapacity(peer, listener);
-disks = DiskCapacity.measure(config.dirs());
-}
+    public CapacityMonitor(
+            ServerConfig config,
+            Peer peer,
+            ClientListener listener,
+            Certificates certificates,
+            Clock clock) {
+        this.config = config;
+        this.peer = peer;
+        this.certificates = certificates;
+        this.clock = clock;
+        sessions = new SessionCapacity(peer, listener);
+        disks = DiskCapacity.measure(config.dirs());
+    }
 
-public void start() { timer.start(DISK_PAUSE, () -> disks = DiskCapacity.measure(config.dirs())); }
+    public void start() {
+        timer.start(DISK_PAUSE, () -> disks = DiskCapacity.measure(config.dirs()));
+    }
 
-/** Holds the tree lock only to look up the znodes that it names. */
-public CapacityReport report() {
-MemoryBudget budget = peer.budget();
-long requestBytesMax = Math.min(config.requests().frameBytesMax(), budget.requestBytesMax());
-List<Usage> all = new ArrayList<>(disks);
-all.addAll(peer.readTree(tree -> TreeCapacity.measure(tree, requestBytesMax, config.tree().prepare())));
-all.add(TreeCapacity.memory(budget.storedBytes(), budget.limits().storedBytesMax()));
-all.addAll(sessions.measure(requestBytesMax));
-Instant now = Instant.ofEpochMilli(clock.wallMillis());
-certificates.inUse().forEach(each -> all.add(CertificateCapacity.measure(each, now)));
-return new CapacityReport(all);
-}
+    /** Holds the tree lock only to look up the znodes that it names. */
+    public CapacityReport report() {
+        MemoryBudget budget = peer.budget();
+        long requestBytesMax =
+                Math.min(config.requests().frameBytesMax(), budget.requestBytesMax());
+        List<Usage> all = new ArrayList<>(disks);
+        all.addAll(
+                peer.readTree(tree ->
+                        TreeCapacity.measure(tree, requestBytesMax, config.tree().prepare())));
+        all.add(TreeCapacity.memory(budget.storedBytes(), budget.limits().storedBytesMax()));
+        all.addAll(sessions.measure(requestBytesMax));
+        Instant now = Instant.ofEpochMilli(clock.wallMillis());
+        certificates.inUse().forEach(each -> all.add(CertificateCapacity.measure(each, now)));
+        return new CapacityReport(all);
+    }
 
-@Override
-public void close() { timer.close(); }
+    @Override
+    public void close() {
+        timer.close();
+    }
 }

@@ -12,33 +12,60 @@ import zabra.server.status.CapacityWarning;
  * @param limit 0 if it could not be measured, which counts as full
  */
 public record Usage(CapacityKind kind, String subject, long used, long limit) {
-static final double WARNING_SHARE = 0.8;
+    static final double WARNING_SHARE = 0.8;
 
-/** Reports have so many subjects of each kind. */
-static final int LISTED_MAX = 5;
+    /** Reports have so many subjects of each kind. */
+    static final int LISTED_MAX = 5;
 
-private static final int SUBJECT_CHARS_MAX = 1000;
+    private static final int SUBJECT_CHARS_MAX = 1000;
 
-public Usage {
-if (subject.length() > SUBJECT_CHARS_MAX) { subject = subject.substring(0, SUBJECT_CHARS_MAX) + "..."; }
-}
+    public Usage {
+        if (subject.length() > SUBJECT_CHARS_MAX) {
+            subject = subject.substring(0, SUBJECT_CHARS_MAX) + "...";
+        }
+    }
 
-static String session(long sessionId) { return "0x" + Long.toHexString(sessionId); }
+    static String session(long sessionId) {
+        return "0x" + Long.toHexString(sessionId);
+    }
 
-double share() { return limit == 0 ? 1 : (double) used / limit; }
+    double share() {
+        return limit == 0 ? 1 : (double) used / limit;
+    }
 
-public boolean isWarning() { return share() >= WARNING_SHARE; }
+    public boolean isWarning() {
+        return share() >= WARNING_SHARE;
+    }
 
-/** One sentence that names the subject. Control characters are escaped. */
-public String message() { return sentence(kind.named.formatted(Printable.line(subject))); }
+    /** One sentence that names the subject. Control characters are escaped. */
+    public String message() {
+        return sentence(kind.named.formatted(Printable.line(subject)));
+    }
 
-private String sentence(String start) {
-return limit == 0 ? start + " cannot be measured." : start + " " + String.format(Locale.ROOT, kind.predicate, (long) (100.0 * used / limit)) + ".";
-}
+    private String sentence(String start) {
+        return limit == 0
+                ? start + " cannot be measured."
+                : start
+                        + " "
+                        + String.format(Locale.ROOT, kind.predicate, (long) (100.0 * used / limit))
+                        + ".";
+    }
 
-CapacityWarning withoutSubject() { return new CapacityWarning(kind.id, share(), sentence(kind.unnamed), kind.advice()); }
+    CapacityWarning withoutSubject() {
+        return new CapacityWarning(kind.id, share(), sentence(kind.unnamed), kind.advice());
+    }
 
-JsonObject json() {
-return new JsonObject().put("kind", kind.id).put("subject", subject).put("used", used).put("limit", limit).put("unit", kind.unit).put("share", share()).put("warning", isWarning()).put("message", message()).put("advice", kind.advice()).put("replicated", kind.isReplicated());
-}
+    JsonObject json() {
+        return new JsonObject()
+                .put("kind", kind.id)
+                .put("subject", subject)
+                .put("used", used)
+                .put("limit", limit)
+                .put("unit", kind.unit)
+                .put("share", share())
+                .put("warning", isWarning())
+                .put("message", message())
+                .put("advice", kind.advice())
+                .put("replicated", kind.isReplicated());
+    }
 }

@@ -21,6 +21,7 @@ import zabra.protocol.OpCode;
 import zabra.protocol.Paths;
 import zabra.protocol.Printable;
 import zabra.server.capacity.CapacityMonitor;
+import zabra.server.capacity.ChildPages;
 import zabra.server.events.ServerEvents;
 import zabra.server.reports.SessionQuery;
 import zabra.tree.prepare.AskedChange;
@@ -34,10 +35,15 @@ public final class AdminZnodes implements AdminRequests {
     private final ServerEvents events;
     private final SessionControl sessions;
     private final TreeReports tree;
-private final CapacityMonitor capacity;
+    private final CapacityMonitor capacity;
 
-    private AdminZnodes(Peer peer, ClientListener listener, Clock clock, ServerEvents events, CapacityMonitor capacity) {
-this.capacity = capacity;
+    private AdminZnodes(
+            Peer peer,
+            ClientListener listener,
+            Clock clock,
+            ServerEvents events,
+            CapacityMonitor capacity) {
+        this.capacity = capacity;
         this.peer = peer;
         this.clock = clock;
         this.events = events;
@@ -51,7 +57,8 @@ this.capacity = capacity;
             ClientListener listener,
             Clock clock,
             ServerEvents events,
-            CapacityMonitor capacity, List<Id> administrators) {
+            CapacityMonitor capacity,
+            List<Id> administrators) {
         AdminZnodes znodes = new AdminZnodes(peer, listener, clock, events, capacity);
         peer.connections().administer(znodes, administrators);
         peer.limits().onChange(znodes::logLimits);
@@ -101,11 +108,15 @@ this.capacity = capacity;
         if (request.op() == OpCode.DELETE) {
             return AdminRequests.Answer.of(act(request, step) ? ErrorCode.OK : ErrorCode.NONODE);
         }
+        if (step.name().equals("children")) {
+            return ChildPages.answer(
+                    peer, step.next().name(), step.next().rest(), request.identities());
+        }
         JsonObject report =
                 switch (step.name()) {
                     case "load" -> load(step.next());
                     case "subtrees" -> tree.subtrees();
-case "capacity" -> capacity.report().json();
+                    case "capacity" -> capacity.report().json();
                     case "events" -> ReportJson.events(peer.accounting(), events.timeline());
                     case "limits" -> ReportJson.limits(peer.limits().current());
                     case "znode" -> tree.znode(step.rest());

@@ -67,7 +67,7 @@ public final class LiveServerStatus implements ServerStatus {
     private EventLoops loops;
     private ClientListener listener;
     private OpenConnections connections;
-private CapacityMonitor capacity;
+    private CapacityMonitor capacity;
 
     private final CountSinceReset received =
             new CountSinceReset(() -> laneSum(LaneStats::received));
@@ -100,8 +100,12 @@ private CapacityMonitor capacity;
                                         clock));
     }
 
-    public void connect(EventLoops loops, ClientListener listener, ClientPorts ports, CapacityMonitor capacity) {
-this.capacity = capacity;
+    public void connect(
+            EventLoops loops,
+            ClientListener listener,
+            ClientPorts ports,
+            CapacityMonitor capacity) {
+        this.capacity = capacity;
         this.loops = loops;
         this.listener = listener;
         this.connections = new OpenConnections(listener, clock, config);
@@ -385,10 +389,13 @@ this.capacity = capacity;
 
     @Override
     public List<Metric> metrics() {
-        return Stream.concat(metrics.all().stream(), capacity.report().metrics().stream()).toList(); }
+        return Stream.concat(metrics.all().stream(), capacity.report().metrics().stream()).toList();
+    }
 
-@Override
-public List<CapacityWarning> capacityWarnings() { return capacity.report().warnings(); }
+    @Override
+    public List<CapacityWarning> capacityWarnings() {
+        return capacity.report().warnings();
+    }
 
     @Override
     public boolean refusesGrowth() {

@@ -1,6 +1,5 @@
 package zabra.server.status;
 
-
 /**
  * A limit that is near. It names no path, session, directory or certificate, so anybody may see it.
  *

@@ -151,9 +151,9 @@ public interface ServerStatus {
     long authFailedCount();
 
     /** The limits that are near: at most one of each kind, the fullest first. */
-List<CapacityWarning> capacityWarnings();
+    List<CapacityWarning> capacityWarnings();
 
-/** All further metrics, in report order. */
+    /** All further metrics, in report order. */
     List<Metric> metrics();
 
     /** {@code srst}: resets latency, packet counts and metrics. */

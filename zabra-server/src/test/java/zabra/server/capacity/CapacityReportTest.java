@@ -22,51 +22,64 @@ import zabra.tree.TreeOptions;
 import zabra.tree.prepare.PrepareOptions;
 
 final class CapacityReportTest {
-private final DataTree tree = new DataTree(new TreeOptions(true, false, true));
+    private final DataTree tree = new DataTree(new TreeOptions(true, false, true));
 
-@ParameterizedTest
-@EnumSource
-void onlyTheAdministratorsReportNamesTheSubject(CapacityKind kind) {
-Usage fullest = new Usage(kind, "/secret%s\n", 90, 100);
-CapacityReport report = new CapacityReport(List.of(new Usage(kind, "/secret", 85, 100), fullest));
+    @ParameterizedTest
+    @EnumSource
+    void onlyTheAdministratorsReportNamesTheSubject(CapacityKind kind) {
+        Usage fullest = new Usage(kind, "/secret%s\n", 90, 100);
+        CapacityReport report =
+                new CapacityReport(List.of(new Usage(kind, "/secret", 85, 100), fullest));
 
-assertThat(fullest.message()).contains("/secret%s", "90 %").doesNotContain("\n");
-assertThat(report.json().toString()).contains("/secret");
-assertThat(report.warnings()).singleElement().asString().contains("90 %").doesNotContain("secret");
-assertThat(report.metrics().toString()).contains("0.9").doesNotContain("secret");
-}
+        assertThat(fullest.message()).contains("/secret%s", "90 %").doesNotContain("\n");
+        assertThat(report.json().toString()).contains("/secret");
+        assertThat(report.warnings())
+                .singleElement()
+                .asString()
+                .contains("90 %")
+                .doesNotContain("secret");
+        assertThat(report.metrics().toString()).contains("0.9").doesNotContain("secret");
+    }
 
-@Test
-void aCounterWarnsUntilItsParentIsDeleted() {
-assertThat(warningsAfter(create("/queue", 1))).isEmpty();
-assertThat(warningsAfter(create("/queue/a", 1_717_986_917))).isEmpty();
-assertThat(warningsAfter(create("/queue/b", 1_717_986_918))).containsExactly("The parent /queue has used 80 % of its sequence numbers.");
-assertThat(warningsAfter(new Txn.Delete(OpCode.DELETE, "/queue/a"))).hasSize(1);
-assertThat(warningsAfter(new Txn.Delete(OpCode.DELETE, "/queue/b"))).hasSize(1);
-assertThat(warningsAfter(new Txn.Delete(OpCode.DELETE, "/queue"))).isEmpty();
-}
+    @Test
+    void aCounterWarnsUntilItsParentIsDeleted() {
+        assertThat(warningsAfter(create("/queue", 1))).isEmpty();
+        assertThat(warningsAfter(create("/queue/a", 1_717_986_917))).isEmpty();
+        assertThat(warningsAfter(create("/queue/b", 1_717_986_918)))
+                .containsExactly("The parent /queue has used 80 % of its sequence numbers.");
+        assertThat(warningsAfter(new Txn.Delete(OpCode.DELETE, "/queue/a"))).hasSize(1);
+        assertThat(warningsAfter(new Txn.Delete(OpCode.DELETE, "/queue/b"))).hasSize(1);
+        assertThat(warningsAfter(new Txn.Delete(OpCode.DELETE, "/queue"))).isEmpty();
+    }
 
-private static Txn create(String path, int parentCounter) { return new Txn.Create(OpCode.CREATE, path, null, Acl.OPEN, false, parentCounter); }
+    private static Txn create(String path, int parentCounter) {
+        return new Txn.Create(OpCode.CREATE, path, null, Acl.OPEN, false, parentCounter);
+    }
 
-private List<String> warningsAfter(Txn txn) {
-tree.apply(new LoggedTxn(7, 0, tree.lastZxid() + 1, 0, txn), TreeListener.NONE);
-return TreeCapacity.measure(tree, 0xfffff, PrepareOptions.DEFAULT).stream().filter(Usage::isWarning).map(Usage::message).toList();
-}
+    private List<String> warningsAfter(Txn txn) {
+        tree.apply(new LoggedTxn(7, 0, tree.lastZxid() + 1, 0, txn), TreeListener.NONE);
+        return TreeCapacity.measure(tree, 0xfffff, PrepareOptions.DEFAULT).stream()
+                .filter(Usage::isWarning)
+                .map(Usage::message)
+                .toList();
+    }
 
-@ParameterizedTest
-@CsvSource({"3650, 22, false", "3650, 21, true", "10, 3, false", "10, 2, true", "10, -1, true"})
-void aCertificateWarnsInItsLastFifthAndAtMostThreeWeeksAhead(int lifeDays, int daysLeft, boolean warns) {
-Instant end = Instant.EPOCH.plus(Duration.ofDays(lifeDays));
-Instant now = end.minus(Duration.ofDays(daysLeft));
+    @ParameterizedTest
+    @CsvSource({"3650, 22, false", "3650, 21, true", "10, 3, false", "10, 2, true", "10, -1, true"})
+    void aCertificateWarnsInItsLastFifthAndAtMostThreeWeeksAhead(
+            int lifeDays, int daysLeft, boolean warns) {
+        Instant end = Instant.EPOCH.plus(Duration.ofDays(lifeDays));
+        Instant now = end.minus(Duration.ofDays(daysLeft));
 
-assertThat(CertificateCapacity.measure("CN=a", Instant.EPOCH, end, now).isWarning()).isEqualTo(warns);
-}
+        assertThat(CertificateCapacity.measure("CN=a", Instant.EPOCH, end, now).isWarning())
+                .isEqualTo(warns);
+    }
 
-@Test
-void aDiskThatCannotBeMeasuredWarns(@TempDir Path empty) {
-Usage usage = DiskCapacity.measure(new DataDirs(empty, empty, false)).getFirst();
+    @Test
+    void aDiskThatCannotBeMeasuredWarns(@TempDir Path empty) {
+        Usage usage = DiskCapacity.measure(new DataDirs(empty, empty, false)).getFirst();
 
-assertThat(usage.isWarning()).isTrue();
-assertThat(usage.message()).endsWith("version-2 cannot be measured.");
-}
+        assertThat(usage.isWarning()).isTrue();
+        assertThat(usage.message()).endsWith("version-2 cannot be measured.");
+    }
 }

@@ -227,10 +227,12 @@ final class FakeServerStatus implements ServerStatus {
     }
 
     @Override
-    public List<CapacityWarning> capacityWarnings() { return List.of(); }
+    public List<CapacityWarning> capacityWarnings() {
+        return List.of();
+    }
 
-@Override
-public List<Metric> metrics() {
+    @Override
+    public List<Metric> metrics() {
         return metrics;
     }
 

@@ -17,21 +17,28 @@ import zabra.tree.prepare.PrepareOptions;
 
 /** Reports the capacity warnings that a server with this data would give. None of them blocks. */
 final class CapacityCheck {
-private CapacityCheck() {}
+    private CapacityCheck() {}
 
-/**
- * @param config empty for the default limits
- */
-static void check(DataTree tree, DataDirs dirs, Optional<ServerConfig> config, CheckReport report) {
-RequestConfig requests = config.map(ServerConfig::requests).orElse(RequestConfig.DEFAULT);
-PrepareOptions options = config.map(known -> known.tree().prepare()).orElse(PrepareOptions.DEFAULT);
-List<Usage> all = new ArrayList<>(TreeCapacity.measure(tree, requests.frameBytesMax(), options));
-all.addAll(DiskCapacity.measure(dirs));
-Set<CapacityKind> seen = EnumSet.noneOf(CapacityKind.class);
-for (Usage usage : all) {
-String id = "capacity-" + usage.kind().key().replace('_', '-');
-boolean first = seen.add(usage.kind());
-if (usage.isWarning()) { report.warning(id, usage.message(), usage.kind().advice()); }
-else if (first) { report.ok(id, usage.message()); }
-}}
+    /**
+     * @param config empty for the default limits
+     */
+    static void check(
+            DataTree tree, DataDirs dirs, Optional<ServerConfig> config, CheckReport report) {
+        RequestConfig requests = config.map(ServerConfig::requests).orElse(RequestConfig.DEFAULT);
+        PrepareOptions options =
+                config.map(known -> known.tree().prepare()).orElse(PrepareOptions.DEFAULT);
+        List<Usage> all =
+                new ArrayList<>(TreeCapacity.measure(tree, requests.frameBytesMax(), options));
+        all.addAll(DiskCapacity.measure(dirs));
+        Set<CapacityKind> seen = EnumSet.noneOf(CapacityKind.class);
+        for (Usage usage : all) {
+            String id = "capacity-" + usage.kind().key().replace('_', '-');
+            boolean first = seen.add(usage.kind());
+            if (usage.isWarning()) {
+                report.warning(id, usage.message(), usage.kind().advice());
+            } else if (first) {
+                report.ok(id, usage.message());
+            }
+        }
+    }
 }

@@ -39,7 +39,6 @@ import zabra.tree.TreeOptions;
  * using the directory.
  */
 final class DirectoryCheck {
-    
 
     /** A file that a server is writing may look damaged for a moment. */
     private static final int ATTEMPTS = 3;
@@ -311,7 +310,7 @@ final class DirectoryCheck {
         }
         space(trial.tree.snapshotBytes());
         needs(trial.tree);
-CapacityCheck.check(trial.tree, dirs, config, report);
+        CapacityCheck.check(trial.tree, dirs, config, report);
         AdministratorCheck.check(trial.tree, config, report);
         config.ifPresent(known -> memory(trial.tree.heapBytes(), PeerLimits.storedBytesMax(known)));
     }
@@ -347,7 +346,7 @@ CapacityCheck.check(trial.tree, dirs, config, report);
                         + (bytesMax >> 20)
                         + " MiB for them.";
         Usage usage = TreeCapacity.memory(bytes, bytesMax);
-String advice = usage.kind().advice();
+        String advice = usage.kind().advice();
         if (bytes >= bytesMax) {
             report.blocker("data-memory", size + " The server would refuse creates.", advice);
         } else if (usage.isWarning()) {

@@ -212,7 +212,7 @@ public final class TreeWalk {
         return catching(
                 znode,
                 () -> {
-                    Children children = reply.await();
+                    Children children = LongChildList.await(client, znode.path(), reply);
                     List<String> names = children.names().stream().sorted().toList();
                     Found found = znode.found(Optional.of(children.stat()), names);
                     return List.of(new Ready(found), new Siblings(found, names.iterator()));

@@ -34,9 +34,11 @@ final class WatcherIds extends Ids<Watcher> {
     }
 
     /** The length of an encoded list of the watched paths, with one byte for each character. */
-long listBytes(int id) { return weights[id] - (long) uses(id) * (WATCH_BYTES - Integer.BYTES); }
+    long listBytes(int id) {
+        return weights[id] - (long) uses(id) * (WATCH_BYTES - Integer.BYTES);
+    }
 
-long weight(int id) {
+    long weight(int id) {
         return weights[id];
     }
 }

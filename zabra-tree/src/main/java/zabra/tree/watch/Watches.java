@@ -28,7 +28,7 @@ public final class Watches implements TreeListener {
 
     private static final int WATCHERS_PER_LOCK = 1024;
 
-// Watcher types on the wire.
+    // Watcher types on the wire.
     private static final int CHILDREN = 1;
     private static final int DATA = 2;
     private static final int ANY = 3;
@@ -228,19 +228,27 @@ public final class Watches implements TreeListener {
     }
 
     /**
- * The sessions whose lists of watched paths take at least that many bytes, in no order. It holds the lock for a few connections at a time.
- */
-public List<Ranked<Long>> longWatchLists(long bytesMin) {
-List<Ranked<Long>> found = new ArrayList<>();
-for (int from = 0; ; from += WATCHERS_PER_LOCK) {
-synchronized (lock) {
-if (from >= watchers.end()) { return found; }
-for (int id = from; id < Math.min(watchers.end(), from + WATCHERS_PER_LOCK); id++) {
-if (watchers.uses(id) > 0 && watchers.listBytes(id) >= bytesMin) {
-found.add(new Ranked<>(watchers.get(id).sessionId(), watchers.listBytes(id)));
-}}}}}
+     * The sessions whose lists of watched paths take at least that many bytes, in no order. It
+     * holds the lock for a few connections at a time.
+     */
+    public List<Ranked<Long>> longWatchLists(long bytesMin) {
+        List<Ranked<Long>> found = new ArrayList<>();
+        for (int from = 0; ; from += WATCHERS_PER_LOCK) {
+            synchronized (lock) {
+                if (from >= watchers.end()) {
+                    return found;
+                }
+                for (int id = from; id < Math.min(watchers.end(), from + WATCHERS_PER_LOCK); id++) {
+                    if (watchers.uses(id) > 0 && watchers.listBytes(id) >= bytesMin) {
+                        found.add(
+                                new Ranked<>(watchers.get(id).sessionId(), watchers.listBytes(id)));
+                    }
+                }
+            }
+        }
+    }
 
-/** The number of (connection, path, table) registrations. */
+    /** The number of (connection, path, table) registrations. */
     public int count() {
         synchronized (lock) {
             return data.count() + child.count();

@@ -1,0 +1,94 @@
+package zabra.tools.subtree;
+
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import zabra.client.Children;
+import zabra.client.ClientException;
+import zabra.client.Reply;
+import zabra.client.ZabraClient;
+import zabra.client.Znode;
+import zabra.json.JsonReader;
+import zabra.peer.port.AdminRequests;
+import zabra.protocol.ErrorCode;
+import zabra.protocol.Paths;
+
+/**
+ * Reads a list of children in pages if it does not fit into one reply. Only Zabra has pages, and
+ * only for administrators.
+ */
+public final class LongChildList {
+    /** What to do if the pages could not be read either. */
+    public static final String ADVICE =
+            "The list of children may be too long for one reply. On Zabra, repeat the command as an"
+                    + " administrator, for example with --local, and without a chroot or a watch.";
+
+    private LongChildList() {}
+
+    /** Asks for the whole list first. */
+    public static Children read(ZabraClient client, String path) throws InterruptedException {
+        return await(client, path, client.children(path));
+    }
+
+    /** The reply, or else the pages. If these fail too, it throws the error of the reply. */
+    static Children await(ZabraClient client, String path, Reply<Children> reply)
+            throws InterruptedException {
+        try {
+            return reply.await();
+        } catch (ClientException failure) {
+            if (!isTooLong(failure)) {
+                throw failure;
+            }
+            try {
+                List<String> names = readPages(client, path);
+                return new Children(names, client.get(path).await().stat());
+            } catch (ClientException | IOException e) {
+                failure.addSuppressed(e);
+                throw failure;
+            }
+        }
+    }
+
+    /** Whether the server had no memory for a list, or the client refused its length. */
+    public static boolean isTooLong(ClientException failure) {
+        return failure.operation().equals("children")
+                && (failure.code() == ErrorCode.SYSTEMERROR
+                        || (failure.code() == ErrorCode.CONNECTIONLOSS
+                                && failure.getMessage().contains("a reply of ")));
+    }
+
+    private static List<String> readPages(ZabraClient client, String path)
+            throws IOException, InterruptedException {
+        client.sync(path).await();
+        Optional<InetSocketAddress> server = client.server();
+        List<String> names = new ArrayList<>();
+        long cursor = 0;
+        while (cursor >= 0) {
+            Znode page =
+                    client.get(
+                                    AdminRequests.PATH
+                                            + "/children/"
+                                            + cursor
+                                            + (path.equals(Paths.ROOT) ? "" : path))
+                            .await();
+            // On ZooKeeper and in a chroot, any client can create a znode with that path.
+            if (page.stat().czxid() != 0
+                    || !(JsonReader.read(new String(page.data(), StandardCharsets.UTF_8))
+                            instanceof Map<?, ?> fields)
+                    || !(fields.get("children") instanceof List<?> children)
+                    || !(fields.get("next") instanceof Number next)) {
+                throw new IOException("the reply is not a page of children");
+            }
+            if (!client.server().equals(server)) {
+                throw new IOException("the client has moved to a server with other pages");
+            }
+            children.forEach(name -> names.add(name.toString()));
+            cursor = next.longValue();
+        }
+        return names;
+    }
+}
