@@ -9,8 +9,7 @@ final class ErrorMessages {
     private ErrorMessages() {}
 
     static String text(ClientException refusal) {
-        return reason(refusal)
-                + (LongChildList.isTooLong(refusal) ? ". " + LongChildList.ADVICE : "");
+        return reason(refusal) + LongChildList.advice(refusal);
     }
 
     private static String reason(ClientException refusal) {

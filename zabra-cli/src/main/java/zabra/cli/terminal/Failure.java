@@ -6,6 +6,7 @@ import zabra.client.ClientException;
 import zabra.json.JsonObject;
 import zabra.storage.FailureText;
 import zabra.storage.StorageException;
+import zabra.tools.subtree.LongChildList;
 
 /**
  * Why a command has failed, without a stack trace. Its JSON has the same fields as the shell's.
@@ -28,7 +29,7 @@ public record Failure(String error, String path, String message) {
     public static Failure of(Throwable thrown) {
         return switch (thrown) {
             case UncheckedIOException e -> of(e.getCause());
-            case ClientException e -> new Failure(e.code().name(), e.path(), FailureText.of(e));
+            case ClientException e -> new Failure(e.code().name(), e.path(), FailureText.of(e) + LongChildList.advice(e));
             case IOException e when e.getCause() instanceof ClientException cause ->
                     new Failure(cause.code().name(), cause.path(), text(e));
             case IOException e -> failed(text(e));

@@ -22,8 +22,7 @@ import zabra.protocol.Paths;
  * only for administrators.
  */
 public final class LongChildList {
-    /** What to do if the pages could not be read either. */
-    public static final String ADVICE =
+    private static final String ADVICE =
             "The list of children may be too long for one reply. On Zabra, repeat the command as an"
                     + " administrator, for example with --local, and without a chroot or a watch.";
 
@@ -53,8 +52,13 @@ public final class LongChildList {
         }
     }
 
+    /** What to append to the message of an error; empty unless a list was too long. */
+    public static String advice(ClientException failure) {
+        return isTooLong(failure) ? ". " + ADVICE : "";
+    }
+
     /** Whether the server had no memory for a list, or the client refused its length. */
-    public static boolean isTooLong(ClientException failure) {
+    private static boolean isTooLong(ClientException failure) {
         return failure.operation().equals("children")
                 && (failure.code() == ErrorCode.SYSTEMERROR
                         || (failure.code() == ErrorCode.CONNECTIONLOSS

@@ -6,10 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import zabra.client.ClientException;
 import zabra.client.Created;
 import zabra.client.Reply;
@@ -23,10 +22,14 @@ final class LongChildListTest {
 
     @TempDir private Path home;
 
-    /** The first list is too long for the server's memory, and the second for the client. */
-    @ParameterizedTest
-    @CsvSource({"16, 3500", "256, 34000"})
-    void listsChildrenThatDoNotFitIntoOneReply(int budgetMib, int count) throws Exception {
+    @Test
+void readsAListThatIsTooLongForTheServersMemory() throws Exception { listsInPages(16, 3500); }
+
+@Test
+@Tag("soak")
+void readsAListThatIsTooLongForTheClient() throws Exception { listsInPages(256, 34_000); }
+
+private void listsInPages(int budgetMib, int count) throws Exception {
         try (TestServer server =
                 TestServer.start(home, ADMINISTRATOR, "memory.budgetBytes=" + (budgetMib << 20))) {
             ZabraClient client = server.client();
