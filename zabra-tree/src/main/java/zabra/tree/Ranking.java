@@ -7,11 +7,11 @@ import java.util.TreeSet;
 import java.util.function.ToLongFunction;
 
 /**
- * Keeps the keys whose amounts have reached a floor, largest first. It rounds the amounts down by
- * less than 1 %, so most changes of an amount do not change the ranking.
+ * Keeps the keys whose amounts have reached a floor, largest first. It rounds the amounts down to
+ * an eighth of the floor, so most changes of an amount do not change the ranking.
  */
 final class Ranking<K> {
-    private static final int SIGNIFICANT_BITS = 8;
+    private static final int STEPS_PER_FLOOR = 8;
 
     /** A node of the set, its element, and a small key. */
     private static final int ENTRY_BYTES = 88;
@@ -22,7 +22,7 @@ final class Ranking<K> {
     private long heapBytes;
 
     /**
-     * @param floor at least 256
+     * @param floor a power of two, at least 8
      * @param keyBytes the heap that the content of a key takes
      */
     Ranking(long floor, Comparator<K> keyOrder, ToLongFunction<K> keyBytes) {
@@ -51,9 +51,7 @@ final class Ranking<K> {
     }
 
     private long rounded(long amount) {
-        return amount < floor
-                ? 0
-                : amount & -(Long.highestOneBit(amount) >> (SIGNIFICANT_BITS - 1));
+        return amount < floor ? 0 : amount & -(floor / STEPS_PER_FLOOR);
     }
 
     /** The first keys, with their exact amounts. */

@@ -29,7 +29,9 @@ public record Failure(String error, String path, String message) {
     public static Failure of(Throwable thrown) {
         return switch (thrown) {
             case UncheckedIOException e -> of(e.getCause());
-            case ClientException e -> new Failure(e.code().name(), e.path(), FailureText.of(e) + LongChildList.advice(e));
+            case ClientException e ->
+                    new Failure(
+                            e.code().name(), e.path(), FailureText.of(e) + LongChildList.advice(e));
             case IOException e when e.getCause() instanceof ClientException cause ->
                     new Failure(cause.code().name(), cause.path(), text(e));
             case IOException e -> failed(text(e));

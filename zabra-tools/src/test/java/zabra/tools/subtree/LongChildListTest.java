@@ -23,13 +23,17 @@ final class LongChildListTest {
     @TempDir private Path home;
 
     @Test
-void readsAListThatIsTooLongForTheServersMemory() throws Exception { listsInPages(16, 3500); }
+    void readsAListThatIsTooLongForTheServersMemory() throws Exception {
+        listsInPages(16, 3500);
+    }
 
-@Test
-@Tag("soak")
-void readsAListThatIsTooLongForTheClient() throws Exception { listsInPages(256, 34_000); }
+    @Test
+    @Tag("soak")
+    void readsAListThatIsTooLongForTheClient() throws Exception {
+        listsInPages(256, 34_000);
+    }
 
-private void listsInPages(int budgetMib, int count) throws Exception {
+    private void listsInPages(int budgetMib, int count) throws Exception {
         try (TestServer server =
                 TestServer.start(home, ADMINISTRATOR, "memory.budgetBytes=" + (budgetMib << 20))) {
             ZabraClient client = server.client();
