@@ -38,6 +38,7 @@ final class ZabraServerTest {
                     "zk_non_mtls_local_conn_count",
                     "zk_uptime",
                     "zk_znode_count",
+                    "zk_disk_capacity_used_ratio",
                     "zk_approximate_data_size",
                     "zk_open_file_descriptor_count",
                     "zk_max_file_descriptor_count",
