@@ -370,4 +370,17 @@ class ConsoleAccessTest {
                 .contains("INVALID");
         assertThat(page.get("/a")).contains("'descendants':2");
     }
+
+    @Test
+    void onlyAnAdministratorSeesThePathOfACapacityWarning() throws Exception {
+        ConsoleCaller page =
+                start(
+                        WRITE,
+                        "jute.maxbuffer=100000",
+                        "DigestAuthenticationProvider.superDigest=super:D/InIHSb7yEEbrWz8b9l71RjZJU=");
+        page.create("/payroll", "AAAA".repeat(30_000), "world", "anyone");
+        assertThat(page.call("outlook", "{}")).contains("znodeSize").doesNotContain("payroll");
+        page.logIn("digest", "super", "test");
+        assertThat(page.call("outlook", "{}")).contains("/payroll");
+    }
 }

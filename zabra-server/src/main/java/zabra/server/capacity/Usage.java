@@ -52,7 +52,8 @@ public record Usage(CapacityKind kind, String subject, long used, long limit) {
     }
 
     CapacityWarning withoutSubject() {
-        return new CapacityWarning(kind.id, share(), sentence(kind.unnamed), kind.advice());
+        return new CapacityWarning(
+                kind.id, share(), sentence(kind.unnamed), kind.advice(), kind.isReplicated());
     }
 
     JsonObject json() {

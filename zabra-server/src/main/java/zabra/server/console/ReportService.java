@@ -94,7 +94,16 @@ public final class ReportService {
     }
 
     private List<JsonObject> warningsWithoutSubjects() {
-        return List.of();
+        return status.capacityWarnings().stream()
+                .map(each ->
+                        new JsonObject()
+                                .put("kind", each.kind())
+                                .put("share", each.share())
+                                .put("warning", true)
+                                .put("message", each.message())
+                                .put("advice", each.advice())
+                                .put("replicated", each.replicated()))
+                .toList();
     }
 
     private Row ask(ApiRequest request, OpCode op, String path) throws ApiException {

@@ -7,5 +7,7 @@ package zabra.server.status;
  * @param share how much of the limit is used; above 1 if it is exceeded
  * @param message one sentence
  * @param advice what to do
+ * @param replicated whether all servers measure the same amount
  */
-public record CapacityWarning(String kind, double share, String message, String advice) {}
+public record CapacityWarning(
+        String kind, double share, String message, String advice, boolean replicated) {}

@@ -26,7 +26,7 @@ export function health(mode, { ensemble, refusesGrowth }) {
 
 /** @param {ReturnType<typeof health>} state @param {number} count of capacity warnings @returns {ReturnType<typeof health>} */
 export const withWarnings = (state, count) =>
-  count > 0 && state[0] === "good" ? ["warn", "Near a limit", state[2]] : state;
+  count > 0 && state[0] === "good" ? ["warn", "Healthy, but near a limit", state[2]] : state;
 
 /** @param {Ensemble} ensemble @returns {ReturnType<typeof health>} */
 function ensembleHealth({ leader, members, survivesFailure }) {
