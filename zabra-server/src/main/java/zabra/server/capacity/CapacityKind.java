@@ -81,7 +81,7 @@ public enum CapacityKind {
     CERTIFICATE(
             "certificate",
             "seconds",
-            "The certificate %s",
+            "The certificate %s,",
             "A certificate",
             "has used %d %% of the time in which to renew it",
             "Renew it. The server loads the new files without a restart.");

@@ -17,7 +17,7 @@ final class CertificateCapacity {
 
     static Usage measure(X509Certificate certificate, Instant now) {
         return measure(
-                certificate.getSubjectX500Principal().getName(),
+                Certificates.describe(certificate),
                 certificate.getNotBefore().toInstant(),
                 certificate.getNotAfter().toInstant(),
                 now);
@@ -26,7 +26,6 @@ final class CertificateCapacity {
     static Usage measure(String name, Instant start, Instant end, Instant now) {
         long limit = Math.clamp(Duration.between(start, end).toSeconds(), 1, RENEWAL_SECONDS_MAX);
         long used = Math.max(0, limit - Duration.between(now, end).toSeconds());
-        return new Usage(
-                CapacityKind.CERTIFICATE, name + " (valid until " + end + ")", used, limit);
+        return new Usage(CapacityKind.CERTIFICATE, name, used, limit);
     }
 }
