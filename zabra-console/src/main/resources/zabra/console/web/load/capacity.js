@@ -1,5 +1,5 @@
 import { useCall } from "../api.js";
-import { visible } from "../ui/format.js";
+import { brief, visible } from "../ui/format.js";
 import { card, dataTable, loaded, notice, reportNotices } from "../ui/parts.js";
 import { span } from "../ui/tags.js";
 import { barCell } from "./cells.js";
@@ -23,7 +23,7 @@ export function Capacity() {
 }
 
 /** @param {CapacityRow} row */
-const sentence = (row) => (row.replicated ? "" : `Server ${row.server}: `) + visible(row.message);
+const sentence = (row) => (row.replicated ? "" : `Server ${row.server}: `) + brief(row.message, 280);
 
 /** @param {CapacityRow} row */
 export const capacityNotice = (row) =>
