@@ -14,6 +14,8 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.HashMap;
+import java.util.Map;
 import javax.crypto.Cipher;
 import javax.crypto.EncryptedPrivateKeyInfo;
 import javax.crypto.SecretKeyFactory;
@@ -24,6 +26,9 @@ import zabra.client.Sockets;
 
 /** Writes key stores and trust stores of many kinds, all for one authority. */
 final class StoreFiles {
+    /** By algorithm. Generating an RSA key takes longer than most tests. */
+    private static final Map<String, KeyPair> KEY_PAIRS = new HashMap<>();
+
     private final X509Bundle authority;
     private final X509Bundle own;
 
@@ -110,9 +115,7 @@ final class StoreFiles {
                 yield new Entry(old.getKeyPair().getPrivate(), old.getCertificate());
             }
             case "RSA", "RSASSA-PSS", "Ed25519" -> {
-                KeyPairGenerator generator = KeyPairGenerator.getInstance(kind);
-                generator.initialize(kind.startsWith("RSA") ? 2048 : 255);
-                KeyPair pair = generator.generateKeyPair();
+                KeyPair pair = keyPair(kind);
                 yield new Entry(
                         pair.getPrivate(),
                         certificate()
@@ -123,6 +126,15 @@ final class StoreFiles {
             case "aes", "cut", "nothing" -> new Entry(null, null);
             default -> throw new IllegalArgumentException(kind);
         };
+    }
+
+    private static synchronized KeyPair keyPair(String algorithm) throws Exception {
+        if (!KEY_PAIRS.containsKey(algorithm)) {
+            KeyPairGenerator generator = KeyPairGenerator.getInstance(algorithm);
+            generator.initialize(algorithm.startsWith("RSA") ? 2048 : 255);
+            KEY_PAIRS.put(algorithm, generator.generateKeyPair());
+        }
+        return KEY_PAIRS.get(algorithm);
     }
 
     private byte[] binary(String format, String content, String password) throws Exception {
