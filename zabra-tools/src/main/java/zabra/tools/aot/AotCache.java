@@ -26,6 +26,8 @@ public final class AotCache {
     private static final List<String> TRAINING =
             List.of(
                     "-XX:AOTCacheOutput=" + CACHE,
+                    // The training ends before the full compiler pays off.
+                    "-XX:TieredStopAtLevel=1",
                     "-XX:+IgnoreUnrecognizedVMOptions",
                     "-XX:+UnlockDiagnosticVMOptions",
                     "-XX:-AOTRecordTraining",
