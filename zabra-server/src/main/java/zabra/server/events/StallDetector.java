@@ -19,6 +19,7 @@ final class StallDetector {
     private final LongSupplier collectionMillis;
     private boolean ticked;
     private long lastMillis;
+    private long lastWallMillis;
     private long lastCollectionMillis;
 
     /**
@@ -42,9 +43,20 @@ final class StallDetector {
         long collected = collectionMillis.getAsLong();
         long millis = ticked ? now - lastMillis : 0;
         long collecting = Math.min(millis, collected - lastCollectionMillis);
+        // The monotonic clock stops while the machine is suspended.
+        long wall = clock.wallMillis();
+        long jumpMillis = ticked ? wall - lastWallMillis - millis : 0;
+        lastWallMillis = wall;
         ticked = true;
         lastMillis = now;
         lastCollectionMillis = collected;
+        if (millis <= NORMAL_MILLIS && jumpMillis > NORMAL_MILLIS) {
+            return Optional.of(
+                    "The wall clock jumped forward by "
+                            + seconds(jumpMillis)
+                            + " s. Either the machine was suspended and this server stood still,"
+                            + " or somebody has set the clock.");
+        }
         return millis <= NORMAL_MILLIS
                 ? Optional.empty()
                 : Optional.of(

@@ -29,4 +29,15 @@ class StallDetectorTest {
         clock.millis += 1000;
         assertThat(standStill.tick()).isEmpty();
     }
+
+    @Test
+    void reportsASuspendThatOnlyTheWallClockShows() {
+        assertThat(standStill.tick()).isEmpty();
+        clock.millis += 1000;
+        clock.wallOffsetMillis += 60_000;
+        assertThat(standStill.tick()).get().asString().contains("60.0 s", "suspended");
+        assertThat(standStill.tick()).isEmpty();
+        clock.wallOffsetMillis -= 60_000;
+        assertThat(standStill.tick()).isEmpty();
+    }
 }
