@@ -104,7 +104,49 @@ final class Call<T extends @Nullable Object> extends Request {
     }
 
     @Override
+    protected boolean isUrgent() {
+        return delivery.mode == Delivery.Mode.URGENT;
+    }
+
+    @Override
+    protected boolean isRepeatable() {
+        return delivery.mode == Delivery.Mode.RETRY_READS
+                && switch (op()) {
+                    case EXISTS,
+                            GET_DATA,
+                            MULTI_READ,
+                            GET_CHILDREN2,
+                            GET_ALL_CHILDREN_NUMBER,
+                            GET_EPHEMERALS,
+                            GET_ACL,
+                            SYNC,
+                            ADD_WATCH,
+                            WHO_AM_I ->
+                            true;
+                    default -> false;
+                };
+    }
+
+    private boolean isKeeperWrite() {
+        return op() == OpCode.REMOVE_RECURSIVE || op() == OpCode.CREATE_IF_NOT_EXISTS;
+    }
+
+    @Override
+    protected boolean prepare() {
+        return !isKeeperWrite() || session.keeperWrites().isDone();
+    }
+
+    @Override
     protected boolean onSend() {
+        // A server closes the connection after a request that it does not know.
+        if (isKeeperWrite() && !session.keeperWrites().join()) {
+            onFailure(
+                    ErrorCode.UNIMPLEMENTED,
+                    "this needs Zabra with keeper.extensions=true: on other servers use deleteAll,"
+                            + " or create and ignore NODEEXISTS",
+                    false);
+            return false;
+        }
         boolean wanted =
                 op() == OpCode.AUTH || (!reply.isDone() && claimed.compareAndSet(false, true));
         if (!wanted) {

@@ -26,6 +26,7 @@ public final class ClientBuilder {
     private int silenceMillis;
     private long pendingBytesMax = Math.min(256L << 20, Runtime.getRuntime().maxMemory() / 4);
     private boolean readOnly;
+    private boolean autoRecover;
     private Sockets sockets = Socket::new;
     private SessionOptions.@Nullable SaslSource sasl;
     private boolean saslRequired;
@@ -94,6 +95,19 @@ public final class ClientBuilder {
             throw new IllegalArgumentException("maxPendingBytes must be positive: " + value);
         }
         pendingBytesMax = value;
+        return this;
+    }
+
+    /**
+     * Opens a new session when the old one expires, and repeats reads that lose their connection.
+     * Watches, identities, caches, groups and waiting candidates move to the new session. Locks,
+     * other ephemeral znodes and pending writes do not.
+     *
+     * <p>The listener gets {@link SessionState#EXPIRED} for each lost session, and then {@link
+     * SessionState#CONNECTING}. A repeated read may see a write that was requested after it.
+     */
+    public ClientBuilder autoRecover(boolean value) {
+        autoRecover = value;
         return this;
     }
 
@@ -185,7 +199,8 @@ public final class ClientBuilder {
                         sasl,
                         saslRequired,
                         key);
-        return new ClientSession(options, driver, new Chroot(servers.chroot()), listener)
+        return new ClientSession(
+                        options, driver, new Chroot(servers.chroot()), listener, autoRecover)
                 .start(pendingBytesMax);
     }
 

@@ -4,11 +4,14 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import zabra.client.session.Demand;
 import zabra.client.session.Driver;
 import zabra.client.session.Request;
 import zabra.client.session.SessionEvents;
@@ -46,6 +49,12 @@ public final class ClientSession implements SessionEvents {
          */
         void onRefresh();
 
+        /** The session has expired, and the client opens a new one. */
+        void onExpired(String reason);
+
+        /** Whether this recipe renews a lock. The answer never changes. */
+        boolean isLock();
+
         /** The session is over, or is about to be closed. This is the last call. */
         void onEnded(ErrorCode code, String reason);
     }
@@ -58,19 +67,33 @@ public final class ClientSession implements SessionEvents {
     private final Set<Participant> participants = new LinkedHashSet<>();
     private final AtomicInteger pendingEvents = new AtomicInteger();
     private final Delivery direct;
+    private final Delivery urgent;
+    private final boolean autoRecover;
+    private final Set<Participant> locks = new LinkedHashSet<>();
     private final CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
     private final Reply<@Nullable Void> drained = new Reply<>();
     private volatile SessionState state = SessionState.CONNECTING;
     private @Nullable String endReason;
+    private @Nullable CompletableFuture<Boolean> keeperWrites;
+    private final AtomicLong connections = new AtomicLong();
     private int runningAlarms;
     private long nextRenewalMillis;
 
-    ClientSession(SessionOptions options, Driver driver, Chroot chroot, SessionListener listener) {
+    ClientSession(
+            SessionOptions options,
+            Driver driver,
+            Chroot chroot,
+            SessionListener listener,
+            boolean autoRecover) {
+        this.autoRecover = autoRecover;
         this.driver = driver;
         this.chroot = chroot;
         this.listener = listener;
         machine = new SessionMachine(options, driver, this);
-        direct = new Delivery(driver::execute, driver::execute, Long.MAX_VALUE);
+        // Watchers are equal only if they have the same executor.
+        Executor tasks = driver::execute;
+        direct = new Delivery(tasks, tasks, Long.MAX_VALUE, Delivery.Mode.IN_ORDER);
+        urgent = new Delivery(tasks, tasks, Long.MAX_VALUE, Delivery.Mode.URGENT);
     }
 
     /** Starts a client on this driver. Any thread. */
@@ -88,7 +111,11 @@ public final class ClientSession implements SessionEvents {
         driver.execute(machine::start);
         return new ZabraClient(
                 this,
-                new Delivery(driver::deliverReply, this::deliverEvent, pendingBytesMax),
+                new Delivery(
+                        driver::deliverReply,
+                        this::deliverEvent,
+                        pendingBytesMax,
+                        autoRecover ? Delivery.Mode.RETRY_READS : Delivery.Mode.IN_ORDER),
                 chroot);
     }
 
@@ -97,6 +124,30 @@ public final class ClientSession implements SessionEvents {
      */
     public ZabraClient directClient() {
         return new ZabraClient(this, direct, chroot);
+    }
+
+    /**
+     * Like {@link #directClient}, but its requests pass those that are not sent yet. Any thread.
+     */
+    public ZabraClient urgentClient() {
+        return new ZabraClient(this, urgent, chroot);
+    }
+
+    /**
+     * Whether to send Keeper's writes on this connection. The first call asks the server. If it
+     * refuses the question, it must judge the write itself.
+     */
+    CompletableFuture<Boolean> keeperWrites() {
+        if (keeperWrites == null) {
+            keeperWrites = urgentClient().offersKeeperWrites().exceptionally(failure -> true);
+            keeperWrites.thenRun(() -> driver.execute(machine::sendWaiting));
+        }
+        return keeperWrites;
+    }
+
+    /** How many working connections this client has had. Any thread. */
+    public long connections() {
+        return connections.get();
     }
 
     public Driver driver() {
@@ -123,6 +174,9 @@ public final class ClientSession implements SessionEvents {
     public void add(Participant participant) {
         if (endReason == null) {
             participants.add(participant);
+            if (participant.isLock()) {
+                locks.add(participant);
+            }
         } else {
             participant.onEnded(endCode(), endReason);
         }
@@ -134,13 +188,20 @@ public final class ClientSession implements SessionEvents {
 
     public void remove(Participant participant) {
         participants.remove(participant);
+        locks.remove(participant);
+    }
+
+    @Override
+    public boolean hasLocks() {
+        return !locks.isEmpty();
     }
 
     /** Whether the caller must renew the lease now. One renewal serves all locks of the session. */
     public boolean claimRenewal() {
         long now = driver.nowMillis();
         if (now < nextRenewalMillis
-                || machine.leaseEndMillis() - now > machine.timeoutMillis() / 2) {
+                || machine.leaseEndMillis() - machine.leaseNowMillis()
+                        > machine.timeoutMillis() / 2) {
             return false;
         }
         nextRenewalMillis = now + machine.timeoutMillis() / 16;
@@ -150,6 +211,11 @@ public final class ClientSession implements SessionEvents {
     /** The result of a recipe. It can be cancelled while {@code claimed} is false. */
     public static <T> Reply<T> reply(AtomicBoolean claimed) {
         return new Reply<>(claimed);
+    }
+
+    /** Tracks who waits for the reply from now on. */
+    public static Demand track(Reply<?> reply, Runnable onChange) {
+        return reply.track(onChange);
     }
 
     /** The exception of a recipe that has failed. */
@@ -268,6 +334,8 @@ public final class ClientSession implements SessionEvents {
     @Override
     public void onConnected(boolean readOnly) {
         nextRenewalMillis = 0;
+        keeperWrites = null;
+        connections.incrementAndGet();
         enter(readOnly ? SessionState.READ_ONLY : SessionState.CONNECTED, "");
         tellParticipants(Participant::onRefresh);
     }
@@ -275,6 +343,18 @@ public final class ClientSession implements SessionEvents {
     @Override
     public void onDisconnected(String reason) {
         enter(SessionState.CONNECTING, reason);
+    }
+
+    @Override
+    public boolean onExpired(String reason) {
+        if (!autoRecover || endReason != null) {
+            return false;
+        }
+        // Watches move to the new session, so their watchers get no final state.
+        deliverEvent(() -> listener.onState(SessionState.EXPIRED, reason));
+        enter(SessionState.CONNECTING, reason);
+        List.copyOf(participants).forEach(participant -> participant.onExpired(reason));
+        return true;
     }
 
     @Override

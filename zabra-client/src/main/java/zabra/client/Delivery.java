@@ -6,9 +6,17 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Where replies and events go, and how many bytes of requests may be pending. The application has
- * one, and the recipes have another. Thread-safe.
+ * one, and the recipes have their own. Thread-safe.
  */
 final class Delivery {
+    /** How the session treats the requests. */
+    enum Mode {
+        IN_ORDER,
+        RETRY_READS,
+        URGENT
+    }
+
+    final Mode mode;
     private final Executor replies;
     private final Executor events;
     private final long pendingBytesMax;
@@ -27,7 +35,8 @@ final class Delivery {
         }
     }
 
-    Delivery(Executor replies, Executor events, long pendingBytesMax) {
+    Delivery(Executor replies, Executor events, long pendingBytesMax, Mode mode) {
+        this.mode = mode;
         this.replies = replies;
         this.events = events;
         this.pendingBytesMax = pendingBytesMax;

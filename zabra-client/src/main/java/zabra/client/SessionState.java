@@ -10,7 +10,7 @@ public enum SessionState {
     READ_ONLY,
     /**
      * The servers have expired the session, or none has answered for 4/3 of its timeout. The
-     * application needs a new client.
+     * application needs a new client, unless it has set {@link ClientBuilder#autoRecover}.
      */
     EXPIRED,
     /** A server has refused the login or the credentials. The application needs a new client. */
@@ -26,7 +26,7 @@ public enum SessionState {
         return this == CONNECTED || this == READ_ONLY;
     }
 
-    /** Whether no request will ever be answered again. */
+    /** Whether the session is over. */
     public boolean isFinal() {
         return this == EXPIRED || this == AUTH_FAILED || this == CLOSED;
     }

@@ -28,7 +28,7 @@ import zabra.protocol.Stat;
  * A session with an ensemble. Requests are sent and answered in the order of the calls. Without a
  * connection they wait for one. If the connection breaks, those that were sent fail with {@link
  * ErrorCode#CONNECTIONLOSS}. The client reconnects by itself, and keeps its session, watches and
- * identities.
+ * identities. With {@link ClientBuilder#autoRecover} it also replaces an expired session.
  *
  * <p>A request with an invalid path fails with {@link ErrorCode#BADARGUMENTS}.
  *
@@ -84,6 +84,48 @@ public final class ZabraClient implements AutoCloseable {
         return Paths.isValid(mode.isSequential() ? path + "0" : path)
                 ? call.submit()
                 : call.refusePath(path);
+    }
+
+    /**
+     * Creates a znode and its missing parents. The parents are persistent, get the same ACL, and
+     * stay after a failure. This takes several requests, so later calls may pass it.
+     */
+    public Reply<Created> createWithParents(
+            String path, byte @Nullable [] data, CreateMode mode, List<Acl> acl) {
+        return new CompoundWrites(this).createWithParents(path, data, mode, acl);
+    }
+
+    /** Replaces the data, or creates a persistent znode that is open to everybody. */
+    public Reply<Stat> createOrSet(String path, byte @Nullable [] data) {
+        return createOrSet(path, data, Acl.OPEN);
+    }
+
+    /**
+     * Replaces the data, or creates a persistent znode as {@link #createWithParents} does. An
+     * existing znode keeps its ACL.
+     */
+    public Reply<Stat> createOrSet(String path, byte @Nullable [] data, List<Acl> acl) {
+        return new CompoundWrites(this).createOrSet(path, data, acl);
+    }
+
+    /**
+     * Deletes a subtree, if it exists. This takes several requests, so later calls may pass it, and
+     * a failure may leave a part. It refuses the servers' {@code /} and {@code /zookeeper}.
+     */
+    public Reply<Void> deleteAll(String path) {
+        if (Paths.isValid(path)
+                && List.of(Paths.ROOT, "/zookeeper").contains(chroot.toServer(path))) {
+            Reply<Void> refused = new Reply<>();
+            refused.completeExceptionally(
+                    new ClientException(
+                            "deleteAll",
+                            ErrorCode.BADARGUMENTS,
+                            path,
+                            "the servers need this znode: name a subtree of your own",
+                            false));
+            return refused;
+        }
+        return new CompoundWrites(this).deleteAll(path);
     }
 
     /** Deletes a znode that has no children, if it has this version. */
@@ -397,7 +439,7 @@ public final class ZabraClient implements AutoCloseable {
         return session.state();
     }
 
-    /** The session's number; 0 before the first connection. */
+    /** The session's number; 0 before its first connection. */
     public long sessionId() {
         return session.machine().key().id();
     }

@@ -1,10 +1,17 @@
 package zabra.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static zabra.protocol.ErrorCode.NONODE;
 import static zabra.protocol.ErrorCode.OK;
 import static zabra.protocol.ErrorCode.SYSTEMERROR;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import zabra.client.ScriptedDriver.Line;
 import zabra.client.recipes.Counter;
@@ -26,11 +33,100 @@ final class RecipeRulesTest {
     /** Gets a free lock, and waits until it asks for a watch on its ticket. */
     private Grant acquire() {
         Reply<Grant> reply = new Lock(client, "/l").acquireAsync();
+        grantTicket();
+        driver.advance(500);
+        return reply.resultNow();
+    }
+
+    private void grantTicket() {
         line.answer(OpCode.CREATE2, OK, out -> STAT.write(out.writeString("/l/" + TICKET)));
         line.answer(
                 OpCode.GET_CHILDREN2, OK, out -> STAT.write(out.writeInt(1).writeString(TICKET)));
-        driver.advance(500);
-        return reply.resultNow();
+    }
+
+    private static void timeOut(CompletableFuture<?> future) {
+        assertThatThrownBy(() -> future.get(0, TimeUnit.SECONDS))
+                .isInstanceOf(TimeoutException.class);
+    }
+
+    @Test
+    void aSuspendEndsTheGrantButNotTheSession() {
+        Grant grant = acquire();
+        driver.suspendedMillis = 60_000;
+        assertThat(grant.isHeld()).isFalse();
+        driver.advance(200);
+        assertThat(client.state()).isEqualTo(SessionState.CONNECTED);
+    }
+
+    @Test
+    void aTimeoutAtTheEndOfAChainReleasesTheLock() {
+        List<Grant> grants = new ArrayList<>();
+        new Lock(client, "/l")
+                .acquireAsync()
+                .thenApply(grant -> grant)
+                .thenAccept(grants::add)
+                .cancel(false);
+        grantTicket();
+        line.answer(OpCode.DELETE, OK);
+        assertThat(grants).isEmpty();
+    }
+
+    @Test
+    void aCancelledStageLeavesTheGrantToAnotherStage() {
+        List<String> ran = new ArrayList<>();
+        Reply<Grant> reply = new Lock(client, "/l").acquireAsync();
+        reply.thenAccept(_ -> ran.add("kept"));
+        reply.thenAccept(_ -> ran.add("cancelled")).cancel(false);
+        grantTicket();
+        assertThat(ran).containsExactly("kept");
+        assertThat(reply.resultNow().isHeld()).isTrue();
+    }
+
+    @Test
+    void aStageThatTimesOutInItsExecutorStillGetsTheGrant() {
+        List<Runnable> executor = new ArrayList<>();
+        CompletableFuture<Void> stage =
+                new Lock(client, "/l").acquireAsync().thenAcceptAsync(Grant::close, executor::add);
+        grantTicket();
+        stage.completeExceptionally(new TimeoutException());
+        executor.forEach(Runnable::run);
+        line.answer(OpCode.DELETE, OK);
+    }
+
+    @Test
+    void aCallerThatPollsRarelyGetsTheLock() throws Exception {
+        Reply<Grant> reply = new Lock(client, "/l").acquireAsync();
+        timeOut(reply);
+        grantTicket();
+        line.answer(OpCode.DELETE, OK);
+        driver.advance(1_500);
+        timeOut(reply);
+        grantTicket();
+        driver.advance(1_500);
+        assertThat(reply.get(0, TimeUnit.SECONDS).isHeld()).isTrue();
+    }
+
+    @Test
+    void aCallerThatStopsPollingLeavesNoLock() {
+        Reply<Grant> reply = new Lock(client, "/l").acquireAsync();
+        timeOut(reply);
+        driver.advance(100);
+        timeOut(reply);
+        grantTicket();
+        driver.advance(1_000);
+        line.answer(OpCode.GET_DATA, OK, out -> STAT.write(out.writeBuffer(new byte[0])));
+        line.answer(OpCode.DELETE, OK);
+    }
+
+    @Test
+    void writesThatWereHeldBackFailWithTheConnection() {
+        acquire();
+        List<Reply<Stat>> writes =
+                Stream.generate(() -> client.set("/a", null, -1)).limit(100).toList();
+        line.cut();
+        assertThat(writes).allMatch(Reply::isCompletedExceptionally);
+        assertThat(((ClientException) writes.getFirst().exceptionNow()).isUncertain()).isTrue();
+        assertThat(((ClientException) writes.getLast().exceptionNow()).isUncertain()).isFalse();
     }
 
     @Test

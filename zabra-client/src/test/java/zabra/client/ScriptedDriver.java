@@ -28,6 +28,7 @@ final class ScriptedDriver implements Driver {
 
     final List<Line> lines = new ArrayList<>();
     boolean backgroundHangs;
+    long suspendedMillis;
     private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
     private final TreeMap<Long, List<Runnable>> timers = new TreeMap<>();
     private final RandomGenerator random;
@@ -143,6 +144,11 @@ final class ScriptedDriver implements Driver {
     @Override
     public long nowMillis() {
         return now;
+    }
+
+    @Override
+    public long suspendedMillis() {
+        return suspendedMillis;
     }
 
     @Override

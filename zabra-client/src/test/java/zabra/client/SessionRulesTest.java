@@ -319,4 +319,63 @@ final class SessionRulesTest {
         }
         assertThat(ClientSession.of(client).machine().leaseEndMillis()).isEqualTo(27_500);
     }
+
+    @Test
+    void aLargeRequestGetsTimeForItsUpload() {
+        connected().set("/a", new byte[900_000], -1);
+        Line line = driver.line();
+        line.silent = true;
+        driver.advance(2_500);
+        assertThat(line.closed).isFalse();
+        driver.advance(700);
+        assertThat(line.closed).isTrue();
+    }
+
+    @Test
+    void autoRecoverRepeatsAReadButNoWrite() {
+        builder.autoRecover(true);
+        ZabraClient client = connected();
+        Reply<?> read = client.exists("/a");
+        Reply<?> write = client.delete("/a", -1);
+        driver.line().cut();
+        driver.line().accept().answer(OpCode.EXISTS, ErrorCode.NONODE);
+        assertThat(read).isCompleted();
+        assertFailed(write, ErrorCode.CONNECTIONLOSS, true);
+        assertThat(driver.line().requests).isEmpty();
+    }
+
+    @Test
+    void aReadThatBreaksFourConnectionsFails() {
+        builder.autoRecover(true);
+        Reply<?> read = connected().get("/a");
+        for (int i = 0; i < 4; i++) {
+            assertThat(read).isNotDone();
+            driver.line().cut();
+            driver.line().accept();
+        }
+        assertFailed(read, ErrorCode.CONNECTIONLOSS, true);
+    }
+
+    @Test
+    void aNewSessionTakesOverWatchesAndReadsButNoWrites() {
+        builder.autoRecover(true).listener((state, _) -> seen.add(state));
+        ZabraClient client = connected();
+        watch(client, event -> seen.add(event.path()));
+        driver.line().cut();
+        Reply<?> write = client.delete("/a", -1);
+        Reply<?> read = client.exists("/a");
+        driver.advance(ScriptedDriver.TIMEOUT_MILLIS * 4 / 3 + 200);
+        assertFailed(write, ErrorCode.SESSIONEXPIRED, false);
+        assertThat(driver.line().greeting.sessionId()).isZero();
+        driver.line().accept().answer(OpCode.SET_WATCHES, ErrorCode.OK);
+        driver.line().answer(OpCode.EXISTS, ErrorCode.NONODE);
+        driver.line().fire(WatchEvent.Type.CREATED, "/w");
+        assertThat(read).isCompleted();
+        assertThat(seen)
+                .endsWith(
+                        SessionState.EXPIRED,
+                        SessionState.CONNECTING,
+                        SessionState.CONNECTED,
+                        "/w");
+    }
 }

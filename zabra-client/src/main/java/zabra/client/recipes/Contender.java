@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import zabra.client.Children;
 import zabra.client.ClientException;
 import zabra.client.CreateMode;
 import zabra.client.Created;
@@ -22,6 +23,7 @@ import zabra.protocol.Paths;
  */
 final class Contender extends Recipe {
     static final long NEVER = Long.MAX_VALUE;
+    static final String NOT_CONFIRMED = "the servers have not confirmed the session in time";
 
     private enum Phase {
         WAITING,
@@ -30,7 +32,14 @@ final class Contender extends Recipe {
         LEAVING
     }
 
-    private final byte[] data;
+    /** The kind and data of a ticket, and how many holders the lock allows. */
+    record Claim(Ticket.Kind kind, byte[] data, int permits) {}
+
+    private final Claim claim;
+
+    /** Sends what keeps the lock. A release must stay behind the holder's writes. */
+    private final ZabraClient urgent = session.urgentClient();
+
     private final Reply<Grant> acquired = new Reply<>();
 
     /** Completes in a task of the driver, so the application never gets it. */
@@ -62,21 +71,20 @@ final class Contender extends Recipe {
     /** When to stop waiting, or when to delete the ticket of a lost lock. */
     private long leaveMillis;
 
-    private Contender(
-            Location location, Ticket.Kind kind, byte[] data, long waitMillis, boolean blocking) {
-        super(location, kind == Ticket.Kind.LEADER ? "campaign" : "acquire");
-
-        this.data = data;
+    private Contender(Location location, Claim claim, long deadlineMillis, boolean blocking) {
+        super(location, claim.kind() == Ticket.Kind.LEADER ? "campaign" : "acquire");
+        this.claim = claim;
         this.blocking = blocking;
-        prefix = kind.newPrefix(driver.random());
-        long now = driver.nowMillis();
-        leaveMillis = now + Math.min(waitMillis, NEVER - now);
+        prefix = claim.kind().newPrefix(driver.random());
+        leaveMillis = Math.max(deadlineMillis, driver.nowMillis());
     }
 
-    /** The result fails with {@code OPERATIONTIMEOUT} after the wait. Any thread. */
-    static Reply<Grant> acquire(
-            Location location, Ticket.Kind kind, byte[] data, long waitMillis, boolean blocking) {
-        Contender contender = new Contender(location, kind, data, waitMillis, blocking);
+    static LockQueue queue(Location location, Claim claim) {
+        return (deadlineMillis, blocking) ->
+                acquire(new Contender(location, claim, deadlineMillis, blocking));
+    }
+
+    private static Reply<Grant> acquire(Contender contender) {
         contender.acquired.whenComplete((grant, failure) -> {
             if (grant == null) {
                 contender.withdraw();
@@ -119,15 +127,17 @@ final class Contender extends Recipe {
                 if (ticket == null) {
                     create();
                 }
-                ask(
-                        client.children(path),
-                        children -> onQueue(children.names()),
-                        () -> onQueue(List.of()));
+                ask(listQueue(), children -> onQueue(children.names()), () -> onQueue(List.of()));
             }
             case HOLDING -> maintain();
             case LOST -> {}
             case LEAVING -> deleteTickets();
         }
+    }
+
+    /** Any holder of a semaphore may leave first, so its waiter watches all of them. */
+    private Reply<Children> listQueue() {
+        return claim.permits() > 1 ? client.children(path, watcher) : client.children(path);
     }
 
     private String znode() {
@@ -137,7 +147,7 @@ final class Contender extends Recipe {
     private void create() {
         String child = Paths.child(path, prefix);
         handle(
-                client.create(child, data, CreateMode.EPHEMERAL_SEQUENTIAL, acl),
+                client.create(child, claim.data(), CreateMode.EPHEMERAL_SEQUENTIAL, acl),
                 this::onCreated,
                 error -> {
                     uncertain |= error.isUncertain();
@@ -174,11 +184,11 @@ final class Contender extends Recipe {
             return;
         }
         Ticket blocker = ticket.blocker(names);
-        if (blocker != null) {
+        if (blocker != null && ticket.countBlockers(names) >= claim.permits()) {
             blocked = true;
             if (driver.nowMillis() >= leaveMillis) {
                 timeOut();
-            } else {
+            } else if (claim.permits() == 1) {
                 String before = Paths.child(path, blocker.name());
                 ask(client.get(before, watcher), found -> watched = before, this::wake);
             }
@@ -225,14 +235,15 @@ final class Contender extends Recipe {
     private void renew(Runnable onRenewed, Runnable onMissing) {
         List<Operation> check = List.of(new Operation.Check(znode(), ZabraClient.ANY_VERSION));
         ask(
-                client.sync(path),
-                synced -> ask(client.multi(check), results -> onRenewed.run(), onMissing),
+                urgent.sync(path),
+                synced -> ask(urgent.multi(check), results -> onRenewed.run(), onMissing),
                 onMissing);
     }
 
     private boolean tryGrant() {
         long endMillis = session.machine().leaseEndMillis();
-        if (phase != Phase.WAITING || endMillis - driver.nowMillis() < client.timeoutMillis() / 4) {
+        if (phase != Phase.WAITING
+                || endMillis - session.machine().leaseNowMillis() < client.timeoutMillis() / 4) {
             return false;
         }
         Grant granted = new Grant(this, znode(), ticketZxid, endMillis);
@@ -252,7 +263,7 @@ final class Contender extends Recipe {
     private void maintain() {
         if (watched == null) {
             String own = znode();
-            handle(client.get(own, watcher), found -> watched = own, this::onOwnWatchFailed);
+            handle(urgent.get(own, watcher), found -> watched = own, this::onOwnWatchFailed);
         }
         if (session.claimRenewal()) {
             renew(this::checkLease, this::onTicketDeleted);
@@ -270,7 +281,7 @@ final class Contender extends Recipe {
 
     private void checkLease() {
         if (grant != null && !grant.extend(session.machine().leaseEndMillis())) {
-            lose("the servers have not confirmed the session in time");
+            lose(NOT_CONFIRMED);
         }
     }
 
@@ -320,7 +331,38 @@ final class Contender extends Recipe {
     }
 
     private void timeOut() {
-        onFailure(failure(ErrorCode.OPERATIONTIMEOUT, "the lock was not free in time"));
+        if (blocked) {
+            onFailure(failure(ErrorCode.OPERATIONTIMEOUT, "the lock was not free in time"));
+        } else if (session.connections() > 0 && client.sessionId() != 0) {
+            onFailure(failure(ErrorCode.OPERATIONTIMEOUT, "no server has answered in time"));
+        } else {
+            String problems = session.machine().connectProblems();
+            onFailure(
+                    failure(
+                            ErrorCode.CONNECTIONLOSS,
+                            "the client has not reached a server"
+                                    + (problems.isEmpty() ? "" : ": " + problems)));
+        }
+    }
+
+    @Override
+    public boolean isLock() {
+        return true;
+    }
+
+    @Override
+    boolean outlivesSession() {
+        return claim.kind() == Ticket.Kind.LEADER && phase == Phase.WAITING;
+    }
+
+    @Override
+    public void onExpired(String reason) {
+        if (outlivesSession()) {
+            // The old ticket may still exist, but the new session's lease does not protect it.
+            ticket = null;
+            uncertain = true;
+        }
+        super.onExpired(reason);
     }
 
     @Override
@@ -355,10 +397,17 @@ final class Contender extends Recipe {
         }
     }
 
-    private void onLeft() {
+    private void removeWatches() {
         if (watched != null) {
             client.removeWatcher(watched, watcher);
         }
+        if (claim.permits() > 1) {
+            client.removeWatcher(path, watcher);
+        }
+    }
+
+    private void onLeft() {
+        removeWatches();
         finish();
         left.complete(null);
     }
@@ -382,6 +431,7 @@ final class Contender extends Recipe {
     @Override
     void onSessionEnded(ClientException failure) {
         lose(failure.getMessage());
+        removeWatches();
         failAcquire(failure);
         left.complete(null);
     }

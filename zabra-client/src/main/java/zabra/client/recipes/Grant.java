@@ -34,11 +34,13 @@ public final class Grant implements AutoCloseable {
 
     /**
      * Whether the lock is still held. This reads the clock, so it is also right just after a pause
-     * of the process. It sends no request.
+     * of the process or a suspend of the machine. It sends no request.
      */
     public boolean isHeld() {
         synchronized (lock) {
-            return !released && lossReason == null && contender.driver.nowMillis() < endMillis;
+            return !released
+                    && lossReason == null
+                    && contender.session.machine().leaseNowMillis() < endMillis;
         }
     }
 
@@ -93,6 +95,15 @@ public final class Grant implements AutoCloseable {
             released = true;
         }
         contender.withdraw();
+    }
+
+    /** Why the grant is lost; null if it is held, or if its holder has released it. */
+    @Nullable String loss() {
+        synchronized (lock) {
+            return lossReason != null || released || isHeld()
+                    ? lossReason
+                    : Contender.NOT_CONFIRMED;
+        }
     }
 
     /** Moves the end, unless it has passed. Returns whether the lock is held. */

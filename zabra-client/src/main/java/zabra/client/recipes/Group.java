@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
+import zabra.client.ClientException;
 import zabra.client.Reply;
 import zabra.client.ZabraClient;
 import zabra.protocol.Acl;
@@ -56,11 +57,19 @@ public final class Group implements AutoCloseable {
         return cache.loaded();
     }
 
+    /** Whether {@link #members} follows the servers, as in {@link TreeCache#isCurrent}. */
+    public boolean isCurrent() {
+        return cache.isCurrent();
+    }
+
     /**
      * The members and their data, by id. It lags behind the servers as a {@link TreeCache} does,
      * also after {@link #join}.
+     *
+     * @throws ClientException if the client has ended, or may not read the group
      */
     public NavigableMap<String, byte[]> members() {
+        cache.loader.throwIfFailed("members");
         NavigableMap<String, byte[]> members = new TreeMap<>();
         cache.snapshot()
                 .forEach((path, znode) -> {
@@ -74,7 +83,7 @@ public final class Group implements AutoCloseable {
     }
 
     /**
-     * Adds a member until this object is closed or the session ends. If somebody deletes its znode,
+     * Adds a member until this object is closed or the client ends. If somebody deletes its znode,
      * the client creates it again. While another session has the id, the result waits; cancel it to
      * give up.
      */
@@ -96,6 +105,19 @@ public final class Group implements AutoCloseable {
         });
         presence.start();
         return presence.created;
+    }
+
+    /**
+     * Changes the data of a member that has joined through this object. The result completes when
+     * the servers have this data, or that of a later call.
+     */
+    public synchronized Reply<Void> update(String id, byte[] data) {
+        Presence presence = joined.get(id);
+        if (closed || presence == null) {
+            throw new IllegalStateException(
+                    closed ? "the group is closed" : id + " must join first");
+        }
+        return presence.update(location.checkSize(data).clone());
     }
 
     /**

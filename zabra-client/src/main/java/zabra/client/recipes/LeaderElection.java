@@ -3,8 +3,11 @@ package zabra.client.recipes;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import zabra.client.ClientException;
 import zabra.client.Reply;
 import zabra.client.ZabraClient;
 import zabra.protocol.Acl;
@@ -12,7 +15,7 @@ import zabra.protocol.Paths;
 
 /**
  * Elects one leader among processes: the candidate that has waited longest. A leader that has lost
- * its {@link Grant} must campaign again.
+ * its {@link Grant} must campaign again, which {@link #runAsLeader} does.
  *
  * <p>It can share its path with Curator's {@code LeaderLatch}.
  */
@@ -27,6 +30,31 @@ public final class LeaderElection {
     /** An election whose znodes have this ACL. */
     public LeaderElection(ZabraClient client, String path, List<Acl> acl) {
         location = Location.of(client, path, acl);
+    }
+
+    /**
+     * Waits until this candidate leads, runs the job on this thread, and resigns. If the term is
+     * lost, the thread is interrupted, and the job starts again in the next term. The same happens
+     * if the job fails because a request has lost its connection or session.
+     *
+     * @return the result of the first run that ends within its term
+     * @throws ClientException as {@link #campaign} does, for example when the client is closed
+     */
+    public <T extends @Nullable Object, E extends Exception> T runAsLeader(
+            String id, Work<T, E> job) throws E, InterruptedException {
+        while (true) {
+            Grant term = campaign(id);
+            try {
+                return LockedRun.run(location.path(), term, job);
+            } catch (LockLostException e) {
+                // The job has ended. It starts again in the next term.
+            } catch (ClientException e) {
+                switch (e.code()) {
+                    case CONNECTIONLOSS, REQUESTTIMEOUT, SESSIONEXPIRED -> {}
+                    default -> throw e;
+                }
+            }
+        }
     }
 
     /**
@@ -51,6 +79,32 @@ public final class LeaderElection {
         return new LeaderQuery(location).run();
     }
 
+    /**
+     * Reports {@link #leader} now and after each change, on the client's event thread. It may skip
+     * a short term, and reports nothing without a connection.
+     */
+    public LeaderWatch watchLeader(Consumer<Optional<String>> listener) {
+        return new LeaderWatch(location, Objects.requireNonNull(listener, "listener"));
+    }
+
+    /** Reads the id of the first of these candidates, as a part of the recipe's step. */
+    static void readLeader(Recipe recipe, List<String> names, Consumer<Optional<String>> next) {
+        Ticket first = Ticket.first(names);
+        if (first == null) {
+            next.accept(Optional.empty());
+            return;
+        }
+        recipe.ask(
+                recipe.client.get(Paths.child(recipe.path, first.name())),
+                znode ->
+                        next.accept(
+                                Optional.of(
+                                        znode.data() == null
+                                                ? ""
+                                                : new String(znode.data(), UTF_8))),
+                recipe::wake);
+    }
+
     private static final class LeaderQuery extends Query<Optional<String>> {
         LeaderQuery(Location location) {
             super(location, "leader");
@@ -63,25 +117,9 @@ public final class LeaderElection {
                     synced ->
                             ask(
                                     client.children(path),
-                                    children -> read(Ticket.first(children.names())),
-                                    () -> read(null)),
+                                    children -> readLeader(this, children.names(), this::succeed),
+                                    () -> succeed(Optional.empty())),
                     this::retryOrFail);
-        }
-
-        private void read(@Nullable Ticket first) {
-            if (first == null) {
-                succeed(Optional.empty());
-                return;
-            }
-            ask(
-                    client.get(Paths.child(path, first.name())),
-                    znode ->
-                            succeed(
-                                    Optional.of(
-                                            znode.data() == null
-                                                    ? ""
-                                                    : new String(znode.data(), UTF_8))),
-                    this::wake);
         }
     }
 }

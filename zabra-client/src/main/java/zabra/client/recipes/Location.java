@@ -17,6 +17,10 @@ record Location(ClientSession session, String path, List<Acl> acl) {
         return new Location(ClientSession.of(client), path, List.copyOf(acl));
     }
 
+    Location child(String name) {
+        return new Location(session, Paths.child(path, name), acl);
+    }
+
     /**
      * A server answers a longer request by closing the connection, so a recipe would repeat it for
      * ever.

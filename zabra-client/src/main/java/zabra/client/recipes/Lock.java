@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import zabra.client.ClientException;
 import zabra.client.Reply;
 import zabra.client.ZabraClient;
@@ -23,8 +24,7 @@ public final class Lock {
     static final long FIRST_ANSWER_MILLIS = 1_000;
 
     private final Location location;
-    private final Ticket.Kind kind;
-    private final byte[] data;
+    private final LockQueue queue;
 
     /** A lock whose znodes are open to everybody. Missing parents are created as containers. */
     public Lock(ZabraClient client, String path) {
@@ -37,9 +37,30 @@ public final class Lock {
     }
 
     Lock(Location location, Ticket.Kind kind, String owner) {
+        this(
+                location,
+                Contender.queue(
+                        location,
+                        new Contender.Claim(kind, location.checkSize(owner.getBytes(UTF_8)), 1)));
+    }
+
+    Lock(Location location, LockQueue queue) {
         this.location = location;
-        this.kind = kind;
-        data = location.checkSize(owner.getBytes(UTF_8));
+        this.queue = queue;
+    }
+
+    /**
+     * Waits for the lock, runs the work on this thread, and releases the lock. If the lock is lost
+     * meanwhile, the thread is interrupted.
+     *
+     * @param timeout limits the wait for the lock, as in {@link #tryAcquire}
+     * @throws ClientException if it does not get the lock; after the timeout with {@code
+     *     OPERATIONTIMEOUT}
+     * @throws LockLostException if the lock was lost before the work ended
+     */
+    public <T extends @Nullable Object, E extends Exception> T withLock(
+            Duration timeout, Work<T, E> work) throws E, InterruptedException {
+        return LockedRun.run(location.path(), await(deadline(timeout)), work);
     }
 
     /**
@@ -53,12 +74,15 @@ public final class Lock {
     }
 
     /**
-     * Waits for the lock, and returns empty after the timeout, also if no server answers. It waits
-     * up to a second longer for the server's first answer, so a timeout of zero gets a free lock.
+     * Waits for the lock, and returns empty after the timeout, also if the servers have stopped
+     * answering. It waits up to a second longer for the server's first answer, so a timeout of zero
+     * gets a free lock.
+     *
+     * @throws ClientException as {@link #acquire} does
      */
     public Optional<Grant> tryAcquire(Duration timeout) throws InterruptedException {
         try {
-            return Optional.of(await(millis(timeout)));
+            return Optional.of(await(deadline(timeout)));
         } catch (ClientException e) {
             if (e.code() == ErrorCode.OPERATIONTIMEOUT) {
                 return Optional.empty();
@@ -67,30 +91,39 @@ public final class Lock {
         }
     }
 
-    /** Requests the lock. Cancelling the result withdraws the request. */
+    /**
+     * Requests the lock. Cancelling the result withdraws the request. The request also leaves the
+     * queue when all waits and stages of the result have timed out or were cancelled. A later wait
+     * or stage enters the queue again.
+     */
     public Reply<Grant> acquireAsync() {
-        return Contender.acquire(location, kind, data, Contender.NEVER, false);
+        return request(Contender.NEVER);
     }
 
     /**
      * Like {@link #tryAcquire}. After the timeout the result fails with {@code OPERATIONTIMEOUT}.
      */
     public Reply<Grant> acquireAsync(Duration timeout) {
-        return Contender.acquire(location, kind, data, millis(timeout), false);
+        return request(deadline(timeout));
     }
 
-    private static long millis(Duration timeout) {
-        return Math.max(0, TimeUnit.MILLISECONDS.convert(timeout));
+    private Reply<Grant> request(long deadlineMillis) {
+        return AsyncRequest.start(location.session(), () -> queue.enter(deadlineMillis, false));
     }
 
-    private Grant await(long waitMillis) throws InterruptedException {
-        Reply<Grant> reply = Contender.acquire(location, kind, data, waitMillis, true);
+    private long deadline(Duration timeout) {
+        long now = location.session().driver().nowMillis();
+        return now
+                + Math.min(
+                        Math.max(0, TimeUnit.MILLISECONDS.convert(timeout)), Contender.NEVER - now);
+    }
+
+    private Grant await(long deadlineMillis) throws InterruptedException {
+        Reply<Grant> reply = queue.enter(deadlineMillis, true);
         try {
             return reply.await();
         } catch (InterruptedException | IllegalStateException e) {
-            if (!reply.cancel(false)) {
-                reply.thenAccept(Grant::close);
-            }
+            LockQueue.discard(reply);
             throw e;
         }
     }

@@ -1,6 +1,11 @@
 package zabra.client.recipes;
 
+import java.util.ArrayDeque;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import zabra.client.ClientException;
+import zabra.client.ClientSession;
 import zabra.client.CreateMode;
 import zabra.client.Reply;
 import zabra.client.Watcher;
@@ -11,10 +16,21 @@ import zabra.protocol.Stat;
 
 /** Keeps the ephemeral znode of one member of a {@link Group}. */
 final class Presence extends Recipe {
+    private static final int UPDATES_MAX = 10_000;
+
     final Reply<Void> created = new Reply<>();
     private final String znode;
-    private final byte[] data;
+
     private final Watcher watcher = event -> wake();
+
+    /** The results of the updates that are not written yet, oldest first. */
+    private final ArrayDeque<Reply<Void>> updates = new ArrayDeque<>();
+
+    /** The data of the last accepted write. */
+    private byte[] data;
+
+    private byte[] newestData;
+    private @Nullable ClientException stopReason;
     private boolean leaving;
 
     /**
@@ -27,6 +43,60 @@ final class Presence extends Recipe {
         super(group, "join");
         znode = Paths.child(path, id);
         this.data = data;
+        newestData = data;
+    }
+
+    @Override
+    boolean outlivesSession() {
+        return !leaving;
+    }
+
+    /** Any thread. */
+    Reply<Void> update(byte[] next) {
+        Reply<Void> result = ClientSession.reply(new AtomicBoolean(true));
+        driver.execute(() -> {
+            if (stopReason != null) {
+                fail(result, stopReason);
+            } else if (updates.size() == UPDATES_MAX) {
+                fail(
+                        result,
+                        failure(
+                                ErrorCode.THROTTLEDOP,
+                                "too many updates wait: send fewer at once"));
+            } else {
+                newestData = next;
+                updates.add(result);
+                wake();
+            }
+        });
+        return result;
+    }
+
+    /** Only this member writes its znode, so it can repeat a write whose reply was lost. */
+    private void writeUpdates(Stat stat) {
+        int count = updates.size();
+        byte[] written = newestData;
+        handle(
+                client.set(znode, written, stat.version()),
+                done -> {
+                    data = written;
+                    takeUpdates(count, result -> complete(result, null));
+                },
+                error -> {
+                    if (error.code() == ErrorCode.BADVERSION
+                            || error.code() == ErrorCode.NONODE
+                            || isTemporary(error)) {
+                        retry();
+                    } else {
+                        takeUpdates(count, result -> fail(result, error));
+                    }
+                });
+    }
+
+    private void takeUpdates(int count, Consumer<Reply<Void>> action) {
+        for (int i = 0; i < count; i++) {
+            action.accept(updates.remove());
+        }
     }
 
     /** Any thread. */
@@ -48,6 +118,9 @@ final class Presence extends Recipe {
                     found -> {
                         if (owns(found.stat())) {
                             complete(created, null);
+                            if (!updates.isEmpty()) {
+                                writeUpdates(found.stat());
+                            }
                         }
                     },
                     this::create);
@@ -89,6 +162,22 @@ final class Presence extends Recipe {
 
     @Override
     void onFailure(ClientException failure) {
+        if (created.isDone() && !leaving) {
+            // The caller of join has its result and would not learn of this, so the member keeps
+            // trying.
+            takeUpdates(updates.size(), result -> fail(result, failure));
+            retry();
+        } else {
+            onSessionEnded(failure);
+        }
+    }
+
+    @Override
+    void onSessionEnded(ClientException failure) {
+        stopReason = failure;
+        ClientException unwritten =
+                ClientSession.failure("update", failure.code(), znode, failure.getMessage(), true);
+        takeUpdates(updates.size(), result -> fail(result, unwritten));
         finish();
         client.removeWatcher(znode, watcher);
         fail(created, failure);

@@ -50,6 +50,23 @@ abstract class Recipe implements ClientSession.Participant {
         onFailure(failure);
     }
 
+    /** Whether the recipe continues if the client opens a new session. */
+    boolean outlivesSession() {
+        return false;
+    }
+
+    @Override
+    public void onExpired(String reason) {
+        if (!outlivesSession()) {
+            onEnded(ErrorCode.SESSIONEXPIRED, reason);
+        }
+    }
+
+    @Override
+    public boolean isLock() {
+        return false;
+    }
+
     /** Any thread. */
     final void start() {
         driver.execute(() -> {
@@ -139,20 +156,23 @@ abstract class Recipe implements ClientSession.Participant {
         });
     }
 
+    static boolean isTemporary(ClientException error) {
+        return switch (error.code()) {
+            case CONNECTIONLOSS,
+                    REQUESTTIMEOUT,
+                    OPERATIONTIMEOUT,
+                    THROTTLEDOP,
+                    NOTREADONLY,
+                    SESSIONEXPIRED ->
+                    true;
+            default -> false;
+        };
+    }
+
     final void retryOrFail(ClientException error) {
-        boolean temporary =
-                switch (error.code()) {
-                    case CONNECTIONLOSS,
-                            REQUESTTIMEOUT,
-                            OPERATIONTIMEOUT,
-                            THROTTLEDOP,
-                            NOTREADONLY,
-                            SESSIONEXPIRED ->
-                            true;
-                    default -> false;
-                };
         // A session ends if it finds no server. A client that never had one would try for ever.
-        if (temporary && client.sessionId() != 0) {
+        if (isTemporary(error)
+                && (client.sessionId() != 0 || (outlivesSession() && session.connections() > 0))) {
             retry();
         } else {
             onFailure(error);

@@ -17,6 +17,7 @@ record Ticket(String name, Kind kind, long sequence) {
     enum Kind {
         LOCK("lock-"),
         LEADER("latch-"),
+        PERMIT("lease-"),
         READ("__READ__"),
         WRITE("__WRIT__");
 
@@ -72,6 +73,14 @@ record Ticket(String name, Kind kind, long sequence) {
             }
         }
         return nearest;
+    }
+
+    /** How many tickets this one waits for. */
+    long countBlockers(List<String> names) {
+        return names.stream()
+                .map(Ticket::parse)
+                .filter(other -> other != null && waitsFor(other))
+                .count();
     }
 
     private boolean waitsFor(Ticket other) {

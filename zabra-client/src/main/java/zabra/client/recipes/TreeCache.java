@@ -1,10 +1,12 @@
 package zabra.client.recipes;
 
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import zabra.client.ClientException;
 import zabra.client.Reply;
 import zabra.client.ZabraClient;
 import zabra.client.Znode;
@@ -12,10 +14,11 @@ import zabra.protocol.Acl;
 
 /**
  * A copy of a znode and everything below it, which follows the changes. The znode need not exist.
- * Znodes that the client may not read are left out.
+ * If the client may not read it, the cache stops with {@code NOAUTH}. Znodes below it that the
+ * client may not read are left out.
  *
  * <p>The copy may skip values, and may show a part of a multi. Without a connection it keeps the
- * last values. It stops for good when the session ends. Do not change the arrays that it returns.
+ * last values. It stops for good when the client ends. Do not change the arrays that it returns.
  */
 public final class TreeCache implements AutoCloseable {
     /**
@@ -27,7 +30,7 @@ public final class TreeCache implements AutoCloseable {
         void onChange(String path, @Nullable Znode before, @Nullable Znode after);
     }
 
-    private final TreeLoader loader;
+    final TreeLoader loader;
 
     private TreeCache(TreeLoader loader) {
         this.loader = loader;
@@ -61,16 +64,35 @@ public final class TreeCache implements AutoCloseable {
         return loader.stopped;
     }
 
-    /** The znode with this full path. */
-    public Optional<Znode> get(String path) {
-        return Optional.ofNullable(loader.znodes.get(path));
+    /**
+     * Whether the copy is loaded and follows the servers. It is false from a lost connection until
+     * the copy has caught up, and after the cache has stopped.
+     */
+    public boolean isCurrent() {
+        return loader.isCurrent();
     }
 
-    /** A copy of all znodes, by their full paths. */
+    private Map<String, Znode> znodes(String operation) {
+        if (!loader.hasLoaded()) {
+            loader.throwIfFailed(operation);
+        }
+        return loader.znodes;
+    }
+
+    /**
+     * The znode with this full path.
+     *
+     * @throws ClientException if the first load has failed
+     */
+    public Optional<Znode> get(String path) {
+        return Optional.ofNullable(znodes("get").get(path));
+    }
+
+    /** A copy of all znodes, by their full paths. It throws as {@link #get} does. */
     public NavigableMap<String, Znode> snapshot() {
         NavigableMap<String, Znode> copy = new TreeMap<>();
         // TreeMap's copy constructor fails if the size changes meanwhile.
-        loader.znodes.forEach(copy::put);
+        znodes("snapshot").forEach(copy::put);
         return copy;
     }
 

@@ -8,7 +8,9 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import zabra.client.ClientException;
+import zabra.client.ClientSession;
 import zabra.client.Reply;
+import zabra.client.SessionState;
 import zabra.client.WatchEvent;
 import zabra.client.WatchMode;
 import zabra.client.Watcher;
@@ -37,9 +39,40 @@ final class TreeLoader extends Recipe {
 
     private boolean reload = true;
 
+    /** The connection on which everything was last read; 0 before the first load. */
+    private volatile long loadedConnection;
+
+    private long loadingConnection;
+    private volatile @Nullable ClientException stopReason;
+
     TreeLoader(Location location, TreeCache.Listener listener) {
         super(location, "cache");
         this.listener = listener;
+    }
+
+    @Override
+    boolean outlivesSession() {
+        return true;
+    }
+
+    /** Any thread. */
+    boolean hasLoaded() {
+        return loadedConnection != 0;
+    }
+
+    /** Any thread. */
+    boolean isCurrent() {
+        return stopReason == null
+                && client.state() == SessionState.CONNECTED
+                && loadedConnection == session.connections();
+    }
+
+    /** Throws if the cache has stopped for another reason than its own close. Any thread. */
+    void throwIfFailed(String operation) {
+        ClientException reason = stopReason;
+        if (reason != null && reason.code() != ErrorCode.APIERROR) {
+            throw ClientSession.failure(operation, reason.code(), path, reason.getMessage(), false);
+        }
     }
 
     @Override
@@ -50,6 +83,10 @@ final class TreeLoader extends Recipe {
 
     private void onEvent(WatchEvent event) {
         changed.add(event.path());
+        if (event.type() != WatchEvent.Type.DATA_CHANGED && !event.path().equals(path)) {
+            // The parent's stat counts its children.
+            changed.add(Paths.parent(event.path()));
+        }
         wake();
     }
 
@@ -57,6 +94,7 @@ final class TreeLoader extends Recipe {
     void step() {
         if (reload) {
             reload = false;
+            loadingConnection = session.connections();
             toWalk.add(path);
             // The walk does not find those that were deleted.
             toWalk.addAll(znodes.keySet());
@@ -67,7 +105,8 @@ final class TreeLoader extends Recipe {
             handle(client.sync(path), synced -> {}, this::syncFailed);
             return;
         }
-        if (toWalk.isEmpty() && !loaded.isDone()) {
+        if (toWalk.isEmpty() && loadedConnection != loadingConnection) {
+            loadedConnection = loadingConnection;
             complete(loaded, null);
         }
         takeBatch(toWalk).forEach(znode -> read(znode, true));
@@ -94,7 +133,8 @@ final class TreeLoader extends Recipe {
     private void read(String znode, boolean walk) {
         Consumer<ClientException> onError =
                 error -> {
-                    if (error.code() == ErrorCode.NONODE || error.code() == ErrorCode.NOAUTH) {
+                    if (error.code() == ErrorCode.NONODE
+                            || (error.code() == ErrorCode.NOAUTH && !znode.equals(path))) {
                         update(znode, null);
                     } else {
                         toWalk.add(znode);
@@ -142,6 +182,9 @@ final class TreeLoader extends Recipe {
 
     @Override
     void onFailure(ClientException failure) {
+        if (stopReason == null) {
+            stopReason = failure;
+        }
         finish();
         client.removeWatcher(path, watcher);
         fail(loaded, failure);

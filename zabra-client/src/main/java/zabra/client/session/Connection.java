@@ -24,7 +24,7 @@ final class Connection implements Driver.Receiver {
     private final Driver.Channel channel;
     private final Frames input = new Frames();
     private final ArrayDeque<Lease.Stamp> pings = new ArrayDeque<>();
-    private final long openedMillis;
+    private final Lease.Stamp opened;
     private boolean attached;
     private boolean closed;
     private int unanswered;
@@ -46,7 +46,8 @@ final class Connection implements Driver.Receiver {
         this.address = address;
         this.timeouts = timeouts;
         this.lease = lease;
-        openedMillis = driver.nowMillis();
+        long openedMillis = driver.nowMillis();
+        opened = lease.stamp(openedMillis);
         pingedMillis = openedMillis;
         tickedMillis = openedMillis;
         channel = driver.connect(address, this);
@@ -91,7 +92,7 @@ final class Connection implements Driver.Receiver {
             ConnectResponse response = ConnectResponse.read(frame);
             attached = true;
             unanswered--;
-            session.onConnectResponse(this, response, openedMillis);
+            session.onConnectResponse(this, response, opened.sentMillis());
             return;
         }
         ReplyHeader header = ReplyHeader.read(frame);
@@ -109,21 +110,25 @@ final class Connection implements Driver.Receiver {
         }
     }
 
-    /** Checks the timeouts. {@code ready} says whether the handshake is over. */
-    void onTick(long now, boolean ready) {
+    /**
+     * Checks the timeouts. {@code ready} says whether the handshake is over. {@code requestBytes}
+     * is the size of the oldest unanswered request.
+     */
+    void onTick(long now, boolean ready, int requestBytes) {
         // A pause of this process is not silence of the server.
         long late = Math.max(0, now - tickedMillis - 2 * timeouts.tickMillis());
         silentSinceMillis = Math.min(now, silentSinceMillis + late);
         tickedMillis = now;
         long silence = unanswered == 0 ? 0 : now - silentSinceMillis;
+        long allowed = timeouts.silenceMillis() + timeouts.uploadMillis(requestBytes);
         if (!attached) {
             if (silence >= timeouts.connectMillis()) {
                 session.onSilence("cannot connect to " + noAnswer(timeouts.connectMillis()));
             }
         } else if (now + timeouts.tickMillis() - heardMillis >= timeouts.silenceMillisMax()) {
             session.onSilence(noAnswer(timeouts.silenceMillisMax()));
-        } else if (silence >= timeouts.silenceMillis()) {
-            session.onSilence(noAnswer(timeouts.silenceMillis()));
+        } else if (silence >= allowed) {
+            session.onSilence(noAnswer(allowed));
         } else if (ready && now - pingedMillis >= timeouts.pingMillis()) {
             pingedMillis = now;
             pings.add(lease.stamp(now));

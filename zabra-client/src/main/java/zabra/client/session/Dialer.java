@@ -17,6 +17,7 @@ final class Dialer {
     private final Set<String> problems = new LinkedHashSet<>();
     private long pauseMillis = PAUSE_MILLIS_MIN;
     private long connectedMillis;
+    private String lastProblems = "";
 
     /** Whether this round has left a server before the full connect timeout. */
     private boolean hurried;
@@ -38,10 +39,16 @@ final class Dialer {
     }
 
     void startRound() {
+        lastProblems = problems();
         problems.clear();
         hurried = false;
         servers.startRound();
         tryNext();
+    }
+
+    /** Why the latest attempts have failed; empty if none has. */
+    String problems() {
+        return problems.isEmpty() ? lastProblems : String.join("; ", problems);
     }
 
     private void tryNext() {
@@ -57,7 +64,7 @@ final class Dialer {
             return;
         }
         if (!hurried) {
-            onRoundFailed.accept(String.join("; ", problems));
+            onRoundFailed.accept(problems());
         }
         pause();
     }

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The clock, network and threads of one client. Any thread may call {@link #execute}, {@link
- * #random} and {@link #nowMillis}. Only tasks call the other methods.
+ * #random}, {@link #nowMillis} and {@link #suspendedMillis}. Only tasks call the other methods.
  */
 public interface Driver {
     /** One connection. Its methods do not wait. */
@@ -39,6 +39,12 @@ public interface Driver {
 
     /** A monotonic time that is not negative. */
     long nowMillis();
+
+    /**
+     * How much time {@link #nowMillis} may have missed while the machine was suspended. It only
+     * grows.
+     */
+    long suspendedMillis();
 
     RandomGenerator random();
 

@@ -70,7 +70,7 @@ final class Handshake {
     private void sendNext() {
         sent = steps.poll();
         if (sent == null) {
-            session.onReady(connection);
+            session.onReady();
         } else {
             connection.send(sent.frame(), false, driver.nowMillis());
         }

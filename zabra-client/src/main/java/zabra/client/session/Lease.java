@@ -24,6 +24,9 @@ import zabra.protocol.OpCode;
  * <p>Zabra may change its leader under an open connection. It then guarantees 2T/3 after each reply
  * (docs/zab.md, "Leases"). The lease is the shorter of the two, less a margin for timers and clock
  * rates.
+ *
+ * <p>Send times and the end include {@link Driver#suspendedMillis}. The wait of step 2 does not, so
+ * a jump of the wall clock can only shorten the lease.
  */
 final class Lease {
     /**
@@ -41,6 +44,11 @@ final class Lease {
     private long markedMillis;
     private long reportedMillis;
     private long endMillis;
+    private long suspendedMillis;
+
+    void onTick(long totalSuspendedMillis) {
+        suspendedMillis = totalSuspendedMillis;
+    }
 
     /** A server has accepted the connect request that was sent at this time. */
     void onAttached(long sentMillis, int negotiatedMillis) {
@@ -53,11 +61,17 @@ final class Lease {
         reportedMillis = sentMillis;
     }
 
+    /** The next session may have another timeout, and starts without a lease. */
+    void onExpired() {
+        timeoutMillis = Integer.MAX_VALUE;
+        endMillis = 0;
+    }
+
     Stamp stamp(long now) {
         while (!recent.isEmpty() && now - recent.getFirst().answeredMillis() > timeoutMillis / 4) {
             markedMillis = Math.max(markedMillis, recent.removeFirst().sentMillis());
         }
-        return new Stamp(now, markedMillis, reportedMillis);
+        return new Stamp(now + suspendedMillis, markedMillis, reportedMillis);
     }
 
     /** A request or a ping is answered. */

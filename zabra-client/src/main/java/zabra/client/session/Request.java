@@ -16,6 +16,7 @@ public abstract class Request {
     final JuteWriter frame;
     int xid;
     long submittedMillis;
+    int sends;
     Lease.@Nullable Stamp stamp;
 
     protected Request(OpCode op, Consumer<JuteWriter> body) {
@@ -37,7 +38,16 @@ public abstract class Request {
         frame.patchInt(XID_AT, value);
     }
 
-    /** Called just before the request is sent. Returns false to withdraw it. */
+    /** Whether the request passes those that are not sent yet. */
+    protected abstract boolean isUrgent();
+
+    /** Whether the request may be sent again, on another connection or in another session. */
+    protected abstract boolean isRepeatable();
+
+    /** If false, this request and later ones wait for {@link SessionMachine#sendWaiting}. */
+    protected abstract boolean prepare();
+
+    /** Called just before the request is first sent. Returns false to withdraw it. */
     protected abstract boolean onSend();
 
     /** Reads the reply, and returns whether the operation succeeded. */

@@ -20,6 +20,15 @@ public interface SessionEvents {
     /** The last call. The remaining requests fail right after it. */
     void onEnded(End end, String reason);
 
+    /**
+     * The session has expired. Returns whether to open a new one; otherwise {@link #onEnded}
+     * follows.
+     */
+    boolean onExpired(String reason);
+
+    /** Whether the client holds or requests a lock. */
+    boolean hasLocks();
+
     void onWatchEvent(WatcherEvent event, long zxid);
 
     /** Called at least 32 times in a session timeout, and ten times in a second. */

@@ -38,7 +38,7 @@ public final class SessionMachine {
     private final Timeouts timeouts;
     private final Dialer dialer;
     private final Lease lease = new Lease();
-    private final RequestQueue requests = new RequestQueue(lease);
+    private final RequestQueue requests;
     private final Map<Slice, JuteWriter> credentials = new LinkedHashMap<>();
 
     private @Nullable Connection connection;
@@ -74,6 +74,7 @@ public final class SessionMachine {
         quorumKey = options.key();
         servers = new ServerList(options.servers(), driver.random());
         timeouts = new Timeouts(options, servers);
+        requests = new RequestQueue(lease, new SendWindow(timeouts));
         dialer = new Dialer(driver, servers, timeouts, this::connect, this::onRoundFailed);
     }
 
@@ -98,12 +99,17 @@ public final class SessionMachine {
             credentials.put(
                     new Slice(request.frame.array(), 0, request.frame.position()), request.frame);
         }
-        long now = driver.nowMillis();
-        requests.add(request, now);
-        if (connection != null && ready) {
-            requests.sendTo(connection, now);
-        } else if (closing) {
+        requests.add(request, driver.nowMillis());
+        sendWaiting();
+        if (closing && !ready) {
             end(End.CLOSED, CLOSED);
+        }
+    }
+
+    /** Sends the requests that can be sent now. */
+    public void sendWaiting() {
+        if (connection != null && ready) {
+            requests.sendTo(connection, events.hasLocks(), driver.nowMillis());
         }
     }
 
@@ -133,7 +139,7 @@ public final class SessionMachine {
             if (quorumKey.id() == 0) {
                 disconnect(from.address().name() + " refuses a session");
             } else {
-                end(End.EXPIRED, EXPIRED);
+                expire(EXPIRED);
             }
             return;
         }
@@ -149,7 +155,7 @@ public final class SessionMachine {
         handshake.start(credentials.values(), events.watches(lastZxid));
     }
 
-    void onReady(Connection from) {
+    void onReady() {
         handshake = null;
         handshakeFailed = false;
         ready = true;
@@ -165,7 +171,7 @@ public final class SessionMachine {
                             });
         }
         events.onConnected(readOnly);
-        requests.sendTo(from, driver.nowMillis());
+        sendWaiting();
     }
 
     void onHeard(long now) {
@@ -202,25 +208,40 @@ public final class SessionMachine {
         if (op == OpCode.CLOSE_SESSION) {
             end(End.CLOSED, CLOSED);
         } else {
-            requests.sendTo(from, now);
+            requests.sendTo(from, events.hasLocks(), now);
         }
     }
 
     private void onTick() {
         long now = driver.nowMillis();
+        lease.onTick(driver.suspendedMillis());
         if (connection != null) {
-            connection.onTick(now, ready);
+            connection.onTick(now, ready, requests.oldestSentBytes());
         }
         failOverdue(now - options.requestTimeoutMillis());
         if (quorumKey.id() != 0 && now - heardMillis > timeouts.expiryMillis()) {
-            end(
-                    End.EXPIRED,
-                    EXPIRED + ": no working connection for " + timeouts.expiryMillis() + " ms");
+            expire(EXPIRED + ": no working connection for " + timeouts.expiryMillis() + " ms");
         }
         if (endCode == null) {
             events.onTick();
             driver.schedule(timeouts.tickMillis(), this::onTick);
         }
+    }
+
+    private void expire(String reason) {
+        if (endCode != null || !events.onExpired(reason)) {
+            end(End.EXPIRED, reason);
+            return;
+        }
+        closeConnection();
+        handshakeFailed = false;
+        key = SessionKey.NONE;
+        quorumKey = SessionKey.NONE;
+        // Servers that were restored from a backup would refuse the old zxid for ever.
+        quorumZxid = 0;
+        lease.onExpired();
+        requests.onSessionReplaced(reason);
+        dialer.startRound();
     }
 
     private void failOverdue(long submittedByMillis) {
@@ -254,10 +275,7 @@ public final class SessionMachine {
             end(End.CLOSED, CLOSED);
         } else if (wasReady) {
             events.onDisconnected(reason);
-            requests.failSent(
-                    ALL,
-                    ErrorCode.CONNECTIONLOSS,
-                    "the connection broke before the reply: " + reason);
+            requests.onConnectionLost("the connection broke before the reply: " + reason);
             dialer.onLost(Objects.requireNonNull(server));
         } else {
             dialer.onFailed(reason);
@@ -300,6 +318,16 @@ public final class SessionMachine {
     /** No leader expires the session before this time. A sync and then a write extend it. */
     public long leaseEndMillis() {
         return lease.endMillis();
+    }
+
+    /** The time to compare with {@link #leaseEndMillis}. Any thread. */
+    public long leaseNowMillis() {
+        return driver.nowMillis() + driver.suspendedMillis();
+    }
+
+    /** Why the latest attempts to connect have failed; empty if none has. */
+    public String connectProblems() {
+        return dialer.problems();
     }
 
     public SessionKey key() {

@@ -10,6 +10,7 @@ final class Timeouts {
     private static final long TICK_MILLIS_MAX = 100;
     private static final long RECOVERY_MILLIS = 10_000;
     private static final int DOUBLINGS_MAX = 6;
+    private static final long UPLOAD_MILLIS_PER_KIB = 16;
 
     private final long configuredSilenceMillis;
     private final ServerList servers;
@@ -57,6 +58,14 @@ final class Timeouts {
 
     long silenceMillis() {
         return baseSilenceMillis() << doublings;
+    }
+
+    /**
+     * The time that a request may need to reach the server. Its limit leaves a lock's holder time
+     * to move to another server.
+     */
+    long uploadMillis(int bytes) {
+        return Math.min((bytes >> 10) * UPLOAD_MILLIS_PER_KIB, sessionMillis / 4);
     }
 
     /** No connection outlasts this silence. The servers' leases rely on it. */

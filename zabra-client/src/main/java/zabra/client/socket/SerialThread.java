@@ -1,8 +1,10 @@
 package zabra.client.socket;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /** Runs tasks in order on one thread. The thread starts when needed, and ends when it is idle. */
@@ -38,6 +40,12 @@ final class SerialThread {
         return current != null
                 && (current.getState() == Thread.State.BLOCKED
                         || current.getState() == Thread.State.WAITING);
+    }
+
+    boolean waitsForFuture() {
+        Thread current = thread;
+        Object blocker = current == null ? null : LockSupport.getBlocker(current);
+        return blocker != null && blocker.getClass().getNestHost() == CompletableFuture.class;
     }
 
     /** Ends the thread as soon as it is idle. Later tasks still run, so no future stays open. */

@@ -28,6 +28,8 @@ import zabra.client.session.Driver;
 public final class SocketDriver implements Driver {
     private final Callable<Socket> sockets;
     private final long startNanos = System.nanoTime();
+    private final SuspendDetector suspends =
+            new SuspendDetector(this::nowMillis, System::currentTimeMillis);
 
     /**
      * Names of lock znodes must differ between processes, so a seed from the clock is not enough.
@@ -39,7 +41,7 @@ public final class SocketDriver implements Driver {
                     1,
                     task -> new ClientThread(ClientThread.Role.TIMER, task),
                     new ThreadPoolExecutor.DiscardPolicy());
-    private final SerialThread replies = new SerialThread(ClientThread.Role.REPLIES);
+    private final ReplyThread replies = new ReplyThread();
     private final EventThread eventThread = new EventThread();
     private final Executor events;
 
@@ -47,7 +49,7 @@ public final class SocketDriver implements Driver {
     private final ReentrantLock lock = new ReentrantLock();
 
     private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
-    private List<Runnable> deliveries = new ArrayList<>();
+    private final List<Runnable> deliveries = new ArrayList<>();
     private @Nullable SocketConnection unflushed;
     private Consumer<Throwable> onBug = failure -> {};
 
@@ -66,11 +68,21 @@ public final class SocketDriver implements Driver {
     @Override
     public void start(Consumer<Throwable> handler) {
         execute(() -> onBug = handler);
+        timer.scheduleWithFixedDelay(
+                replies::check,
+                ReplyThread.CHECK_MILLIS,
+                ReplyThread.CHECK_MILLIS,
+                TimeUnit.MILLISECONDS);
     }
 
     @Override
     public long nowMillis() {
         return (System.nanoTime() - startNanos) / 1_000_000;
+    }
+
+    @Override
+    public long suspendedMillis() {
+        return suspends.suspendedMillis();
     }
 
     @Override
@@ -91,9 +103,8 @@ public final class SocketDriver implements Driver {
                 run(next);
             }
             if (!deliveries.isEmpty()) {
-                List<Runnable> batch = deliveries;
-                deliveries = new ArrayList<>();
-                replies.execute(() -> batch.forEach(ClientThread::runGuarded));
+                replies.execute(deliveries);
+                deliveries.clear();
             }
             output = unflushed;
             unflushed = null;
@@ -175,8 +186,11 @@ public final class SocketDriver implements Driver {
 
     @Override
     public void stop() {
-        timer.shutdown();
-        replies.stop();
+        // The timer checks the reply thread until the last reply is delivered.
+        deliveries.add(() -> {
+            timer.shutdown();
+            replies.stop();
+        });
         eventThread.stop();
     }
 }

@@ -58,6 +58,11 @@ public final class SimulatedDriver implements Driver {
     }
 
     @Override
+    public long suspendedMillis() {
+        return 0;
+    }
+
+    @Override
     public RandomGenerator random() {
         return dice;
     }
