@@ -26,12 +26,24 @@ final class PlantedRecipeBugsTest {
             textBlock =
                     """
                     pings extend the lease; session/Lease; void onAnswer(Stamp stamp, long now) {; 'void onAnswer(Stamp stamp, long now) { endMillis = stamp.sentMillis() + timeoutMillis * 5 / 8;'; before its znode
-                    isHeld ignores the clock; recipes/Grant; contender.driver.nowMillis() < endMillis; true; before its znode
+                    isHeld ignores the clock; recipes/Grant; contender.session.machine().leaseNowMillis() < endMillis; true; before its znode
                     readers ignore writers; recipes/Ticket; || other.kind != Kind.READ; ''; one holder|fencing
                     a lost create is forgotten; recipes/Contender; uncertain |= error.isUncertain(); uncertain = false; every lock|no ticket
                     a cache misses deletes between connections; recipes/TreeLoader; toWalk.addAll(znodes.keySet()); ''; converge
                     an uncertain addition is repeated; recipes/Counter; if (error.isUncertain()); if (false); counts once
                     waiting requests outlive the session; session/SessionMachine; requests.failWaiting(ALL, endCode, reason); ''; no future
+                    an expiry ends a recovering client; ClientSession; !autoRecover || endReason != null; true; client outlives
+                    a candidate ends with its session; recipes/Contender; == Ticket.Kind.LEADER && phase; == null && phase; candidate outlives
+                    a candidate keeps the ticket of its old session; recipes/Contender; if (outlivesSession()); if (false); before its znode
+                    a cache ends with its session; recipes/TreeLoader; return true; return false; caches converge
+                    a member ends with its session; recipes/Presence; return !leaving; return false; groups converge
+                    a write is repeated like a read; Call; case EXISTS,; case SET_DATA, EXISTS,; takes effect once
+                    a stage that has timed out still gets the grant; recipes/AsyncRequest; !demand.isWanted() && !failed; !demand.isWanted() && false; every lock|no ticket
+                    a semaphore admits one more; recipes/Contender; >= claim.permits(); '>= claim.permits() * 3 / 2'; than permits
+                    a leader watch sets no watch; recipes/LeaderWatch; children(path, watcher); children(path); leader watches
+                    a member returns with its first data; recipes/Presence; data = written; ''; groups converge
+                    createOrSet creates no parents; CompoundWrites; create(znode, RETRIES_MAX); create(znode, 0); takes effect once
+                    deleteAll leaves grandchildren; CompoundWrites; finishDelete(child, attempt, RETRIES_MAX); attempt; takes effect once
                     """)
     void isFound(String bug, String file, String right, String wrong, String rule)
             throws Exception {

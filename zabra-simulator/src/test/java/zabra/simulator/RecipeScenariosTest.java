@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -15,6 +16,7 @@ import zabra.client.ZabraClient;
 import zabra.client.recipes.Grant;
 import zabra.client.recipes.LeaderElection;
 import zabra.protocol.Paths;
+import zabra.protocol.Stat;
 import zabra.simulator.application.SimulatedDriver;
 import zabra.simulator.world.Socket;
 
@@ -196,5 +198,20 @@ final class RecipeScenariosTest {
                 .forEach(server -> server.pause(30_000_000));
         ensemble.run(20_000);
         assertThat(ann.leads()).isTrue();
+    }
+
+    @Test
+    void aLeaderKeepsItsTermWhileALimitDelaysItsWrites() {
+        result(ann.client.create("/batch", null));
+        ensemble.complete(
+                ensemble.connect(ensemble.leader()).createLimits("batch path=/batch requests=50"));
+        annLeadsAndBobWaits();
+        List<Reply<Stat>> writes =
+                Stream.generate(() -> ann.client.set("/batch", null, -1)).limit(1_000).toList();
+        ensemble.run(15_000);
+        assertThat(writes.getLast()).isNotDone();
+        result(writes.getLast());
+        assertThat(ann.leads()).isTrue();
+        assertThat(writes.stream().map(write -> write.resultNow().version())).isSorted();
     }
 }

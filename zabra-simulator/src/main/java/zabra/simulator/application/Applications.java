@@ -1,9 +1,13 @@
 package zabra.simulator.application;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
@@ -11,6 +15,7 @@ import java.util.function.Predicate;
 import zabra.client.ClientBuilder;
 import zabra.client.ZabraClient;
 import zabra.peer.tenant.LimitText;
+import zabra.protocol.Paths;
 import zabra.simulator.check.History;
 import zabra.simulator.check.Violation;
 import zabra.simulator.check.Znode;
@@ -63,6 +68,10 @@ public final class Applications {
 
     boolean hasFaults() {
         return faults;
+    }
+
+    History history() {
+        return history;
     }
 
     Holders holders() {
@@ -145,7 +154,9 @@ public final class Applications {
         await(
                 "no ticket stays behind",
                 runFor,
-                () -> Application.LOCKS.stream().allMatch(this::isEmpty));
+                () ->
+                        Application.LOCKS.stream().allMatch(this::isEmpty)
+                                && isEmpty(Application.SEMAPHORE + "/locks"));
         await("caches converge", runFor, () -> all(each -> each.caches(storedZxids())));
         await(
                 "groups converge",
@@ -155,8 +166,11 @@ public final class Applications {
                                 each.members()
                                         .equals(
                                                 current.values().stream()
-                                                        .map(Application::name)
+                                                        .map(Application::memberData)
                                                         .toList())));
+        await("leader watches converge", runFor, () -> all(each -> each.leader().isEmpty()));
+        current.values().forEach(Application::lead);
+        await("leader watches converge", runFor, this::doAllSeeTheLeader);
         additions.check(history.model().at(Application.COUNTER, history.last()).data());
         restarts = false;
         current.values().forEach(Application::leaveGroup);
@@ -164,6 +178,19 @@ public final class Applications {
         current.values().forEach(Application::close);
         runFor.accept(1);
         await("no future stays open", runFor, this::areFuturesDone);
+    }
+
+    private boolean doAllSeeTheLeader() {
+        Optional<String> leader =
+                history.model().children(Application.ELECTION, history.last()).stream()
+                        .map(name ->
+                                history.model()
+                                        .at(
+                                                Paths.child(Application.ELECTION, name),
+                                                history.last()))
+                        .min(Comparator.comparingLong(znode -> znode.stat().czxid()))
+                        .map(znode -> new String(znode.data().toByteArray(), UTF_8));
+        return leader.isPresent() && all(each -> each.leader().equals(leader));
     }
 
     private boolean areFuturesDone() {

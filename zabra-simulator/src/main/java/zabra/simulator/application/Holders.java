@@ -37,6 +37,29 @@ final class Holders {
 
     void add(Application owner, boolean shared, Grant grant) {
         Holder next = new Holder(owner, grant.guard().path(), shared, grant);
+        if (next.lock().equals(Application.LEASES)) {
+            checkPermits(next);
+        } else {
+            checkExclusion(next);
+        }
+        holders.add(next);
+        check(next);
+    }
+
+    private void checkPermits(Holder next) {
+        List<Holder> others =
+                holders.stream()
+                        .filter(other -> other.lock().equals(next.lock()) && other.grant().isHeld())
+                        .toList();
+        if (others.size() >= Application.PERMITS) {
+            throw new Violation(
+                    "a semaphore has no more holders than permits", others + " and " + next);
+        }
+    }
+
+    private void checkExclusion(Holder next) {
+        boolean shared = next.shared();
+        Grant grant = next.grant();
         for (Holder other : holders) {
             if (other.lock().equals(next.lock())
                     && !(shared && other.shared())
@@ -52,8 +75,6 @@ final class Holders {
         if (!shared) {
             lastExclusiveNumber.put(next.lock(), grant.fencingNumber());
         }
-        holders.add(next);
-        check(next);
     }
 
     void remove(Grant grant) {
