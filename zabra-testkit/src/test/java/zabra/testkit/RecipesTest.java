@@ -3,13 +3,16 @@ package zabra.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -109,6 +112,16 @@ final class RecipesTest {
             client.removeWatches("/tree", WatchKind.ANY);
             client.delete("/tree/7", 0);
             assertThat(deleted.get()).isEqualTo("/tree/7");
+        }
+    }
+
+    @Test
+    @WithZabra(settings = "znode.container.checkIntervalMs=100")
+    void aShortCheckIntervalRemovesTtlZnodes(ZabraClient client) throws Exception {
+        CountDownLatch deleted = new CountDownLatch(1);
+        client.create("/ttl", null, CreateMode.withTtl(Duration.ofMillis(200)), Acl.OPEN).await();
+        if (client.exists("/ttl", _ -> deleted.countDown()).await().isPresent()) {
+            assertThat(deleted.await(40, TimeUnit.SECONDS)).isTrue();
         }
     }
 }

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
@@ -16,6 +17,9 @@ import org.apache.curator.framework.recipes.leader.LeaderSelectorListenerAdapter
 import org.apache.curator.framework.recipes.locks.InterProcessLock;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.apache.curator.framework.recipes.locks.InterProcessReadWriteLock;
+import org.apache.curator.framework.recipes.locks.InterProcessSemaphoreMutex;
+import org.apache.curator.framework.recipes.locks.InterProcessSemaphoreV2;
+import org.apache.curator.framework.recipes.locks.Lease;
 import org.apache.curator.framework.recipes.nodes.GroupMember;
 import org.apache.curator.retry.RetryNTimes;
 import org.junit.jupiter.api.Tag;
@@ -32,6 +36,7 @@ import zabra.client.recipes.Group;
 import zabra.client.recipes.LeaderElection;
 import zabra.client.recipes.Lock;
 import zabra.client.recipes.ReadWriteLock;
+import zabra.client.recipes.Semaphore;
 import zabra.interop.server.Await;
 import zabra.interop.server.ServerKind;
 import zabra.interop.server.ServerOptions;
@@ -89,6 +94,7 @@ final class SharedRecipesTest {
             excludeEachOther(
                     new Lock(client, "/a/lock"), new InterProcessMutex(curator, "/a/lock"));
             readAndWrite();
+            sharePermits();
             elect();
             select();
             count();
@@ -128,6 +134,34 @@ final class SharedRecipesTest {
         assertThat(waiting).isNotDone();
         theirs.readLock().release();
         waiting.await().close();
+    }
+
+    private void sharePermits() throws Exception {
+        excludeEachOther(
+                new Semaphore(client, "/one", 1).permit(),
+                new InterProcessSemaphoreMutex(curator, "/one"));
+        Lock ours = new Semaphore(client, "/two", 2).permit();
+        var theirs = new InterProcessSemaphoreV2(curator, "/two", 2);
+        Lease first = theirs.acquire();
+        assertThat(curator.getChildren().forPath("/two")).containsOnly("locks", "leases");
+        Grant second = ours.acquire();
+        assertThat(ours.tryAcquire(Duration.ZERO)).isEmpty();
+
+        // Our later waiter must not look like a holder to Curator's waiter.
+        Await.until(
+                "our attempt has left", TIMEOUT, () -> theirs.getParticipantNodes().size() == 2);
+        FutureTask<Lease> third = new FutureTask<>(theirs::acquire);
+        Thread.startVirtualThread(third);
+        Await.until("Curator waits", TIMEOUT, () -> theirs.getParticipantNodes().size() == 3);
+        Reply<Grant> fourth = ours.acquireAsync();
+        client.sync("/").await();
+        assertThat(third).isNotDone();
+        first.close();
+        Lease held = third.get();
+        assertThat(fourth).isNotDone();
+        held.close();
+        fourth.await().close();
+        second.close();
     }
 
     private void elect() throws Exception {
