@@ -1,10 +1,7 @@
 package example;
 
-import zabra.client.ClientException;
 import zabra.client.ZabraClient;
-import zabra.client.recipes.Grant;
 import zabra.client.recipes.LeaderElection;
-import zabra.protocol.ErrorCode;
 
 /** Start several of these. One leads for five seconds, and then the next one. */
 public final class Election {
@@ -16,20 +13,17 @@ public final class Election {
     }
 
     static void lead(String servers, String name, int steps) throws InterruptedException {
-        int done = 0;
-        while (done < steps) {
-            try (ZabraClient client = ZabraClient.to(servers).connect();
-                    Grant term = new LeaderElection(client, "/jobs/leader").campaign(name)) {
-                term.onLost(reason -> System.out.println(name + " no longer leads: " + reason));
-                for (; done < steps && term.isHeld(); done++) {
-                    work(name, term.fencingNumber());
-                }
-            } catch (ClientException e) {
-                // After an expiry, or without any server, the next round opens a new session.
-                if (e.code() != ErrorCode.SESSIONEXPIRED && e.code() != ErrorCode.CONNECTIONLOSS) {
-                    throw e;
-                }
-            }
+        try (ZabraClient client = ZabraClient.to(servers).autoRecover(true).connect()) {
+            LeaderElection election = new LeaderElection(client, "/jobs/leader");
+            election.watchLeader(leader -> System.out.println(leader.orElse("nobody") + " leads"));
+            election.runAsLeader(
+                    name,
+                    term -> {
+                        for (int step = 0; step < steps && term.isHeld(); step++) {
+                            work(name, term.fencingNumber());
+                        }
+                        return null;
+                    });
         }
     }
 

@@ -3,6 +3,7 @@ package example;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
@@ -12,7 +13,6 @@ import org.junit.jupiter.api.Timeout;
 import zabra.client.Operation;
 import zabra.client.ZabraClient;
 import zabra.client.Znode;
-import zabra.client.recipes.Grant;
 import zabra.client.recipes.Lock;
 import zabra.client.recipes.TreeCache;
 import zabra.testkit.TestEnsemble;
@@ -37,10 +37,11 @@ class ProgramsTest {
     @Test
     void lock(ZabraClient client) throws Exception {
         client.create("/stock", null).await();
-        try (Grant grant = new Lock(client, "/locks/stock").acquire()) {
-            Operation write = new Operation.SetData("/stock", new byte[] {7}, -1);
-            client.multi(List.of(grant.guard(), write)).await();
-        }
+        Lock lock = new Lock(client, "/locks/stock");
+        Operation write = new Operation.SetData("/stock", new byte[] {7}, -1);
+        lock.withLock(
+                Duration.ofSeconds(10),
+                grant -> client.multi(List.of(grant.guard(), write)).await());
         assertEquals(7, client.get("/stock").await().data()[0]);
     }
 
