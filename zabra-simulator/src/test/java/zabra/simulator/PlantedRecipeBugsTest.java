@@ -9,6 +9,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import zabra.client.ClientSession;
+import zabra.client.recipes.Grant;
+import zabra.client.recipes.LeaderWatch;
 
 /**
  * Plants a bug in a copy of the client's source, compiles it, and expects the simulator to find it.
@@ -32,6 +35,14 @@ final class PlantedRecipeBugsTest {
                     a cache misses deletes between connections; recipes/TreeLoader; toWalk.addAll(znodes.keySet()); ''; converge
                     an uncertain addition is repeated; recipes/Counter; if (error.isUncertain()); if (false); counts once
                     waiting requests outlive the session; session/SessionMachine; requests.failWaiting(ALL, endCode, reason); ''; no future
+                    """)
+void isFound(String bug, String file, String right, String wrong, String rule) throws Exception {
+assertThat(search(bug, file, right, wrong, 0)).containsPattern(rule);
+}
+
+@ParameterizedTest(name = "{0}")
+@CsvSource(delimiter = ';', textBlock =
+                    """
                     an expiry ends a recovering client; ClientSession; !autoRecover || endReason != null; true; client outlives
                     a candidate ends with its session; recipes/Contender; == Ticket.Kind.LEADER && phase; == null && phase; candidate outlives
                     a candidate keeps the ticket of its old session; recipes/Contender; if (outlivesSession()); if (false); before its znode
@@ -45,25 +56,28 @@ final class PlantedRecipeBugsTest {
                     createOrSet creates no parents; CompoundWrites; create(znode, RETRIES_MAX); create(znode, 0); takes effect once
                     deleteAll leaves grandchildren; CompoundWrites; finishDelete(child, attempt, RETRIES_MAX); attempt; takes effect once
                     """)
-    void isFound(String bug, String file, String right, String wrong, String rule)
-            throws Exception {
+    void isFoundWithOneServer(String bug, String file, String right, String wrong, String rule) throws Exception {
+assertThat(search(bug, file, right, wrong, 1)).containsPattern(rule);
+}
+
+private String search(String bug, String file, String right, String wrong, int servers) throws Exception {
         String report =
                 new ChangedSource(SOURCES.resolve(file + ".java"))
                         .replace(right, wrong)
-                        .run(Search.class, directory);
+                        .run(Search.class, directory, servers);
         System.out.println(bug + ": " + report);
-        assertThat(report).containsPattern(rule);
+        return report;
     }
 
-    /** Reports the first seed that breaks a rule. */
-    public static final class Search implements Supplier<String> {
+    /** Reports the first seed that breaks a rule. With 0 servers, the seed chooses their number. */
+public record Search(int servers) implements Supplier<String> {
         @Override
         public String get() {
             return LongStream.rangeClosed(1, SEEDS)
                     .mapToObj(seed ->
                             new Simulation(
                                             SimulationOptions.of(seed)
-                                                    .withRecipes(true)
+                                                    .withRecipes(true).withServers(servers)
                                                     .withFaultyMillis(10_000))
                                     .run())
                     .filter(outcome -> !outcome.isGood())

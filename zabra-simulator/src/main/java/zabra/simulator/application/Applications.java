@@ -145,11 +145,13 @@ public final class Applications {
     /** Ends the faults, and checks that everything comes to rest. */
     public void finish(LongConsumer runFor) {
         faults = false;
-        if (history.model().at(LimitText.PATH, history.last()).exists()) {
+        // The write of a limit may still be on its way when the faults end.
+await("every application gets every lock", runFor, () -> hasLimit() || all(Application::hasWonEveryLock));
+if (hasLimit()) {
             // A limit may allow fewer requests than the renewals of the locks need.
             return;
         }
-        await("every application gets every lock", runFor, () -> all(Application::hasWonEveryLock));
+        
         await("no future stays open", runFor, this::areFuturesDone);
         await(
                 "no ticket stays behind",
@@ -193,7 +195,9 @@ public final class Applications {
         return leader.isPresent() && all(each -> each.leader().equals(leader));
     }
 
-    private boolean areFuturesDone() {
+    private boolean hasLimit() { return history.model().at(LimitText.PATH, history.last()).exists(); }
+
+private boolean areFuturesDone() {
         return started.stream().noneMatch(Application::hasOpenFutures);
     }
 
