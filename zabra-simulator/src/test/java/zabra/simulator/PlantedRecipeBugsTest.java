@@ -9,9 +9,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import zabra.client.ClientSession;
-import zabra.client.recipes.Grant;
-import zabra.client.recipes.LeaderWatch;
 
 /**
  * Plants a bug in a copy of the client's source, compiles it, and expects the simulator to find it.
@@ -36,12 +33,15 @@ final class PlantedRecipeBugsTest {
                     an uncertain addition is repeated; recipes/Counter; if (error.isUncertain()); if (false); counts once
                     waiting requests outlive the session; session/SessionMachine; requests.failWaiting(ALL, endCode, reason); ''; no future
                     """)
-void isFound(String bug, String file, String right, String wrong, String rule) throws Exception {
-assertThat(search(bug, file, right, wrong, 0)).containsPattern(rule);
-}
+    void isFound(String bug, String file, String right, String wrong, String rule)
+            throws Exception {
+        assertThat(search(bug, file, right, wrong, 0)).containsPattern(rule);
+    }
 
-@ParameterizedTest(name = "{0}")
-@CsvSource(delimiter = ';', textBlock =
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(
+            delimiter = ';',
+            textBlock =
                     """
                     an expiry ends a recovering client; ClientSession; !autoRecover || endReason != null; true; client outlives
                     a candidate ends with its session; recipes/Contender; == Ticket.Kind.LEADER && phase; == null && phase; candidate outlives
@@ -56,11 +56,13 @@ assertThat(search(bug, file, right, wrong, 0)).containsPattern(rule);
                     createOrSet creates no parents; CompoundWrites; create(znode, RETRIES_MAX); create(znode, 0); takes effect once
                     deleteAll leaves grandchildren; CompoundWrites; finishDelete(child, attempt, RETRIES_MAX); attempt; takes effect once
                     """)
-    void isFoundWithOneServer(String bug, String file, String right, String wrong, String rule) throws Exception {
-assertThat(search(bug, file, right, wrong, 1)).containsPattern(rule);
-}
+    void isFoundWithOneServer(String bug, String file, String right, String wrong, String rule)
+            throws Exception {
+        assertThat(search(bug, file, right, wrong, 1)).containsPattern(rule);
+    }
 
-private String search(String bug, String file, String right, String wrong, int servers) throws Exception {
+    private String search(String bug, String file, String right, String wrong, int servers)
+            throws Exception {
         String report =
                 new ChangedSource(SOURCES.resolve(file + ".java"))
                         .replace(right, wrong)
@@ -70,14 +72,15 @@ private String search(String bug, String file, String right, String wrong, int s
     }
 
     /** Reports the first seed that breaks a rule. With 0 servers, the seed chooses their number. */
-public record Search(int servers) implements Supplier<String> {
+    public record Search(int servers) implements Supplier<String> {
         @Override
         public String get() {
             return LongStream.rangeClosed(1, SEEDS)
                     .mapToObj(seed ->
                             new Simulation(
                                             SimulationOptions.of(seed)
-                                                    .withRecipes(true).withServers(servers)
+                                                    .withRecipes(true)
+                                                    .withServers(servers)
                                                     .withFaultyMillis(10_000))
                                     .run())
                     .filter(outcome -> !outcome.isGood())

@@ -146,12 +146,15 @@ public final class Applications {
     public void finish(LongConsumer runFor) {
         faults = false;
         // The write of a limit may still be on its way when the faults end.
-await("every application gets every lock", runFor, () -> hasLimit() || all(Application::hasWonEveryLock));
-if (hasLimit()) {
+        await(
+                "every application gets every lock",
+                runFor,
+                () -> hasLimit() || all(Application::hasWonEveryLock));
+        if (hasLimit()) {
             // A limit may allow fewer requests than the renewals of the locks need.
             return;
         }
-        
+
         await("no future stays open", runFor, this::areFuturesDone);
         await(
                 "no ticket stays behind",
@@ -195,9 +198,11 @@ if (hasLimit()) {
         return leader.isPresent() && all(each -> each.leader().equals(leader));
     }
 
-    private boolean hasLimit() { return history.model().at(LimitText.PATH, history.last()).exists(); }
+    private boolean hasLimit() {
+        return history.model().at(LimitText.PATH, history.last()).exists();
+    }
 
-private boolean areFuturesDone() {
+    private boolean areFuturesDone() {
         return started.stream().noneMatch(Application::hasOpenFutures);
     }
 
