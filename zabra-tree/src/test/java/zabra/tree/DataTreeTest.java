@@ -383,8 +383,8 @@ class DataTreeTest {
         }
         apply(61, create("/data", "", 2));
         apply(62, create("/data/x", "", 1));
-        assertThat(tree.largestSubtrees(2, SubtreeSize::znodes))
+        assertThat(tree.largestSubtrees(3, SubtreeSize::znodes))
                 .map(SubtreeSize::path)
-                .containsExactly("/c", "/data");
+                .containsExactly("/c", "/zookeeper", "/data");
     }
 }
