@@ -3,6 +3,7 @@ package zabra.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -145,7 +146,7 @@ final class EnsembleConsoleTest {
     }
 
     private static String callServerThree(String call) throws IOException {
-        try (Socket socket = new Socket("127.0.0.1", ports.get(2))) {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), ports.get(2))) {
             JuteWriter out = new JuteWriter();
             new CallPacket(call.getBytes(StandardCharsets.US_ASCII)).write(out);
             socket.getOutputStream().write(out.toByteArray());
