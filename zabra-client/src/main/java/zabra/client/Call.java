@@ -5,6 +5,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import zabra.client.session.Request;
+import zabra.client.session.SessionMachine;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.JuteReader;
 import zabra.protocol.JuteWriter;
@@ -138,6 +139,10 @@ final class Call<T extends @Nullable Object> extends Request {
 
     @Override
     protected boolean onSend() {
+        if (delivery.hasExpired()) {
+            onFailure(ErrorCode.SESSIONEXPIRED, SessionMachine.EXPIRED, false);
+            return false;
+        }
         // A server closes the connection after a request that it does not know.
         if (isKeeperWrite() && !session.keeperWrites().join()) {
             onFailure(

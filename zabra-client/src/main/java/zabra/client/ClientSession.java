@@ -9,6 +9,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import zabra.client.session.Demand;
@@ -76,6 +77,7 @@ public final class ClientSession implements SessionEvents {
     private @Nullable String endReason;
     private @Nullable CompletableFuture<Boolean> keeperWrites;
     private final AtomicLong connections = new AtomicLong();
+    private final AtomicLong expiries = new AtomicLong();
     private int runningAlarms;
     private long nextRenewalMillis;
 
@@ -148,6 +150,12 @@ public final class ClientSession implements SessionEvents {
     /** How many working connections this client has had. Any thread. */
     public long connections() {
         return connections.get();
+    }
+
+    /** Returns a test for whether the present session has been replaced. Any thread. */
+    public BooleanSupplier replacement() {
+        long before = expiries.get();
+        return () -> expiries.get() != before;
     }
 
     public Driver driver() {
@@ -350,6 +358,7 @@ public final class ClientSession implements SessionEvents {
         if (!autoRecover || endReason != null) {
             return false;
         }
+        expiries.incrementAndGet();
         // Watches move to the new session, so their watchers get no final state.
         deliverEvent(() -> listener.onState(SessionState.EXPIRED, reason));
         enter(SessionState.CONNECTING, reason);

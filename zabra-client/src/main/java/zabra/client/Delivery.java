@@ -3,6 +3,7 @@ package zabra.client;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 
 /**
  * Where replies and events go, and how many bytes of requests may be pending. The application has
@@ -20,7 +21,8 @@ final class Delivery {
     private final Executor replies;
     private final Executor events;
     private final long pendingBytesMax;
-    private final AtomicLong pendingBytes = new AtomicLong();
+    private final AtomicLong pendingBytes;
+    private final BooleanSupplier expired;
 
     /** A record, so that a watcher that is added twice is called once. */
     private record QueuedWatcher(Executor events, Watcher target) implements Watcher {
@@ -40,6 +42,22 @@ final class Delivery {
         this.replies = replies;
         this.events = events;
         this.pendingBytesMax = pendingBytesMax;
+        pendingBytes = new AtomicLong();
+        expired = () -> false;
+    }
+
+    /** Shares the threads and the limit of {@code shared}, but sends only until it has expired. */
+    Delivery(Delivery shared, BooleanSupplier expired) {
+        mode = shared.mode;
+        replies = shared.replies;
+        events = shared.events;
+        pendingBytesMax = shared.pendingBytesMax;
+        pendingBytes = shared.pendingBytes;
+        this.expired = expired;
+    }
+
+    boolean hasExpired() {
+        return expired.getAsBoolean();
     }
 
     boolean reserve(long bytes, boolean force) {

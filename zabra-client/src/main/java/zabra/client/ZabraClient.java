@@ -92,7 +92,7 @@ public final class ZabraClient implements AutoCloseable {
      */
     public Reply<Created> createWithParents(
             String path, byte @Nullable [] data, CreateMode mode, List<Acl> acl) {
-        return new CompoundWrites(this).createWithParents(path, data, mode, acl);
+        return compoundWrites().createWithParents(path, data, mode, acl);
     }
 
     /** Replaces the data, or creates a persistent znode that is open to everybody. */
@@ -105,7 +105,7 @@ public final class ZabraClient implements AutoCloseable {
      * existing znode keeps its ACL.
      */
     public Reply<Stat> createOrSet(String path, byte @Nullable [] data, List<Acl> acl) {
-        return new CompoundWrites(this).createOrSet(path, data, acl);
+        return compoundWrites().createOrSet(path, data, acl);
     }
 
     /**
@@ -125,7 +125,13 @@ public final class ZabraClient implements AutoCloseable {
                             false));
             return refused;
         }
-        return new CompoundWrites(this).deleteAll(path);
+        return compoundWrites().deleteAll(path);
+    }
+
+    /** Their requests stay in the present session, because they may rely on one of its locks. */
+    private CompoundWrites compoundWrites() {
+        return new CompoundWrites(
+                new ZabraClient(session, new Delivery(delivery, session.replacement()), chroot));
     }
 
     /** Deletes a znode that has no children, if it has this version. */

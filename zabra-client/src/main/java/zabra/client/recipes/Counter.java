@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import zabra.client.ClientException;
 import zabra.client.ClientSession;
@@ -12,6 +13,7 @@ import zabra.client.CreateMode;
 import zabra.client.Reply;
 import zabra.client.ZabraClient;
 import zabra.client.Znode;
+import zabra.client.session.SessionMachine;
 import zabra.protocol.Acl;
 import zabra.protocol.ErrorCode;
 
@@ -65,6 +67,7 @@ public final class Counter {
 
     private static final class Addition extends Query<Long> {
         private final long delta;
+        private final BooleanSupplier expired = session.replacement();
         private boolean writing;
 
         Addition(Location location, String operation, long delta) {
@@ -76,6 +79,8 @@ public final class Counter {
         void step() {
             if (result.isDone()) {
                 finish();
+            } else if (expired.getAsBoolean()) {
+                onFailure(failure(ErrorCode.SESSIONEXPIRED, SessionMachine.EXPIRED));
             } else if (delta == 0) {
                 afterEarlierWrites(this::read);
             } else {

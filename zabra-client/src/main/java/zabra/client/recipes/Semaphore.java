@@ -1,9 +1,13 @@
 package zabra.client.recipes;
 
 import java.util.List;
+import java.util.function.BooleanSupplier;
+import zabra.client.ClientSession;
 import zabra.client.Reply;
 import zabra.client.ZabraClient;
+import zabra.client.session.SessionMachine;
 import zabra.protocol.Acl;
+import zabra.protocol.ErrorCode;
 
 /**
  * A lock for several holders. All clients of a path must use the same number of permits.
@@ -52,17 +56,18 @@ public final class Semaphore {
                 location,
                 (deadlineMillis, blocking) -> {
                     Reply<Grant> result = new Reply<>();
-                    awaitTurn(result, deadlineMillis, blocking);
+                    awaitTurn(result, deadlineMillis, blocking, location.session().replacement());
                     return result;
                 });
     }
 
-    private void awaitTurn(Reply<Grant> result, long deadlineMillis, boolean blocking) {
+    private void awaitTurn(
+            Reply<Grant> result, long deadlineMillis, boolean blocking, BooleanSupplier expired) {
         Reply<Grant> request = turns.enter(deadlineMillis, blocking);
         result.whenComplete((grant, failure) -> LockQueue.discard(request));
         request.whenComplete((turn, failure) -> {
             if (failure == null) {
-                awaitPermit(turn, result, deadlineMillis, blocking);
+                awaitPermit(turn, result, deadlineMillis, blocking, expired);
             } else {
                 result.completeExceptionally(failure);
             }
@@ -70,7 +75,11 @@ public final class Semaphore {
     }
 
     private void awaitPermit(
-            Grant turn, Reply<Grant> result, long deadlineMillis, boolean blocking) {
+            Grant turn,
+            Reply<Grant> result,
+            long deadlineMillis,
+            boolean blocking,
+            BooleanSupplier expired) {
         Reply<Grant> request = holders.enter(deadlineMillis, blocking);
         result.whenComplete((grant, failure) -> request.cancel(false));
         turn.onLost(reason -> request.cancel(false));
@@ -78,8 +87,16 @@ public final class Semaphore {
             turn.close();
             if (!request.isCancelled()) {
                 LockQueue.forward(request, result);
+            } else if (expired.getAsBoolean()) {
+                result.completeExceptionally(
+                        ClientSession.failure(
+                                "acquire",
+                                ErrorCode.SESSIONEXPIRED,
+                                location.path(),
+                                SessionMachine.EXPIRED,
+                                false));
             } else if (!result.isDone()) {
-                awaitTurn(result, deadlineMillis, blocking);
+                awaitTurn(result, deadlineMillis, blocking, expired);
             }
         });
     }

@@ -27,8 +27,10 @@ public final class SessionMachine {
     /** The reason of a session that the application has closed. */
     public static final String CLOSED = "the client is closed";
 
+    /** The reason of a session that has expired. */
+    public static final String EXPIRED = "the session has expired";
+
     static final String AUTH_FAILED = "authentication failed";
-    private static final String EXPIRED = "the session has expired";
     private static final long ALL = Long.MAX_VALUE;
 
     private final SessionOptions options;
