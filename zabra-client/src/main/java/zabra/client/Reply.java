@@ -72,8 +72,12 @@ public final class Reply<T extends @Nullable Object> extends CompletableFuture<T
     public <U extends @Nullable Object> CompletableFuture<U> newIncompleteFuture() {
         Reply<U> stage = new Reply<>();
         Demand own = demand;
-        if (own != null && !hasResult()) {
-            stage.demand = own.addStage(stage::hasResult);
+        if (own != null) {
+            // After the result nothing can be withdrawn, but later stages still need protection.
+            stage.demand =
+                    hasResult()
+                            ? new Demand(stage::hasResult, () -> {})
+                            : own.addStage(stage::hasResult);
         }
         return stage;
     }
@@ -281,5 +285,20 @@ public final class Reply<T extends @Nullable Object> extends CompletableFuture<T
     public CompletableFuture<T> whenCompleteAsync(
             BiConsumer<? super T, ? super Throwable> action, Executor executor) {
         return protect(super.whenCompleteAsync(action, executor));
+    }
+
+    @Override
+    public CompletableFuture<Void> thenRun(Runnable action) {
+        return protect(super.thenRun(action));
+    }
+
+    @Override
+    public CompletableFuture<Void> thenRunAsync(Runnable action) {
+        return protect(super.thenRunAsync(action));
+    }
+
+    @Override
+    public CompletableFuture<Void> thenRunAsync(Runnable action, Executor executor) {
+        return protect(super.thenRunAsync(action, executor));
     }
 }

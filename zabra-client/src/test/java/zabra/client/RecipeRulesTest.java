@@ -180,4 +180,28 @@ final class RecipeRulesTest {
         assertThat(((ClientException) counter.add(1).exceptionNow()).code())
                 .isEqualTo(ErrorCode.THROTTLEDOP);
     }
+
+    @Test
+    void aChainThatStartsAfterTheGrantRunsDespiteItsTimeout() {
+        List<Runnable> executor = new ArrayList<>();
+        Reply<Grant> reply = new Lock(client, "/l").acquireAsync();
+        grantTicket();
+        reply.thenApplyAsync(grant -> grant, executor::add)
+                .thenAccept(Grant::close)
+                .completeExceptionally(new TimeoutException());
+        executor.forEach(Runnable::run);
+        assertThat(reply.resultNow().isHeld()).isFalse();
+    }
+
+    @Test
+    void aRunnableThatTimesOutInItsExecutorStillRuns() {
+        List<Runnable> executor = new ArrayList<>();
+        Reply<Grant> reply = new Lock(client, "/l").acquireAsync();
+        CompletableFuture<Void> stage =
+                reply.thenRunAsync(() -> reply.join().close(), executor::add);
+        grantTicket();
+        stage.completeExceptionally(new TimeoutException());
+        executor.forEach(Runnable::run);
+        assertThat(reply.resultNow().isHeld()).isFalse();
+    }
 }
