@@ -269,7 +269,7 @@ public final class ClientSession implements SessionEvents {
      * Removes the server's watches only with the last watcher of the znode, because ZooKeeper
      * before 3.9 cannot remove them by mode.
      */
-    void removeWatcher(String path, Watcher watcher) {
+    void removeWatcher(String path, Watcher watcher, boolean isUrgent) {
         List<Call<?>> calls =
                 machine.pending()
                         .<Call<?>>map(request -> (Call<?>) request)
@@ -282,6 +282,7 @@ public final class ClientSession implements SessionEvents {
                 && !watches.isWatched(path)
                 && calls.stream().noneMatch(call -> call.watches(path))) {
             submitNow(
+                    isUrgent && calls.isEmpty() ? urgent : direct,
                     OpCode.REMOVE_WATCHES,
                     out -> out.writeString(chroot.toServer(path)).writeInt(WatchKind.ANY.code()));
         }
@@ -294,8 +295,8 @@ public final class ClientSession implements SessionEvents {
     }
 
     /** Submits a request before those of queued tasks, and ignores its reply. */
-    private void submitNow(OpCode op, Consumer<JuteWriter> body) {
-        machine.submit(new Call<@Nullable Void>(this, direct, op, null, body, in -> null));
+    private void submitNow(Delivery delivery, OpCode op, Consumer<JuteWriter> body) {
+        machine.submit(new Call<@Nullable Void>(this, delivery, op, null, body, in -> null));
     }
 
     /** Starts to close the session. The result completes after all other replies. Any thread. */
@@ -317,7 +318,7 @@ public final class ClientSession implements SessionEvents {
 
     private void sendCloseIfDue() {
         if (endReason != null && runningAlarms == 0) {
-            submitNow(OpCode.CLOSE_SESSION, out -> {});
+            submitNow(direct, OpCode.CLOSE_SESSION, out -> {});
         }
     }
 

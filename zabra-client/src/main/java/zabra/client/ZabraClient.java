@@ -387,7 +387,8 @@ public final class ZabraClient implements AutoCloseable {
     public void removeWatcher(String path, Watcher watcher) {
         Objects.requireNonNull(path, "path");
         Watcher registered = delivery.wrap(watcher);
-        session.driver().execute(() -> session.removeWatcher(path, registered));
+        boolean isUrgent = delivery.mode == Delivery.Mode.URGENT;
+        session.driver().execute(() -> session.removeWatcher(path, registered, isUrgent));
     }
 
     /**

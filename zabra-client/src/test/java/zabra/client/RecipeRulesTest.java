@@ -204,4 +204,31 @@ final class RecipeRulesTest {
         executor.forEach(Runnable::run);
         assertThat(reply.resultNow().isHeld()).isFalse();
     }
+
+    @Test
+    void aWaiterThatLeavesBehindABacklogDoesNotRemoveTheHoldersWatch() {
+        Lock lock = new Lock(client, "/l");
+        lock.acquireAsync();
+        grantTicket();
+        Reply<Grant> waiter = lock.acquireAsync();
+        String second = "lock-0000000001";
+        line.answer(OpCode.CREATE2, OK, out -> STAT.write(out.writeString("/l/" + second)));
+        line.answer(
+                OpCode.GET_CHILDREN2,
+                OK,
+                out -> STAT.write(out.writeInt(2).writeString(TICKET).writeString(second)));
+        line.answer(OpCode.GET_DATA, OK, out -> STAT.write(out.writeBuffer(new byte[0])));
+        waiter.cancel(false);
+        for (int i = 0; i < 100; i++) {
+            client.delete("/a", -1);
+        }
+        line.answer(OpCode.DELETE, OK);
+        driver.advance(200);
+        List<OpCode> order = new ArrayList<>();
+        while (!line.requests.isEmpty()) {
+            order.add(OpCode.of(line.requests.element().type()));
+            line.answer(order.getLast(), OK, out -> STAT.write(out.writeBuffer(new byte[0])));
+        }
+        assertThat(order).containsSubsequence(OpCode.REMOVE_WATCHES, OpCode.GET_DATA);
+    }
 }

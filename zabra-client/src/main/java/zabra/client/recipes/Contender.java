@@ -399,7 +399,8 @@ final class Contender extends Recipe {
 
     private void removeWatches() {
         if (watched != null) {
-            client.removeWatcher(watched, watcher);
+            // A holder in this session may watch the znode next, and must not pass the removal.
+            urgent.removeWatcher(watched, watcher);
         }
         if (claim.permits() > 1) {
             client.removeWatcher(path, watcher);
