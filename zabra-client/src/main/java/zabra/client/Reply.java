@@ -76,14 +76,14 @@ public final class Reply<T extends @Nullable Object> extends CompletableFuture<T
             // After the result nothing can be withdrawn, but later stages still need protection.
             stage.demand =
                     hasResult()
-                            ? new Demand(stage::hasResult, () -> {})
-                            : own.addStage(stage::hasResult);
+                            ? new Demand(stage::hasResult, stage::getNumberOfDependents, () -> {})
+                            : own.addStage(stage::hasResult, stage::getNumberOfDependents);
         }
         return stage;
     }
 
     Demand track(Runnable onChange) {
-        Demand own = new Demand(this::hasResult, onChange);
+        Demand own = new Demand(this::hasResult, this::getNumberOfDependents, onChange);
         demand = own;
         return own;
     }

@@ -231,4 +231,17 @@ final class RecipeRulesTest {
         }
         assertThat(order).containsSubsequence(OpCode.REMOVE_WATCHES, OpCode.GET_DATA);
     }
+
+    @Test
+    void aWaitThroughAllOfAfterATimeoutGetsTheLock() {
+        Reply<Grant> reply = new Lock(client, "/l").acquireAsync();
+        timeOut(reply);
+        grantTicket();
+        line.answer(OpCode.DELETE, OK);
+        driver.advance(1_000);
+        CompletableFuture<Void> all = CompletableFuture.allOf(reply);
+        driver.advance(500);
+        grantTicket();
+        assertThat(all).isCompleted();
+    }
 }

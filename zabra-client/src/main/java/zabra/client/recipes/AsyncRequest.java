@@ -20,6 +20,12 @@ final class AsyncRequest {
     /** How long a request that nobody waits for keeps its place behind others. */
     private static final long KEEP_PLACE_MILLIS = 1_000;
 
+    /**
+     * Nothing announces a wait through {@code allOf}, so an abandoned request looks for one this
+     * long.
+     */
+    private static final long LOOK_FOR_WAITS_MILLIS = 60_000;
+
     private static final long WANTED = -1;
 
     private final ClientSession session;
@@ -32,6 +38,7 @@ final class AsyncRequest {
     private @Nullable Reply<Grant> attempt;
 
     private boolean decided;
+    private boolean checking;
     private long unwantedSinceMillis = WANTED;
 
     /** How long a grant waits for a caller that polls: twice its longest absence so far. */
@@ -73,7 +80,7 @@ final class AsyncRequest {
                     review();
                 }
             });
-            checkLater(entered);
+            checkLater();
         }
     }
 
@@ -111,18 +118,27 @@ final class AsyncRequest {
         }
     }
 
-    private void checkLater(Reply<Grant> entered) {
-        Runnable check =
-                () -> {
-                    if (isPending(entered)) {
-                        review();
-                        checkLater(entered);
-                    }
-                };
-        driver.execute(() -> driver.schedule(CHECK_MILLIS, () -> driver.deliverReply(check)));
+    private void checkLater() {
+        synchronized (this) {
+            if (checking
+                    || decided
+                    || (attempt == null
+                            && driver.nowMillis() - unwantedSinceMillis > LOOK_FOR_WAITS_MILLIS)) {
+                return;
+            }
+            checking = true;
+        }
+        driver.execute(() -> driver.schedule(CHECK_MILLIS, () -> driver.deliverReply(this::check)));
     }
 
-    private synchronized boolean isPending(Reply<Grant> entered) {
-        return !decided && entered.equals(attempt);
+    private void check() {
+        synchronized (this) {
+            checking = false;
+            if (decided) {
+                return;
+            }
+        }
+        review();
+        checkLater();
     }
 }

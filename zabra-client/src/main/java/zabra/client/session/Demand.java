@@ -3,6 +3,7 @@ package zabra.client.session;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 
 /**
  * Knows whether anybody still waits for a future, directly or through its stages. Each stage has a
@@ -10,26 +11,33 @@ import java.util.function.BooleanSupplier;
  */
 public final class Demand {
     private final BooleanSupplier isDone;
+    private final IntSupplier dependents;
     private final Runnable onChange;
     private final List<Demand> stages = new ArrayList<>();
     private Runnable onDropped = () -> {};
     private int threads;
 
+    /** The dependents of the future that are stages, or older than this demand. */
+    private int knownDependents;
+
     /** Until the first wait or stage, the caller is expected to come for the result. */
     private boolean used;
 
     /** {@code onChange} runs without a lock when somebody starts or stops waiting. */
-    public Demand(BooleanSupplier isDone, Runnable onChange) {
+    public Demand(BooleanSupplier isDone, IntSupplier dependents, Runnable onChange) {
         this.isDone = isDone;
+        this.dependents = dependents;
+        this.knownDependents = dependents.getAsInt();
         this.onChange = onChange;
     }
 
     /** Returns the demand of a new stage. */
-    public Demand addStage(BooleanSupplier isStageDone) {
-        Demand stage = new Demand(isStageDone, onChange);
+    public Demand addStage(BooleanSupplier isStageDone, IntSupplier stageDependents) {
+        Demand stage = new Demand(isStageDone, stageDependents, onChange);
         synchronized (this) {
             used = true;
             stages.add(stage);
+            knownDependents++;
         }
         onChange.run();
         return stage;
@@ -64,7 +72,8 @@ public final class Demand {
 
     /** Whether a result would reach anybody now. */
     public synchronized boolean isWanted() {
-        boolean wanted = threads > 0 || !used;
+        // A future such as that of allOf waits without making a stage.
+        boolean wanted = threads > 0 || !used || dependents.getAsInt() > knownDependents;
         for (Demand stage : List.copyOf(stages)) {
             if (stage.dropIfDone()) {
                 stages.remove(stage);
