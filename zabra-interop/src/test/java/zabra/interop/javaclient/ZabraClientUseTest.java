@@ -239,7 +239,7 @@ final class ZabraClientUseTest {
                 .acquireAsync()
                 .thenAccept(grant -> {
                     try (grant) {
-                        CompletableFuture.allOf(ann.sync("/"), ann.sync("/")).join();
+                        CompletableFuture.allOf(ann.sync("/"), ann.sync("/lock")).join();
                     }
                 });
         awaitTickets(2);
