@@ -18,6 +18,7 @@ final class FakeTransport implements Transport {
     boolean reading = true;
     boolean closed;
     boolean aborted;
+    boolean scarce;
     SaslExchange sasl;
 
     @Override
@@ -88,5 +89,10 @@ final class FakeTransport implements Transport {
         flushed.reset();
         flushed.write(all, taken, all.length - taken);
         return frames;
+    }
+
+    @Override
+    public boolean areConnectionsScarce() {
+        return scarce;
     }
 }

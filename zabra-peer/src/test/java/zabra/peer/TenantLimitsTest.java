@@ -524,4 +524,14 @@ final class TenantLimitsTest {
         pass(2_000);
         assertThat(server.peer.tree().sessions()).hasSize(before);
     }
+
+    @Test
+    void newSessionsDoNotQueueWhileConnectionsAreScarce() {
+        limit("l address=127.0.0.1 requests=10");
+        askForSessions(12);
+        Client next = server.new Client();
+        next.transport.scarce = true;
+        next.connect(0, new byte[16]);
+        assertThat(next.transport.aborted).isTrue();
+    }
 }

@@ -228,4 +228,9 @@ final class ChannelTransport implements Transport {
     public String remoteAddress() {
         return address;
     }
+
+    @Override
+    public boolean areConnectionsScarce() {
+        return place != null && place.isScarce();
+    }
 }

@@ -134,6 +134,11 @@ final class ConnectionLimits extends ChannelInboundHandlerAdapter {
             return connection.pipeline().get(Place.class);
         }
 
+        /** Whether twice as many connections would exceed a limit. */
+        boolean isScarce() {
+            return refusal(client, 2 * open.get(), 2 * perClient.getOrDefault(client, 0)) != null;
+        }
+
         /** The next bytes are the last ones: a client that has read them may come again. */
         void beforeLastBytes() {
             if (counts && leaving.incrementAndGet() <= LEAVING_MAX) {

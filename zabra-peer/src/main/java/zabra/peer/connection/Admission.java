@@ -88,9 +88,10 @@ final class Admission {
      * Runs {@code open} when the rates allow another session. Closes the connection if too many
      * wait before it.
      */
-    void admitNewSession(Runnable open) {
+    void admitNewSession(boolean mayQueue, Runnable open) {
         long millis =
                 limits.newSessionDelay(
+                        mayQueue,
                         shared.limits().current(),
                         connection.identities(),
                         shared.acls(),

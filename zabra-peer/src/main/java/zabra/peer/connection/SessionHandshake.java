@@ -82,7 +82,9 @@ final class SessionHandshake {
         } else if (isOperator()) {
             create(request);
         } else {
-            connection.admission.admitNewSession(() -> create(request));
+            // A queue of new sessions must leave connections for clients that return to theirs.
+            connection.admission.admitNewSession(
+                    !transport.areConnectionsScarce(), () -> create(request));
         }
     }
 

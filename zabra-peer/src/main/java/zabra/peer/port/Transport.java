@@ -66,4 +66,9 @@ public interface Transport {
     default boolean isInProcess() {
         return false;
     }
+
+    /** Whether more than half of the connections that its host or the server may have are open. */
+    default boolean areConnectionsScarce() {
+        return false;
+    }
 }

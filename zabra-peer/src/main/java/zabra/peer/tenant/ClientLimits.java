@@ -49,9 +49,17 @@ public final class ClientLimits {
         openedInVersion = now.number();
     }
 
-    /** Charges a new session. Returns how many milliseconds it must wait, or {@link #REFUSED}. */
+    /**
+     * Charges a new session. Returns how many milliseconds it must wait, or {@link #REFUSED}.
+     *
+     * @param mayQueue whether it may wait behind others
+     */
     public long newSessionDelay(
-            TenantLimits.Version version, List<Id> identities, Acls acls, long nowMillis) {
+            boolean mayQueue,
+            TenantLimits.Version version,
+            List<Id> identities,
+            Acls acls,
+            long nowMillis) {
         List<ActiveLimit> matching =
                 version.limits().stream()
                         .filter(limit ->
@@ -60,7 +68,8 @@ public final class ClientLimits {
         // A refused session must take nothing from the other limits.
         if (matching.stream()
                 .anyMatch(limit ->
-                        limit.refusesNewSession(NEW_SESSION_DELAY_MILLIS_MAX, nowMillis))) {
+                        limit.refusesNewSession(
+                                mayQueue ? NEW_SESSION_DELAY_MILLIS_MAX : 1, nowMillis))) {
             return REFUSED;
         }
         long until = nowMillis;
