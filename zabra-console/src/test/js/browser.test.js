@@ -147,6 +147,9 @@ test("a recursive delete shows its count, and asks again if the subtree has grow
   await client.create("/old/new");
   await click("Delete 801 znodes");
   await see("Another client has added znodes");
+  await click("Delete 802 znodes");
+  await see("Tick the box");
+  await page.getByLabel("Also delete the 801 znodes").check();
   await submit("Delete 802 znodes");
   await assert.rejects(client.get("/old"), NO_NODE);
 });

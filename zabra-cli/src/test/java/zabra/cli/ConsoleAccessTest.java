@@ -366,6 +366,8 @@ class ConsoleAccessTest {
         String mzxid = page.get("/a").replaceFirst(".*'mzxid':'(\\w+)'.*", "$1");
         assertThat(page.call("delete-below", "{'path':'/a','expected':2,'mzxid':'" + mzxid + "'}"))
                 .contains("NOAUTH", "stopped at /a/kept/child");
+        assertThat(page.call("delete-below", "{'path':'/a/kept/child','expected':0,'mzxid':'0x0'}"))
+                .contains("NOAUTH");
         assertThat(page.call("delete-below", "{'path':'/','expected':99,'mzxid':'0x0'}"))
                 .contains("INVALID");
         assertThat(page.get("/a")).contains("'descendants':2");

@@ -78,9 +78,18 @@ public final class TreeBrowser {
                 .put("rows", rows);
     }
 
-    /** The next znodes to delete below a path: see {@link DeleteBatch}. */
+    /**
+     * The next znodes to delete below a path: see {@link DeleteBatch}. Fails if the user could not
+     * delete the path itself.
+     */
     synchronized List<String> nextToDelete(String path, List<Id> identities) throws ApiException {
         ZnodeView view = new ZnodeView();
+        if (!lock.read(
+                () ->
+                        tree.find(Paths.parent(path), view)
+                                && acls.allows(view.acl(), Acl.DELETE, identities))) {
+            throw ApiException.of(ErrorCode.NOAUTH);
+        }
         return new DeleteBatch((parent, visitor, enough) ->
                 visit(parent, view, identities, visitor, enough))
                 .below(path);

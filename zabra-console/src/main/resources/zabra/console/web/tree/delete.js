@@ -15,6 +15,7 @@ import { parentPath } from "./paths.js";
 export function DeleteDialog({ znode: { path, stat, descendants }, close, done }) {
   const [below, setBelow] = useState(descendants);
   const [deleted, setDeleted] = useState(0);
+  const [sure, setSure] = useState(false);
   const cancelled = useRef(false);
   useLayoutEffect(
     () => () => {
@@ -33,12 +34,13 @@ export function DeleteDialog({ znode: { path, stat, descendants }, close, done }
     await call("delete", { path, mzxid: stat.mzxid });
     location.assign(link("tree", { path: parentPath(path) }));
   }
-  /** @param {Record<string, string>} values */
-  async function submit({ sure }) {
+  async function submit() {
     if (below > 0 && !sure) throw new Error("Tick the box to delete the whole subtree.");
     try {
       await deleteAll();
     } catch (error) {
+      // The new count needs a new confirmation.
+      setSure(false);
       await call("get", { path }).then(
         (now) => setBelow(now.descendants),
         () => {},
@@ -65,7 +67,7 @@ export function DeleteDialog({ znode: { path, stat, descendants }, close, done }
         "warn",
         "This also deletes other clients' locks in it. It takes several steps: Cancel stops it, but brings nothing back.",
       ),
-      checkbox(`Also delete the ${plural(below, "znode")} below it`, { name: "sure" }),
+      checkbox(`Also delete the ${plural(below, "znode")} below it`, { checked: sure, onChange: () => setSure(!sure) }),
     ],
     deleted > 0 && p({ role: "status" }, `Deleted so far: ${plural(deleted, "znode")}.`),
   );
