@@ -49,6 +49,10 @@ final class ConsolePages implements HttpPage {
     private final MemberRequests members;
     private final Map<String, Endpoint> endpoints = new HashMap<>();
     private final Semaphore calls = new Semaphore(CALLS_MAX);
+
+    /** Calls that wait for a silent member must not keep this server's own users out. */
+    private final Semaphore forwardedCalls = new Semaphore(CALLS_MAX);
+
     private final Map<String, String> headers =
             Map.of(
                     "Content-Security-Policy",
@@ -116,10 +120,10 @@ final class ConsolePages implements HttpPage {
         String token = call.header("Zabra-Token").orElse("");
         if (login.serverOf(token) != members.ownId()) {
             checkWrite(endpoint);
-            return counted(() -> forward(call, token, endpoint));
+            return counted(forwardedCalls, () -> forward(call, token, endpoint));
         }
         UserSession user = admit(login.client(call), token, endpoint);
-        return counted(() -> endpoint.handler().answer(user, ApiRequest.read(call.body())));
+        return counted(calls, () -> endpoint.handler().answer(user, ApiRequest.read(call.body())));
     }
 
     /** Behind a load balancer, a call may reach another server than its login did. */
@@ -162,7 +166,7 @@ final class ConsolePages implements HttpPage {
                                 request.text("host"), request.flag("secure"), request.identities()),
                         request.text("token"),
                         endpoint);
-        return counted(() -> endpoint.handler().answer(user, request.object("body")));
+        return counted(calls, () -> endpoint.handler().answer(user, request.object("body")));
     }
 
     private UserSession admit(LocalConnection.Client client, String token, Endpoint endpoint)
@@ -184,7 +188,7 @@ final class ConsolePages implements HttpPage {
         }
     }
 
-    private Object counted(MemberRequests.Work work) throws ApiException {
+    private static Object counted(Semaphore calls, MemberRequests.Work work) throws ApiException {
         if (!calls.tryAcquire()) {
             throw ApiException.busy();
         }
