@@ -27,6 +27,9 @@ public final class CapacityMonitor implements AutoCloseable {
     private final PeriodicTask timer = new PeriodicTask("zabra-capacity");
     private volatile List<Usage> disks;
 
+    /** The last measurement, which stays while the tree is unloaded. */
+    private volatile List<Usage> znodes = List.of();
+
     public CapacityMonitor(
             ServerConfig config,
             Peer peer,
@@ -51,9 +54,14 @@ public final class CapacityMonitor implements AutoCloseable {
         long requestBytesMax =
                 Math.min(config.requests().frameBytesMax(), budget.requestBytesMax());
         List<Usage> all = new ArrayList<>(disks);
-        all.addAll(
+        List<Usage> measured =
                 peer.readTree(tree ->
-                        TreeCapacity.measure(tree, requestBytesMax, config.tree().prepare())));
+                        tree.isUnloaded()
+                                ? znodes
+                                : TreeCapacity.measure(
+                                        tree, requestBytesMax, config.tree().prepare()));
+        znodes = measured;
+        all.addAll(measured);
         all.add(TreeCapacity.memory(budget.storedBytes(), budget.limits().storedBytesMax()));
         all.addAll(sessions.measure(requestBytesMax));
         Instant now = Instant.ofEpochMilli(clock.wallMillis());

@@ -29,7 +29,7 @@ public record Usage(CapacityKind kind, String subject, long used, long limit) {
         return "0x" + Long.toHexString(sessionId);
     }
 
-    double share() {
+    public double share() {
         return limit == 0 ? 1 : (double) used / limit;
     }
 

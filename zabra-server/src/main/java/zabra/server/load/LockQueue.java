@@ -44,7 +44,8 @@ final class LockQueue {
                 parent,
                 child,
                 (utf8, offset, length) -> {
-                    if (child.isEphemeral() && endsWithSequence(utf8, offset, length)) {
+                    if (child.isEphemeral()
+                            && sequence(utf8, offset, length) <= parent.storedCversion()) {
                         int kept = Math.min(length, Accounting.TEXT_MAX);
                         entries.add(
                                 new Entry(
@@ -61,13 +62,18 @@ final class LockQueue {
         return entries;
     }
 
-    private static boolean endsWithSequence(byte[] utf8, int offset, int length) {
+    /** The number at the end of a name; larger than any counter if there is none. */
+    private static long sequence(byte[] utf8, int offset, int length) {
         int digits = 0;
         while (digits < Math.min(length, SEQUENCE_DIGITS)
                 && Character.isDigit(utf8[offset + length - 1 - digits])) {
             digits++;
         }
-        return digits == SEQUENCE_DIGITS;
+        return digits < SEQUENCE_DIGITS
+                ? Long.MAX_VALUE
+                : Long.parseLong(
+                        new String(
+                                utf8, offset + length - digits, digits, StandardCharsets.US_ASCII));
     }
 
     /** By the sequence number. A writer that also reads may have the same number twice. */

@@ -192,9 +192,11 @@ public record Sessions(ReportSource servers) {
                         .sorted(Comparator.comparing(each -> !each.report().is("connected")))
                         .toList();
         if (knowing.isEmpty()) {
+            // A server may have fallen silent since the first question.
+
             throw new NotFoundException(
                     withMissing(
-                            reached,
+                            reach(),
                             "no server reports a session " + id + ". See zabra top --view ended"));
         }
         return knowing;

@@ -1,6 +1,7 @@
 package zabra.tools.check;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -30,6 +31,7 @@ final class CapacityCheck {
         List<Usage> all =
                 new ArrayList<>(TreeCapacity.measure(tree, requests.frameBytesMax(), options));
         all.addAll(DiskCapacity.measure(dirs));
+        all.sort(Comparator.comparing(Usage::kind).thenComparingDouble(usage -> -usage.share()));
         Set<CapacityKind> seen = EnumSet.noneOf(CapacityKind.class);
         for (Usage usage : all) {
             String id = "capacity-" + usage.kind().key().replace('_', '-');

@@ -209,6 +209,8 @@ final class ServersTest {
     void whoShowsTheHoldersAndTheQueueOfALock() throws Exception {
         first.create("/stock", null).await();
         first.create("/stock/note-0000000000", null).await();
+        first.create("/stock/host,16020,1766829000123", null, CreateMode.EPHEMERAL, Acl.OPEN)
+                .await();
         int turn = 0;
         for (String name : List.of("z__READ__", "y__READ__", "x__WRIT__", "w__READ__")) {
             (turn++ == 1 ? second : first)
