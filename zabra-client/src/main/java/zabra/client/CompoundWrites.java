@@ -19,8 +19,10 @@ final class CompoundWrites {
     private static final int DELETES_AT_ONCE = 256;
 
     private final ZabraClient client;
+    private final WriteOrder order;
 
-    CompoundWrites(ZabraClient client) {
+    CompoundWrites(ZabraClient client, WriteOrder order) {
+        this.order = order;
         this.client = client;
     }
 
@@ -33,11 +35,10 @@ final class CompoundWrites {
     }
 
     Reply<Stat> createOrSet(String path, byte @Nullable [] data, List<Acl> acl) {
+        Operation.Create znode =
+                new Operation.Create(path, copy(data), CreateMode.PERSISTENT, List.copyOf(acl));
         return toReply(
-                set(
-                        new Operation.Create(
-                                path, copy(data), CreateMode.PERSISTENT, List.copyOf(acl)),
-                        RETRIES_MAX));
+                order.run(path, data == null ? 0 : data.length, () -> set(znode, RETRIES_MAX)));
     }
 
     Reply<Void> deleteAll(String path) {
@@ -61,6 +62,16 @@ final class CompoundWrites {
     }
 
     private CompletableFuture<Void> createParent(Operation.Create child) {
+        if (child.acl().stream().noneMatch(entry -> (entry.perms() & Acl.CREATE) != 0)) {
+            return CompletableFuture.failedFuture(
+                    new ClientException(
+                            "create",
+                            ErrorCode.INVALIDACL,
+                            child.path(),
+                            "a parent with this ACL could have no children; create the parent"
+                                    + " first",
+                            false));
+        }
         Operation.Create parent =
                 new Operation.Create(
                         Paths.parent(child.path()),

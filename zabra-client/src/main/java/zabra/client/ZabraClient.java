@@ -39,6 +39,7 @@ public final class ZabraClient implements AutoCloseable {
     public static final int ANY_VERSION = -1;
 
     private final ClientSession session;
+    private final WriteOrder writeOrder = new WriteOrder();
     private final Delivery delivery;
     private final Chroot chroot;
 
@@ -131,7 +132,8 @@ public final class ZabraClient implements AutoCloseable {
     /** Their requests stay in the present session, because they may rely on one of its locks. */
     private CompoundWrites compoundWrites() {
         return new CompoundWrites(
-                new ZabraClient(session, new Delivery(delivery, session.replacement()), chroot));
+                new ZabraClient(session, new Delivery(delivery, session.replacement()), chroot),
+                writeOrder);
     }
 
     /** Deletes a znode that has no children, if it has this version. */

@@ -334,7 +334,11 @@ final class Contender extends Recipe {
         if (blocked) {
             onFailure(failure(ErrorCode.OPERATIONTIMEOUT, "the lock was not free in time"));
         } else if (session.connections() > 0 && client.sessionId() != 0) {
-            onFailure(failure(ErrorCode.OPERATIONTIMEOUT, "no server has answered in time"));
+            onFailure(
+                    failure(
+                            ErrorCode.OPERATIONTIMEOUT,
+                            "no server has answered in time, or earlier requests of this client"
+                                    + " still wait"));
         } else {
             String problems = session.machine().connectProblems();
             onFailure(

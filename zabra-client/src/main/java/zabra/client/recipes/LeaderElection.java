@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import zabra.client.ClientException;
@@ -48,13 +50,25 @@ public final class LeaderElection {
                 return LockedRun.run(location.path(), term, job);
             } catch (LockLostException e) {
                 // The job has ended. It starts again in the next term.
-            } catch (ClientException e) {
-                switch (e.code()) {
-                    case CONNECTIONLOSS, REQUESTTIMEOUT, SESSIONEXPIRED -> {}
-                    default -> throw e;
+            } catch (Exception e) {
+                if (!isConnectionFailure(e)) {
+                    throw e;
                 }
             }
         }
+    }
+
+    /** {@code join} and {@code get} wrap the failure of a request. */
+    private static boolean isConnectionFailure(Exception thrown) {
+        Throwable cause =
+                thrown instanceof CompletionException || thrown instanceof ExecutionException
+                        ? thrown.getCause()
+                        : thrown;
+        return cause instanceof ClientException failure
+                && switch (failure.code()) {
+                    case CONNECTIONLOSS, REQUESTTIMEOUT, SESSIONEXPIRED -> true;
+                    default -> false;
+                };
     }
 
     /**

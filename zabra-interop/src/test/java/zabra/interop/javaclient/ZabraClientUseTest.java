@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -358,5 +359,18 @@ final class ZabraClientUseTest {
         assertFails(
                 ErrorCode.NONODE,
                 open(ZabraClient.to(servers + "/missing")).createOrSet("/a/b", DATA)::await);
+    }
+
+    @Test
+    void aLeadersJobStartsAgainAfterAWrappedFailureOfTheSession() throws Exception {
+        ZabraClient closed = open(ZabraClient.to(servers));
+        closed.close();
+        Iterator<ZabraClient> used = List.of(closed, ann).iterator();
+        assertThat(
+                        new LeaderElection(ann, "/leader")
+                                .runAsLeader(
+                                        "ann",
+                                        _ -> used.next().exists("/leader").join().isPresent()))
+                .isTrue();
     }
 }
