@@ -14,11 +14,13 @@ import zabra.protocol.Paths;
 
 /** Sums samples up to the tables of the busiest clients, identities, paths and subtrees. */
 record LoadReport(List<Sample> samples, double seconds) {
-    /** A session, or the new sessions of one host. */
-    private record Source(long sessionId, String host) {
+    /** A session, or the new sessions of one host and certificate. */
+    private record Source(long sessionId, String host, List<String> identities) {
         static Source of(Sample sample) {
             long id = sample.client().sessionId();
-            return new Source(id, id == 0 ? sample.client().address() : "");
+            return id == 0
+                    ? new Source(0, sample.client().address(), sample.client().identities())
+                    : new Source(id, "", List.of());
         }
     }
 

@@ -165,7 +165,12 @@ public record Sessions(ReportSource servers) {
                 return describe(reached, knowing.getFirst());
             }
         }
-        throw failure(reached, "neither the server of session " + id + " nor the leader answers");
+        throw failure(
+                reached,
+                "neither the server of session "
+                        + id
+                        + " nor the leader answers. With a server's zoo.cfg, zabra session expire"
+                        + " needs neither");
     }
 
     private void confirmEnd(Answer server, String id) throws IOException, InterruptedException {
