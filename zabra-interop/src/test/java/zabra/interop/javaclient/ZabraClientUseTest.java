@@ -366,11 +366,9 @@ final class ZabraClientUseTest {
         ZabraClient closed = open(ZabraClient.to(servers));
         closed.close();
         Iterator<ZabraClient> used = List.of(closed, ann).iterator();
-        assertThat(
-                        new LeaderElection(ann, "/leader")
-                                .runAsLeader(
-                                        "ann",
-                                        _ -> used.next().exists("/leader").join().isPresent()))
-                .isTrue();
+        Optional<Stat> found =
+                new LeaderElection(ann, "/leader")
+                        .runAsLeader("ann", _ -> used.next().exists("/leader").join());
+        assertThat(found).isPresent();
     }
 }
