@@ -204,4 +204,16 @@ final class ConnectionLimitsTest {
         }
         assertThat(more).isEqualTo(16);
     }
+
+    @Test
+    void connectionsAreScarceAboveHalfOfTheirHostsLimit() {
+        listen(4, UNLIMITED, 100);
+        Accepted first = from(1);
+        Accepted other = from(2);
+        assertThat(List.of(first, from(1), other)).allMatch(this::admits);
+        assertThat(transport(first).areConnectionsScarce()).isFalse();
+        assertThat(admits(from(1))).isTrue();
+        assertThat(transport(first).areConnectionsScarce()).isTrue();
+        assertThat(transport(other).areConnectionsScarce()).isFalse();
+    }
 }
