@@ -43,6 +43,8 @@ final class LogFormat {
     private static final VarHandle LONG =
             MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
+    private static final int ADLER_STEP = 4 << 10;
+
     private LogFormat() {}
 
     static int getInt(byte[] bytes, int at) {
@@ -83,7 +85,10 @@ final class LogFormat {
 
     static long adler(Adler32 adler, byte[] bytes, int offset, int length) {
         adler.reset();
-        adler.update(bytes, offset, length);
+        // The JVM uses vector instructions only after thousands of calls.
+        for (int done = 0; done < length; done += ADLER_STEP) {
+            adler.update(bytes, offset + done, Math.min(ADLER_STEP, length - done));
+        }
         return adler.getValue();
     }
 

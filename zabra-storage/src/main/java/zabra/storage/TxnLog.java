@@ -21,7 +21,10 @@ import zabra.protocol.Zxid;
 public final class TxnLog implements Closeable {
     private static final int BUFFER_START = 64 << 10;
 
-    /** A batch larger than this goes to the file in pieces, and a larger buffer is given back. */
+    /** A payload of this length is not copied into the buffer. */
+    private static final int LONG_PAYLOAD = 256 << 10;
+
+    /** A batch larger than this goes to the file in pieces. */
     private static final int BUFFER_MAX = 1 << 20;
 
     /** Space is filled with zeros this far ahead of the data. */
@@ -86,7 +89,6 @@ public final class TxnLog implements Closeable {
      */
     public void append(long zxid, Slice payload) throws IOException {
         checkUsable();
-        int length = payload.length();
         checkRecord(zxid, payload);
         try {
             if (rollDue) {
@@ -95,29 +97,45 @@ public final class TxnLog implements Closeable {
             if (file == null) {
                 openFile(zxid);
             }
-            int needed = length + LogFormat.FRAME_LENGTH + LogFormat.MARK_LENGTH;
-            if (buffered > 0 && (long) buffered + needed > BUFFER_MAX) {
-                writeBuffered();
-            }
-            room(needed);
+            appendRecord(payload);
         } catch (IOException | RuntimeException | Error e) {
             failure = e;
             throw e;
         }
+        lastZxid = zxid;
+    }
+
+    private void appendRecord(Slice payload) throws IOException {
+        int length = payload.length();
+        boolean isLong = length >= LONG_PAYLOAD;
+        int needed = (isLong ? 0 : length) + LogFormat.FRAME_LENGTH + LogFormat.MARK_LENGTH;
+        if (buffered > 0 && buffered + needed > BUFFER_MAX) {
+            writeBuffered();
+        }
+        room(needed);
         LogFormat.putLong(
                 buffer,
                 buffered,
                 LogFormat.adler(adler, payload.array(), payload.offset(), length));
         LogFormat.putInt(buffer, buffered + 8, length);
-        System.arraycopy(
-                payload.array(),
-                payload.offset(),
-                buffer,
-                buffered + LogFormat.PREFIX_LENGTH,
-                length);
-        buffered += LogFormat.PREFIX_LENGTH + length;
+        buffered += LogFormat.PREFIX_LENGTH;
+        if (isLong) {
+            writeWithoutCopy(payload);
+        } else {
+            System.arraycopy(payload.array(), payload.offset(), buffer, buffered, length);
+            buffered += length;
+        }
         buffer[buffered++] = LogFormat.END_OF_RECORD;
-        lastZxid = zxid;
+    }
+
+    /** Writes what is buffered, and then the payload. Its record ends with the next write. */
+    private void writeWithoutCopy(Slice payload) throws IOException {
+        long end = position + buffered + payload.length();
+        preallocate(end);
+        file.write(position, buffer, 0, buffered);
+        file.write(position + buffered, payload.array(), payload.offset(), payload.length());
+        position = end;
+        buffered = 0;
     }
 
     private void checkRecord(long zxid, Slice payload) {
@@ -137,7 +155,10 @@ public final class TxnLog implements Closeable {
 
     private void room(int needed) {
         if (buffer.length - buffered < needed) {
-            buffer = Arrays.copyOf(buffer, Math.max(buffered + needed, buffer.length * 2));
+            buffer =
+                    Arrays.copyOf(
+                            buffer,
+                            Math.max(buffered + needed, Math.min(buffer.length * 2, BUFFER_MAX)));
         }
     }
 
@@ -154,9 +175,7 @@ public final class TxnLog implements Closeable {
             if (position - forgottenTo >= REMEMBERED + FORGOTTEN_AT_ONCE) {
                 forget(position - REMEMBERED);
             }
-            if (buffer.length > BUFFER_MAX) {
-                buffer = new byte[BUFFER_START];
-            }
+
             if (options.sizeLimitBytes() > 0 && position > options.sizeLimitBytes()) {
                 closeFile();
             }

@@ -18,6 +18,36 @@ class LogCrashTest {
         }
     }
 
+    /** A long record reaches the file in three writes. */
+    @ParameterizedTest
+    @ValueSource(longs = {0, 1 << 20})
+    void aCrashBetweenTheWritesOfALongRecordLosesNothingThatWasSynced(long preallocate)
+            throws IOException {
+        for (int seed = 0; seed < 30; seed++) {
+            SimulatedDisk disk = new SimulatedDisk();
+            TxnLog log = new TxnLog(disk, new TxnLogOptions(preallocate, 0, true));
+            Histories.append(log, 1, 300_000);
+            log.sync();
+            int synced = 1;
+            disk.failAfter(seed / 3);
+            try {
+                Histories.append(log, 2, 100);
+                Histories.append(log, 3, 300_000);
+                Histories.append(log, 4, 300_000);
+                log.sync();
+                synced = 4;
+            } catch (IOException e) {
+                assertThat(e).hasMessageStartingWith("simulated failure");
+            }
+            if (seed % 3 == 0) {
+                disk.heal();
+            } else {
+                disk.crash(new SplittableRandom(seed));
+            }
+            assertThat(Histories.recover(disk).zxids).as("seed %d", seed).hasSizeBetween(synced, 4);
+        }
+    }
+
     /** Several crashes and recoveries of one directory. */
     private static void life(int seed, TxnLogOptions options) throws IOException {
         SplittableRandom random = new SplittableRandom(seed);

@@ -68,7 +68,9 @@ class TxnLogTest {
             Histories.append(log, zxid, 700_000);
             log.sync();
             log.zeroAhead();
-            assertThat(disk.operations() - operations).as("a write and a sync").isEqualTo(2);
+            assertThat(disk.operations() - operations)
+                    .as("prefix, payload, mark, and a sync")
+                    .isEqualTo(4);
         }
         long operations = disk.operations();
         Histories.append(log, 21, 20);
