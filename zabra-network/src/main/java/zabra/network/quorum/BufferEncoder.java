@@ -4,11 +4,13 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 import zabra.peer.network.LinkEncoder;
 import zabra.peer.network.Outgoing;
 import zabra.peer.network.Piece;
 import zabra.peer.network.Transfer;
 import zabra.protocol.JuteWriter;
+import zabra.protocol.Slice;
 import zabra.protocol.quorum.QuorumCodec;
 import zabra.protocol.quorum.QuorumMessage;
 
@@ -18,10 +20,12 @@ import zabra.protocol.quorum.QuorumMessage;
  */
 final class BufferEncoder implements LinkEncoder {
     private static final int PIECE_BYTES = 256 << 10;
+    private static final int LONG_PAYLOAD_BYTES = 16 << 10;
     private static final int KEPT_BYTES_MAX = 768 << 10;
 
     private final ByteBufAllocator allocator = ByteBufAllocator.DEFAULT;
     private final JuteWriter out = new JuteWriter(64 << 10);
+    private final BiConsumer<JuteWriter, Slice> payload = this::writePayload;
     private List<Object> items = List.of();
     private List<Outgoing> encoded = List.of();
 
@@ -34,7 +38,7 @@ final class BufferEncoder implements LinkEncoder {
             for (Object item : queued) {
                 switch (item) {
                     case QuorumMessage message -> {
-                        QuorumCodec.write(out, message);
+                        QuorumCodec.write(out, message, payload);
                         if (out.position() >= PIECE_BYTES) {
                             endPiece();
                         }
@@ -72,14 +76,28 @@ final class BufferEncoder implements LinkEncoder {
         return true;
     }
 
+    /** A long payload goes straight into buffers, which are small enough for Netty to reuse. */
+    private void writePayload(JuteWriter writer, Slice bytes) {
+        if (bytes.length() < LONG_PAYLOAD_BYTES) {
+            writer.writeBytes(bytes);
+            return;
+        }
+        endPiece();
+        for (int from = bytes.offset(); from < bytes.end(); from += PIECE_BYTES) {
+            addPiece(bytes.array(), from, Math.min(PIECE_BYTES, bytes.end() - from));
+        }
+    }
+
     private void endPiece() {
-        int length = out.position();
-        if (length > 0) {
-            encoded.add(
-                    new BufferPiece(
-                            allocator.directBuffer(length).writeBytes(out.array(), 0, length)));
+        if (out.position() > 0) {
+            addPiece(out.array(), 0, out.position());
             out.clearAndShrink(KEPT_BYTES_MAX);
         }
+    }
+
+    private void addPiece(byte[] bytes, int offset, int length) {
+        encoded.add(
+                new BufferPiece(allocator.directBuffer(length).writeBytes(bytes, offset, length)));
     }
 
     @Override

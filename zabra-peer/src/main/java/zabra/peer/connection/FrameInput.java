@@ -2,6 +2,7 @@ package zabra.peer.connection;
 
 import zabra.peer.limits.MemoryLimits;
 import zabra.protocol.JuteReader;
+import zabra.protocol.txn.RequestRecord;
 
 /**
  * Splits a client's bytes into frames. It keeps incomplete frames, and frames that are not wanted
@@ -47,6 +48,10 @@ final class FrameInput {
 
     private int charged;
     private boolean laterFrames;
+
+    /** Whether the frame that is being passed on is the only one in an array of this object. */
+    private boolean frameOwnsArray;
+
     private long receivedBytes;
     private long consumedBytes;
 
@@ -91,6 +96,17 @@ final class FrameInput {
      */
     boolean take(byte[] bytes, int offset, int length, Owner owner) {
         receivedBytes += length;
+        int missing = expected - kept.length();
+        if (expected <= MemoryLimits.SMALL_BYTES || missing <= 0 || missing >= length) {
+            return takePart(bytes, offset, length, owner);
+        }
+        // The next frame stays out of the array of a long one.
+        boolean complete = takePart(bytes, offset, missing, owner);
+        return (owner.isOpen() && takePart(bytes, offset + missing, length - missing, owner))
+                || complete;
+    }
+
+    private boolean takePart(byte[] bytes, int offset, int length, Owner owner) {
         if (!kept.isEmpty() || !owner.wantsFrame()) {
             kept.append(bytes, offset, length, expected);
             charge();
@@ -109,6 +125,7 @@ final class FrameInput {
     boolean takeKept(Owner owner) {
         int start = kept.start();
         int end = start + kept.length();
+        frameOwnsArray = kept.length() == expected;
         byte[] bytes = kept.take();
         int consumed = process(bytes, start, end, owner);
         if (owner.isOpen()) {
@@ -116,6 +133,15 @@ final class FrameInput {
             charge();
         }
         return consumed > start;
+    }
+
+    /**
+     * The rest of the reader's bytes, for another thread. The frame must not be passed on again.
+     */
+    RequestRecord record(JuteReader in) {
+        return frameOwnsArray
+                ? RequestRecord.adopt(in.array(), in.position(), in.remaining())
+                : RequestRecord.copyOf(in.array(), in.position(), in.remaining());
     }
 
     void clear() {
@@ -149,7 +175,7 @@ final class FrameInput {
                     owner.badLength(length);
                     break;
                 }
-                laterFrames = end - position - 4 > length;
+                laterFrames = receivedBytes - consumedBytes - 4 > length;
                 if (!owner.admit(length)) {
                     break;
                 }
@@ -165,6 +191,7 @@ final class FrameInput {
             }
         } finally {
             busy = false;
+            frameOwnsArray = false;
             lane.endBatch();
         }
         return position;

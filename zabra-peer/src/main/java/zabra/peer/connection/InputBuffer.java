@@ -1,14 +1,21 @@
 package zabra.peer.connection;
 
 import java.util.Arrays;
+import zabra.protocol.RequestHeader;
+import zabra.protocol.txn.LongMessages;
+import zabra.protocol.txn.RequestRecord;
 
 /**
  * Bytes from a client that cannot be processed yet: a part of a frame, or frames that have to wait.
- * It only grows by bytes that have arrived, not by announced lengths, and an empty one uses no
- * memory, so thousands of idle connections cost no buffer. Lane thread only.
+ * It grows with the bytes that have arrived, not by an announced length alone, and an empty one
+ * uses no memory, so thousands of idle connections cost no buffer. Lane thread only.
  */
 final class InputBuffer {
     private static final byte[] NOTHING = new byte[0];
+
+    /** Where a long frame begins in its array, so that a {@link RequestRecord} can adopt that. */
+    private static final int LONG_FRAME_START =
+            RequestRecord.ROOM_BEFORE - Integer.BYTES - RequestHeader.LENGTH;
 
     private byte[] bytes = NOTHING;
     private int start;
@@ -43,15 +50,23 @@ final class InputBuffer {
         }
         int needed = Math.addExact(length, count);
         if (bytes.length - start < needed) {
-            bytes =
-                    Arrays.copyOfRange(
-                            bytes,
-                            start,
-                            start + Math.max(needed, Math.min(bytes.length * 2, expected)));
-            start = 0;
+            grow(needed, expected);
         }
         System.arraycopy(source, offset, bytes, start + length, count);
         length = needed;
+    }
+
+    private void grow(int needed, int expected) {
+        boolean whole = needed <= expected && LongMessages.deservesWholeArray(needed, expected);
+        int newStart = whole ? LONG_FRAME_START : 0;
+        byte[] larger =
+                new byte
+                        [whole
+                                ? Math.addExact(expected, newStart + RequestRecord.ROOM_BEHIND)
+                                : Math.max(needed, Math.min(bytes.length * 2, expected))];
+        System.arraycopy(bytes, start, larger, newStart, length);
+        bytes = larger;
+        start = newStart;
     }
 
     /** Removes and returns all bytes. {@link #keepRest} returns those that were not used. */
@@ -65,7 +80,7 @@ final class InputBuffer {
     void keepRest(byte[] taken, int from, int to) {
         if (from < to) {
             // A connection that takes short turns must not copy its input in each of them.
-            boolean keeps = from == 0 || to - from > taken.length / 2;
+            boolean keeps = from <= LONG_FRAME_START || to - from > taken.length / 2;
             bytes = keeps ? taken : Arrays.copyOfRange(taken, from, to);
             start = keeps ? from : 0;
             length = to - from;

@@ -292,15 +292,20 @@ final class RequestDispatcher implements FrameInput.Owner {
             case ORDERED, READ -> {
                 if (needsReplica(op, route)) {
                     long expected = route == Route.READ ? replyBytes - margin(op) : 0;
-                    order(xid, op, in, replyBytes);
-                    account(replyBytes >= ReplySizes.TOO_LARGE ? 0 : expected);
+                    ClientRequest request = accept(xid, op, in, replyBytes);
+                    try {
+                        // This reads the frame, into whose array the replica may write.
+                        account(replyBytes >= ReplySizes.TOO_LARGE ? 0 : expected);
+                    } finally {
+                        order(request);
+                    }
                 } else {
                     read(xid, op, in, replyBytes);
                 }
             }
             case UNKNOWN -> {
                 if (flow.inFlight() > 0) {
-                    order(xid, op, in, replyBytes);
+                    order(accept(xid, op, in, replyBytes));
                 } else {
                     sender.reply(xid, -1, ErrorCode.UNIMPLEMENTED);
                     connection.close(CloseReason.LAST_REPLY);
@@ -367,14 +372,21 @@ final class RequestDispatcher implements FrameInput.Owner {
     }
 
     /** Passes a request to the replica, which answers in the order of these calls. */
-    private void order(int xid, OpCode op, JuteReader in, long replyBytes) {
+    private void order(ClientRequest accepted) {
+        if (accepted != null) {
+            context.replica.enqueue(accepted);
+        }
+    }
+
+    /** Counts a request as in flight. Returns null if it closes the connection instead. */
+    private ClientRequest accept(int xid, OpCode op, JuteReader in, long replyBytes) {
         int length = in.remaining();
         if (!context.admitLarge(length)) {
             connection.close(CloseReason.ABORTED);
-            return;
+            return null;
         }
         login.ordered(handle.sessionId(), op);
-        RequestRecord body = RequestRecord.copyOf(in.array(), in.position(), length);
+        RequestRecord body = connection.input.record(in);
         // The replica decides again whether a reply is too large.
         int reserved = replyBytes >= ReplySizes.TOO_LARGE ? 0 : (int) replyBytes;
         ClientRequest request =
@@ -388,13 +400,13 @@ final class RequestDispatcher implements FrameInput.Owner {
                         lane.nowMicros(),
                         reserved);
         request.setKeeperWrite(KeeperFrames.isWrite(context, op, lane.request));
-        context.replica.enqueue(request);
         flow.submitted(length, cost(length), reserved);
+        return request;
     }
 
     /** Closes the session in the client's name, after the requests in flight. */
     void orderCloseSession() {
-        order(0, OpCode.CLOSE_SESSION, new JuteReader(new byte[0]), 0);
+        order(accept(0, OpCode.CLOSE_SESSION, new JuteReader(new byte[0]), 0));
     }
 
     /** The replica has finished one request. */

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.BiConsumer;
 import zabra.protocol.Id;
 import zabra.protocol.JuteReader;
 import zabra.protocol.JuteWriter;
@@ -38,6 +39,7 @@ import zabra.protocol.quorum.QuorumMessage.Snap;
 import zabra.protocol.quorum.QuorumMessage.Sync;
 import zabra.protocol.quorum.QuorumMessage.Trunc;
 import zabra.protocol.quorum.QuorumMessage.UpToDate;
+import zabra.protocol.txn.LongMessages;
 import zabra.protocol.txn.MembershipTxn;
 import zabra.protocol.txn.RequestRecord;
 
@@ -67,9 +69,20 @@ public final class QuorumCodec {
 
     /** Appends the packet. */
     public static void write(JuteWriter out, QuorumMessage message) {
+        write(out, message, JuteWriter::writeBytes);
+    }
+
+    /**
+     * Appends the packet.
+     *
+     * @param payload appends the bytes of a request or a transaction. It may also send and clear
+     *     what the writer has, and then send these bytes itself
+     */
+    public static void write(
+            JuteWriter out, QuorumMessage message, BiConsumer<JuteWriter, Slice> payload) {
         switch (message) {
-            case Request m -> writeRequest(out, m);
-            case Proposal m -> writeTxn(out, PacketType.PROPOSAL, m.zxid(), m.txn());
+            case Request m -> writeRequest(out, m, payload);
+            case Proposal m -> writeTxn(out, PacketType.PROPOSAL, m.zxid(), m.txn(), payload);
             case Ack m -> writeEmpty(out, PacketType.ACK, m.zxid());
             case Commit m -> writeEmpty(out, PacketType.COMMIT, m.zxid());
             case Ping m -> writeEmpty(out, PacketType.PING, m.zxid());
@@ -87,7 +100,7 @@ public final class QuorumCodec {
                                     .writeLong(m.sessionId())
                                     .writeByte(validity(m)));
             case Sync m -> writeEmpty(out, PacketType.SYNC, 0);
-            case Inform m -> writeTxn(out, PacketType.INFORM, m.zxid(), m.txn());
+            case Inform m -> writeTxn(out, PacketType.INFORM, m.zxid(), m.txn(), payload);
             case CommitAndActivate m ->
                     end(
                             head(out, PacketType.COMMIT_AND_ACTIVATE, m.zxid())
@@ -181,8 +194,14 @@ public final class QuorumCodec {
         end(head(out, type, zxid).writeInt(Integer.BYTES).writeInt(value));
     }
 
-    private static void writeTxn(JuteWriter out, PacketType type, long zxid, Slice txn) {
-        end(head(out, type, zxid).writeSlice(txn));
+    private static void writeTxn(
+            JuteWriter out,
+            PacketType type,
+            long zxid,
+            Slice txn,
+            BiConsumer<JuteWriter, Slice> payload) {
+        payload.accept(head(out, type, zxid).writeInt(txn.length()), txn);
+        end(out);
     }
 
     private static void writeInfo(JuteWriter out, PacketType type, long epoch, LearnerInfo info) {
@@ -191,14 +210,15 @@ public final class QuorumCodec {
         end(out);
     }
 
-    private static void writeRequest(JuteWriter out, Request request) {
+    private static void writeRequest(
+            JuteWriter out, Request request, BiConsumer<JuteWriter, Slice> payload) {
         Slice body = request.body().bytes();
         head(out, PacketType.REQUEST, -1)
                 .writeInt(Math.addExact(REQUEST_HEADER_LENGTH, body.length()))
                 .writeLong(request.sessionId())
                 .writeInt(request.cxid())
-                .writeInt(request.opCode())
-                .writeBytes(body);
+                .writeInt(request.opCode());
+        payload.accept(out, body);
         List<Id> authInfo = request.authInfo();
         if (authInfo == null) {
             end(out);
@@ -216,6 +236,13 @@ public final class QuorumCodec {
      * @throws MarshallingException where it is none, or not all there
      */
     public static QuorumMessage read(JuteReader in) {
+        return read(in, false);
+    }
+
+    /**
+     * @param keep whether the message may keep the reader's array instead of a copy
+     */
+    static QuorumMessage read(JuteReader in, boolean keep) {
         int code = in.readInt();
         PacketType type = PacketType.of(code);
         if (type == null) {
@@ -229,7 +256,7 @@ public final class QuorumCodec {
             in.skip(length);
         }
         List<Id> authInfo = in.readVector(QuorumCodec::readId);
-        return read(type, zxid, data, authInfo);
+        return read(type, zxid, data, authInfo, keep);
     }
 
     private static Id readId(JuteReader in) {
@@ -241,7 +268,7 @@ public final class QuorumCodec {
     }
 
     private static QuorumMessage read(
-            PacketType type, long zxid, JuteReader data, List<Id> authInfo) {
+            PacketType type, long zxid, JuteReader data, List<Id> authInfo, boolean keep) {
         return switch (type) {
             case REQUEST -> {
                 JuteReader request = need(data, type);
@@ -249,17 +276,16 @@ public final class QuorumCodec {
                         request.readLong(),
                         request.readInt(),
                         request.readInt(),
-                        RequestRecord.copyOf(
-                                request.array(), request.position(), request.remaining()),
+                        record(request, keep),
                         authInfo);
             }
-            case PROPOSAL -> new Proposal(zxid, txn(data, type, zxid));
+            case PROPOSAL -> new Proposal(zxid, txn(data, type, zxid, keep));
             case ACK -> new Ack(zxid);
             case COMMIT -> new Commit(zxid);
             case PING -> data == null ? new Ping(zxid) : new PingReply(zxid, touches(data));
             case REVALIDATE -> revalidate(need(data, type), zxid);
             case SYNC -> new Sync();
-            case INFORM -> new Inform(zxid, txn(data, type, zxid));
+            case INFORM -> new Inform(zxid, txn(data, type, zxid, keep));
             case COMMIT_AND_ACTIVATE -> new CommitAndActivate(zxid, need(data, type).readLong());
             case NEW_LEADER -> new NewLeader(Zxid.epoch(zxid), data == null ? null : text(data));
             case FOLLOWER_INFO -> new FollowerInfo(Zxid.epoch(zxid), LearnerInfo.read(data));
@@ -277,7 +303,7 @@ public final class QuorumCodec {
             case ACK_EPOCH -> new AckEpoch(zxid, need(data, type).readInt());
             case INFORM_AND_ACTIVATE -> {
                 long designatedLeader = need(data, type).readLong();
-                yield new InformAndActivate(zxid, designatedLeader, txn(data, type, zxid));
+                yield new InformAndActivate(zxid, designatedLeader, txn(data, type, zxid, keep));
             }
             case PREPARE -> new Prepare(need(data, type).readLong(), Zxid.epoch(zxid));
             case PREPARED -> new Prepared(Zxid.epoch(zxid));
@@ -290,6 +316,12 @@ public final class QuorumCodec {
             case LEASE -> new Lease(millis(data, type));
             case CHECKSUM -> new Checksum(zxid, need(data, type).readInt());
         };
+    }
+
+    private static RequestRecord record(JuteReader in, boolean keep) {
+        return keep
+                ? RequestRecord.adopt(in.array(), in.position(), in.remaining())
+                : RequestRecord.copyOf(in.array(), in.position(), in.remaining());
     }
 
     private static JuteReader need(JuteReader data, PacketType type) {
@@ -312,13 +344,12 @@ public final class QuorumCodec {
     }
 
     /** Logged and committed under the packet's zxid, it must be the one that the record holds. */
-    private static Slice txn(JuteReader data, PacketType type, long zxid) {
+    private static Slice txn(JuteReader data, PacketType type, long zxid, boolean keep) {
         int length = need(data, type).remaining();
         if (length < TXN_HEADER_LENGTH) {
             throw new MarshallingException(type + " with a transaction of " + length + " bytes");
         }
         int from = data.position();
-        byte[] txn = Arrays.copyOfRange(data.array(), from, from + length);
         data.skip(TXN_ZXID_OFFSET);
         long inside = data.readLong();
         if (inside != zxid) {
@@ -329,7 +360,10 @@ public final class QuorumCodec {
                             + " with transaction "
                             + Zxid.toString(inside));
         }
-        Slice whole = Slice.of(txn);
+        Slice whole =
+                keep && LongMessages.fills(data.array(), length)
+                        ? new Slice(data.array(), from, length)
+                        : Slice.of(Arrays.copyOfRange(data.array(), from, from + length));
         // The replica decodes a reconfig when it arrives. A damaged one must only close the
         // connection.
         MembershipTxn.text(whole);

@@ -111,4 +111,9 @@ public final class QuorumDecoder extends StreamDecoder<QuorumMessage> {
     QuorumMessage decode(JuteReader in) {
         return QuorumCodec.read(in);
     }
+
+    @Override
+    QuorumMessage decodeAndKeep(JuteReader in) {
+        return QuorumCodec.read(in, true);
+    }
 }

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.Objects;
 import zabra.protocol.JuteReader;
 import zabra.protocol.MarshallingException;
+import zabra.protocol.txn.LongMessages;
 
 /**
  * Finds messages that tell their own end in a stream that comes in pieces of any size.
@@ -38,6 +39,9 @@ public abstract sealed class StreamDecoder<M>
     /** An array larger than this is not kept for the next message. */
     private static final int KEPT_MAX = 64 * 1024;
 
+    /** Room for what follows the data of a long packet, such as identities. */
+    private static final int TRAILER_BYTES = 256;
+
     private final int headLength;
     private final JuteReader reader = new JuteReader();
     private byte[] held = EMPTY;
@@ -65,6 +69,11 @@ public abstract sealed class StreamDecoder<M>
 
     /** Decodes one whole message; null where it says nothing. Begins anew with {@link #extend}. */
     abstract M decode(JuteReader in);
+
+    /** Like {@link #decode}, but the message may keep the reader's array. */
+    M decodeAndKeep(JuteReader in) {
+        return decode(in);
+    }
 
     /**
      * Takes bytes of the stream, at most to the end of one message; then {@link #take} has it.
@@ -142,18 +151,30 @@ public abstract sealed class StreamDecoder<M>
         int length = need;
         need = headLength;
         heldLength = 0;
+        reader.wrap(bytes, base, length);
         if (held.length > KEPT_MAX) {
             held = EMPTY;
+            message = decodeAndKeep(reader);
+            reader.wrap(EMPTY, 0, 0);
+        } else {
+            message = decode(reader);
         }
-        message = decode(reader.wrap(bytes, base, length));
     }
 
     private void hold(byte[] bytes, int offset, int length) {
         int wanted = heldLength + length;
         if (held.length < wanted) {
-            held = Arrays.copyOf(held, Math.max(wanted, Math.min(need, 2 * held.length)));
+            held = Arrays.copyOf(held, capacityFor(wanted));
         }
         System.arraycopy(bytes, offset, held, heldLength, length);
         heldLength = wanted;
+    }
+
+    private int capacityFor(int wanted) {
+        if (LongMessages.deservesWholeArray(wanted, need)) {
+            // The need can grow in many small steps.
+            return Math.max(need + TRAILER_BYTES, held.length + held.length / 8);
+        }
+        return Math.max(wanted, Math.min(need, 2 * held.length));
     }
 }

@@ -10,12 +10,12 @@ import zabra.protocol.Slice;
  * and they are copied once between the socket and the log. One thread at a time.
  */
 public final class RequestRecord {
-    static final int ROOM_BEFORE = LoggedTxn.HEADER_LENGTH;
+    public static final int ROOM_BEFORE = LoggedTxn.HEADER_LENGTH;
 
     /**
      * For a digest, and because the record of a created znode is a byte longer than its request.
      */
-    private static final int ROOM_BEHIND = TxnCodec.DIGEST_LENGTH + 1;
+    public static final int ROOM_BEHIND = TxnCodec.DIGEST_LENGTH + 1;
 
     private final int length;
 
@@ -44,6 +44,18 @@ public final class RequestRecord {
     /** A copy of these bytes. */
     public static RequestRecord copyOf(byte[] bytes) {
         return copyOf(bytes, 0, bytes.length);
+    }
+
+    /**
+     * Takes over an array that nobody else will change. It copies the bytes if the array has too
+     * little or too much room around them.
+     */
+    public static RequestRecord adopt(byte[] array, int offset, int length) {
+        boolean fits =
+                offset == ROOM_BEFORE
+                        && array.length - offset - length >= ROOM_BEHIND
+                        && LongMessages.fills(array, length);
+        return fits ? new RequestRecord(array, length) : copyOf(array, offset, length);
     }
 
     public int length() {

@@ -7,6 +7,9 @@ import static zabra.protocol.Bytes.reader;
 import static zabra.protocol.Bytes.written;
 
 import java.lang.management.ManagementFactory;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
@@ -18,9 +21,11 @@ import zabra.protocol.JuteReader;
 import zabra.protocol.JuteWriter;
 import zabra.protocol.MarshallingException;
 import zabra.protocol.OpCode;
+import zabra.protocol.Slice;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.protocol.txn.RequestRecord;
 import zabra.protocol.txn.Txn;
+import zabra.protocol.txn.TxnEncoder;
 
 /** Packets nobody should send. */
 class QuorumDecoderTest {
@@ -252,5 +257,42 @@ class QuorumDecoderTest {
         QuorumCodec.write(packet, new QuorumMessage.Proposal(1, txn.toByteArray()));
         assertThatThrownBy(() -> new QuorumDecoder(1000).feed(packet.array(), 0, packet.position()))
                 .isInstanceOf(MarshallingException.class);
+    }
+
+    @Test
+    void longMessagesKeepTheirBytesWhileLaterOnesArrive() {
+        Random random = new Random(1);
+        JuteWriter sent = new JuteWriter();
+        for (int i = 0; i < 60; i++) {
+            byte[] data = new byte[random.nextInt(400_000 >> random.nextInt(5))];
+            random.nextBytes(data);
+            LoggedTxn txn =
+                    new LoggedTxn(
+                            1, i, i, 0, new Txn.SetData(OpCode.SET_DATA, "/a", Slice.of(data), 1));
+            List<Id> identities =
+                    Collections.nCopies(random.nextInt(40), new Id("ip", "127.0.0.1"));
+            QuorumCodec.write(
+                    sent,
+                    random.nextBoolean()
+                            ? new QuorumMessage.Proposal(txn, new TxnEncoder().encode(txn))
+                            : new QuorumMessage.Request(
+                                    1, i, 5, RequestRecord.copyOf(data), identities));
+        }
+        QuorumDecoder decoder = decoder();
+        List<QuorumMessage> received = new ArrayList<>();
+        byte[] reused = new byte[1 << 17];
+        for (int at = 0; at < sent.position(); ) {
+            int count =
+                    Math.min(
+                            random.nextInt(1, reused.length >> random.nextInt(12)),
+                            sent.position() - at);
+            System.arraycopy(sent.array(), at, reused, 0, count);
+            at += decoder.feed(reused, 0, count);
+            if (decoder.take() instanceof QuorumMessage message) {
+                received.add(message);
+            }
+        }
+        byte[] again = written(out -> received.forEach(message -> QuorumCodec.write(out, message)));
+        assertThat(Arrays.mismatch(again, sent.toByteArray())).isEqualTo(-1);
     }
 }
