@@ -10,7 +10,8 @@ import zabra.tree.session.SessionTracker;
  * this report or the next one has the session.
  */
 final class HeardRace implements Race {
-    private final SessionTracker.Session session = new SessionTracker(2_000).add(1, 30_000, 0);
+    private final SessionTracker tracker = new SessionTracker(2_000);
+    private final SessionTracker.Session session = tracker.add(1, 30_000, 0);
     private boolean reported;
 
     HeardRace() {
@@ -19,7 +20,7 @@ final class HeardRace implements Race {
 
     @Override
     public List<Class<?>> classes() {
-        return List.of(session.getClass());
+        return List.of(session.getClass(), Race.load("zabra.tree.session.TouchedSessions"));
     }
 
     @Override
@@ -27,12 +28,12 @@ final class HeardRace implements Race {
         return List.of(
                 () -> session.touch(10),
                 () -> session.touch(20),
-                () -> reported = session.takeTouch());
+                () -> reported = tracker.takeTouched().length > 0);
     }
 
     @Override
     public void check() {
         assertThat(session.isHeardSince(20)).as("the later time stays").isTrue();
-        assertThat(reported || session.takeTouch()).as("it is reported").isTrue();
+        assertThat(reported || tracker.takeTouched().length > 0).as("it is reported").isTrue();
     }
 }

@@ -51,20 +51,30 @@ final class SessionReports {
 
     /** The sessions of this server's clients that were heard since the last call. */
     List<SessionTouch> take() {
-        long now = clock.monotonicMillis();
         List<SessionTouch> touches = new ArrayList<>();
-        for (long sessionId : connections.keys()) {
-            SessionTracker.Session session = tracker.get(sessionId);
-            if (session != null
-                    && (session.takeTouch()
-                            || (reportAll
-                                    && session.isHeardSince(now - session.timeoutMillis())))) {
-                touches.add(new SessionTouch(sessionId, session.timeoutMillis()));
+        if (reportAll) {
+            addAllActive(touches);
+        }
+        for (long sessionId : tracker.takeTouched()) {
+            if (connections.get(sessionId) != null) {
+                touches.add(new SessionTouch(sessionId, tracker.get(sessionId).timeoutMillis()));
             }
         }
         unattached.forEach(touches::add);
         unattached.clear();
         reportAll = false;
         return touches;
+    }
+
+    private void addAllActive(List<SessionTouch> touches) {
+        long now = clock.monotonicMillis();
+        for (long sessionId : connections.keys()) {
+            SessionTracker.Session session = tracker.get(sessionId);
+            if (session != null
+                    && (session.takeTouch()
+                            || session.isHeardSince(now - session.timeoutMillis()))) {
+                touches.add(new SessionTouch(sessionId, session.timeoutMillis()));
+            }
+        }
     }
 }

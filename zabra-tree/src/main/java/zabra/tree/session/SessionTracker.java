@@ -5,6 +5,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.stream.LongStream;
 import zabra.protocol.ErrorCode;
 import zabra.tree.prepare.SessionCheck;
 
@@ -46,6 +47,7 @@ public final class SessionTracker implements SessionCheck {
     private long emptyTick;
 
     private final HearingClock clock;
+    private final TouchedSessions touched = new TouchedSessions();
 
     /** In hearing time; no session counts as heard of before. */
     private long heardFloor = Long.MIN_VALUE;
@@ -91,8 +93,9 @@ public final class SessionTracker implements SessionCheck {
         start(nowMillis);
         TrackedSession session = sessions.get(sessionId);
         if (session == null) {
-            session = new TrackedSession(sessionId, timeoutMillis, clock, nowMillis);
+            session = new TrackedSession(sessionId, timeoutMillis, clock, touched, nowMillis);
             sessions.put(sessionId, session);
+            touched.add(session);
             schedule(session);
         } else {
             session.touch(nowMillis);
@@ -136,7 +139,11 @@ public final class SessionTracker implements SessionCheck {
     /** The session is closed: forget it. */
     public void remove(long sessionId) {
         TrackedSession session = sessions.remove(sessionId);
-        if (session != null && session.bucket != TrackedSession.IN_NO_BUCKET) {
+        if (session == null) {
+            return;
+        }
+        touched.remove(session);
+        if (session.bucket != TrackedSession.IN_NO_BUCKET) {
             unschedule(session);
         }
     }
@@ -220,6 +227,14 @@ public final class SessionTracker implements SessionCheck {
         });
     }
 
+    /**
+     * Does {@link Session#takeTouch} for all sessions, and returns the ids of the touched ones.
+     * Idle sessions cost no time.
+     */
+    public long[] takeTouched() {
+        return touched.takeAll();
+    }
+
     public int count() {
         return sessions.size();
     }
@@ -234,17 +249,15 @@ public final class SessionTracker implements SessionCheck {
      * sessions that are not closing expire at each, in ascending order.
      */
     public SortedMap<Long, long[]> deadlines() {
-        SortedMap<Long, long[]> deadlines = new TreeMap<>();
+        SortedMap<Long, LongStream.Builder> due = new TreeMap<>();
         sessions.forEach(session -> {
             if (!session.isClosing()) {
                 long deadline = clock.toCaller(dueTick(session) * tickMillis);
-                long[] ids = deadlines.getOrDefault(deadline, new long[0]);
-                ids = Arrays.copyOf(ids, ids.length + 1);
-                ids[ids.length - 1] = session.id();
-                deadlines.put(deadline, ids);
+                due.computeIfAbsent(deadline, _ -> LongStream.builder()).add(session.id());
             }
         });
-        deadlines.values().forEach(Arrays::sort);
+        SortedMap<Long, long[]> deadlines = new TreeMap<>();
+        due.forEach((deadline, ids) -> deadlines.put(deadline, ids.build().sorted().toArray()));
         return deadlines;
     }
 

@@ -19,6 +19,7 @@ final class TrackedSession implements SessionTracker.Session {
     }
 
     private final HearingClock clock;
+    private final TouchedSessions allTouched;
     private final long id;
     private volatile int timeoutMillis;
 
@@ -36,8 +37,11 @@ final class TrackedSession implements SessionTracker.Session {
     /** The one before. The client may be there, if the last report was of an old connection. */
     private SessionReporter otherReporter;
 
-    /** Not derived from {@link #heardMillis}, which may be ahead of the clock after a stall. */
-    private volatile boolean touched = true;
+    /**
+     * Not derived from {@link #heardMillis}, which may be ahead of the clock after a stall. Only
+     * {@link #allTouched} writes it.
+     */
+    volatile boolean touched;
 
     /** Replica thread only, as the two links. */
     int bucket = IN_NO_BUCKET;
@@ -45,7 +49,13 @@ final class TrackedSession implements SessionTracker.Session {
     TrackedSession previous;
     TrackedSession next;
 
-    TrackedSession(long id, int timeoutMillis, HearingClock clock, long nowMillis) {
+    TrackedSession(
+            long id,
+            int timeoutMillis,
+            HearingClock clock,
+            TouchedSessions allTouched,
+            long nowMillis) {
+        this.allTouched = allTouched;
         this.id = id;
         this.timeoutMillis = timeoutMillis;
         this.clock = clock;
@@ -65,7 +75,7 @@ final class TrackedSession implements SessionTracker.Session {
     @Override
     public void touch(long nowMillis) {
         if (!touched) {
-            touched = true;
+            allTouched.add(this);
         }
 
         // A stall not yet noticed by the clock makes this too late: it lengthens a life.
@@ -83,11 +93,7 @@ final class TrackedSession implements SessionTracker.Session {
 
     @Override
     public boolean takeTouch() {
-        boolean was = touched;
-        if (was) {
-            touched = false;
-        }
-        return was;
+        return allTouched.take(this);
     }
 
     @Override

@@ -394,4 +394,19 @@ class SessionTrackerTest {
     void aTickMustHaveALength() {
         assertThatIllegalArgumentException().isThrownBy(() -> new SessionTracker(0));
     }
+
+    @Test
+    void takesOnlyTheTouchedSessionsThatStillLive() {
+        SessionTracker sessions = new SessionTracker(2_000);
+        SessionTracker.Session active = sessions.add(1, 30_000, 0);
+        SessionTracker.Session closed = sessions.add(2, 30_000, 0);
+        sessions.add(3, 30_000, 0);
+        assertThat(sessions.takeTouched()).containsExactly(1, 2, 3);
+        sessions.remove(2);
+        closed.touch(5);
+        active.touch(5);
+        active.touch(6);
+        assertThat(sessions.takeTouched()).containsExactly(1);
+        assertThat(sessions.takeTouched()).isEmpty();
+    }
 }

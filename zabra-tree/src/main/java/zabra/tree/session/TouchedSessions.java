@@ -1,0 +1,41 @@
+package zabra.tree.session;
+
+/**
+ * The sessions that were touched and not taken yet, so that a report need not look at the idle
+ * ones. Any thread.
+ */
+final class TouchedSessions {
+    private final LongMap<TrackedSession> sessions = new LongMap<>();
+
+    /** The flag is set last: a thread that sees it relies on the next report. */
+    synchronized void add(TrackedSession session) {
+        if (!session.touched) {
+            sessions.put(session.id(), session);
+            session.touched = true;
+        }
+    }
+
+    /** Returns whether it was touched. */
+    synchronized boolean take(TrackedSession session) {
+        boolean was = sessions.remove(session.id()) != null;
+        if (was) {
+            session.touched = false;
+        }
+        return was;
+    }
+
+    synchronized long[] takeAll() {
+        long[] ids = sessions.keys();
+        sessions.forEach(session -> session.touched = false);
+        if (ids.length > 0) {
+            sessions.clear();
+        }
+        return ids;
+    }
+
+    /** The session is closed. Its flag stays set, so that a late touch does not add it again. */
+    synchronized void remove(TrackedSession session) {
+        sessions.remove(session.id());
+        session.touched = true;
+    }
+}
