@@ -2,15 +2,17 @@ package zabra.tree.watch;
 
 import java.util.Arrays;
 
-/** A set of 16-bit values: a sorted array, or a bitmap from where that is smaller. */
+/**
+ * A set of 16-bit values: a sorted array, or a bitmap up to the largest value if that is smaller.
+ */
 final class Chunk {
     private static final int BITMAP_WORDS = 1024;
 
-    /** An array of this many values is as large as the bitmap. */
-    private static final int ARRAY_MAX = 4096;
-
-    /** Back to an array only well below, so that a set at the border does not flutter. */
-    private static final int ARRAY_AGAIN = ARRAY_MAX / 4;
+    /**
+     * So many values of an array are as large as one word. A bitmap becomes an array again at one
+     * value a word, so that a set at the border does not flutter.
+     */
+    private static final int VALUES_PER_WORD = 4;
 
     private int count;
     private char[] sorted = new char[8];
@@ -22,12 +24,15 @@ final class Chunk {
 
     boolean contains(char value) {
         return bits != null
-                ? (bits[value >>> 6] & (1L << value)) != 0
+                ? words(value) <= bits.length && (bits[value >>> 6] & (1L << value)) != 0
                 : Arrays.binarySearch(sorted, 0, count, value) >= 0;
     }
 
     /** Whether the set changed. */
     boolean add(char value) {
+        if (bits != null && words(value) > bits.length) {
+            extendBits(words(value));
+        }
         if (bits != null) {
             if (contains(value)) {
                 return false;
@@ -40,18 +45,32 @@ final class Chunk {
         if (at >= 0) {
             return false;
         }
-        if (count == ARRAY_MAX) {
-            toBits();
-            return add(value);
-        }
+
         at = -at - 1;
         if (count == sorted.length) {
-            sorted = Arrays.copyOf(sorted, Math.min(ARRAY_MAX, count + (count >> 1)));
+            sorted = Arrays.copyOf(sorted, count + 1 + (count >> 1));
         }
         System.arraycopy(sorted, at, sorted, at + 1, count - at);
         sorted[at] = value;
         count++;
+        if (count >= VALUES_PER_WORD * words(sorted[count - 1])) {
+            toBits();
+        }
         return true;
+    }
+
+    /** The length of a bitmap that ends with this value. */
+    private static int words(char value) {
+        return (value >>> 6) + 1;
+    }
+
+    private void extendBits(int words) {
+        int length = Math.clamp(bits.length + bits.length / 4, words, BITMAP_WORDS);
+        if (count > 2 * length) {
+            bits = Arrays.copyOf(bits, length);
+        } else {
+            toArray();
+        }
     }
 
     /** Whether the set changed. */
@@ -62,7 +81,7 @@ final class Chunk {
             }
             bits[value >>> 6] &= ~(1L << value);
             count--;
-            if (count == ARRAY_AGAIN) {
+            if (count == bits.length) {
                 toArray();
             }
             return true;
@@ -85,7 +104,7 @@ final class Chunk {
             }
             return to;
         }
-        for (int word = 0; word < BITMAP_WORDS; word++) {
+        for (int word = 0; word < bits.length; word++) {
             for (long rest = bits[word]; rest != 0; rest &= rest - 1) {
                 target[to++] = base + (word << 6) + Long.numberOfTrailingZeros(rest);
             }
@@ -94,7 +113,7 @@ final class Chunk {
     }
 
     private void toBits() {
-        bits = new long[BITMAP_WORDS];
+        bits = new long[words(sorted[count - 1])];
         for (int i = 0; i < count; i++) {
             bits[sorted[i] >>> 6] |= 1L << sorted[i];
         }

@@ -32,6 +32,22 @@ class IntSetTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"1", "7", "40", "900"})
+    void keepsItsValuesWhileTheLargestGrows(int stepMax) {
+        Random random = new Random(stepMax);
+        IntSet set = new IntSet();
+        NavigableSet<Integer> model = new TreeSet<>();
+        for (int value = 0;
+                value < 70_000;
+                value += model.size() % 300 < 200 ? 1 : 1 + random.nextInt(stepMax)) {
+            assertThat(set.remove(value)).isFalse();
+            set.add(value);
+            model.add(value);
+        }
+        assertSame(set, model);
+    }
+
     private static void assertSame(IntSet set, NavigableSet<Integer> model) {
         assertThat(set.size()).isEqualTo(model.size());
         int[] copy = new int[set.size()];
