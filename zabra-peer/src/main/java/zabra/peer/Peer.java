@@ -56,7 +56,9 @@ public final class Peer {
             PeerPorts ports) {
         ReplicaStats stats = new ReplicaStats();
         MemoryBudget budget = new MemoryBudget(options.memory());
-        SharedPieces pieces = new SharedPieces(budget.of(MemoryKind.REPLIES));
+        SharedPieces pieces =
+                new SharedPieces(
+                        budget.of(MemoryKind.REPLIES), budget.limits().replyCacheBytesMax());
         Watches watches = new Watches(acls, stats::fired);
         Clock clock = ports.clock();
         ClientLease lease =

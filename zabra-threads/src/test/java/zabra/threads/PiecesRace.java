@@ -16,7 +16,7 @@ final class PiecesRace implements Race {
 
     private final Account account =
             new MemoryBudget(MemoryLimits.ofHeap(64 << 20)).of(MemoryKind.REPLIES);
-    private final SharedPieces pieces = new SharedPieces(account);
+    private final SharedPieces pieces = new SharedPieces(account, 0);
     private final SharedPieces.Piece old = cut();
     private SharedPieces.Piece first;
     private SharedPieces.Piece second;

@@ -178,10 +178,7 @@ public final class DataTree {
             if (child != null) {
                 child.show(state.store.znodes, node, state.store.acls, options);
             }
-            byte[] packed = chunks.array(node);
-            int at = chunks.offset(node);
-            int from = ZnodePacking.nameFrom(packed, at);
-            names.name(packed, from, ZnodePacking.nameTo(packed, at) - from);
+            ZnodePacking.visitName(chunks.array(node), chunks.offset(node), names);
         }
     }
 

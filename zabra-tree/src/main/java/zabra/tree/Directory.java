@@ -152,7 +152,7 @@ final class Directory {
         }
         Segment segment = own(hash);
         Slots.remove(segment.slots, index);
-        segment.count--;
+        segment.changed(-1);
         segment.slots = Slots.shrunk(segment.slots, segment.count);
         if (childCount < SEGMENTED_MIN) {
             slots = joined();
@@ -173,7 +173,7 @@ final class Directory {
             }
         }
         Slots.insert(segment.slots, Slots.slot(hash, ref));
-        segment.count++;
+        segment.changed(1);
     }
 
     private void split(int hash, Segment segment) {

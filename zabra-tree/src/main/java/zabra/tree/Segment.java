@@ -13,6 +13,13 @@ final class Segment {
     /** In which it may be changed in place, see {@link Namespace}. */
     final int generation;
 
+    /** With {@link #changes} it identifies the names. A copy has the same one. */
+    private Object identity = new Object();
+
+    private long changes;
+
+    private record NamesKey(Object identity, long changes) {}
+
     Segment(long[] slots, int count, int depth, int generation) {
         this.slots = slots;
         this.count = count;
@@ -21,6 +28,20 @@ final class Segment {
     }
 
     Segment copy(int newGeneration) {
-        return new Segment(slots.clone(), count, depth, newGeneration);
+        Segment copy = new Segment(slots.clone(), count, depth, newGeneration);
+        copy.identity = identity;
+        copy.changes = changes;
+        return copy;
+    }
+
+    /** A child was added (1) or removed (-1). */
+    void changed(int children) {
+        count += children;
+        changes++;
+    }
+
+    /** See {@link ChildGroup#key}. */
+    Object namesKey() {
+        return new NamesKey(identity, changes);
     }
 }

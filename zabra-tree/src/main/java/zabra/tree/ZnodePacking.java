@@ -205,6 +205,11 @@ final class ZnodePacking {
         }
     }
 
+    static void visitName(byte[] packed, int begin, DataTree.NameVisitor visitor) {
+        int from = nameFrom(packed, begin);
+        visitor.name(packed, from, nameTo(packed, begin) - from);
+    }
+
     static boolean nameEquals(byte[] packed, int begin, byte[] name, int from, int to) {
         int length = to - from;
         if (length <= 0x7f) {

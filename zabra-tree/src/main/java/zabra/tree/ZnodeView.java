@@ -1,5 +1,6 @@
 package zabra.tree;
 
+import java.util.ArrayList;
 import java.util.List;
 import zabra.protocol.Acl;
 import zabra.protocol.EphemeralOwner;
@@ -125,6 +126,22 @@ public final class ZnodeView {
         }
         long next = directory.hashAfter(cursor);
         return directory.slotsAt(next) == null ? -1 : next;
+    }
+
+    /**
+     * All children, in the order of {@link DataTree#children}. Empty if they are too few to be
+     * divided.
+     */
+    public List<ChildGroup> childGroups() {
+        Directory directory = znodes.directory(node);
+        Segment[] segments = directory == null ? null : directory.segments();
+        List<ChildGroup> groups = new ArrayList<>();
+        for (int i = 0;
+                segments != null && i < segments.length;
+                i += segments.length >> segments[i].depth) {
+            groups.add(new ChildGroup(segments[i], chunks()));
+        }
+        return groups;
     }
 
     /**

@@ -27,6 +27,11 @@ final class ChannelTransport implements Transport {
     private static final int FIRST_BYTES = 1024;
     private static final int LINGER_SECONDS = 10;
 
+    /**
+     * For this many bytes, another buffer costs less than copying the last one into a larger one.
+     */
+    private static final int OWN_BUFFER_BYTES = 4 << 10;
+
     private final Channel channel;
 
     /** Null with TLS, or without epoll. */
@@ -86,15 +91,22 @@ final class ChannelTransport implements Transport {
         if (!channel.isActive()) {
             return;
         }
+        if (out != null && length >= OWN_BUFFER_BYTES && length > out.writableBytes()) {
+            queueBuffer();
+        }
         if (out == null) {
             out = channel.alloc().directBuffer(Math.max(FIRST_BYTES, length));
         }
         out.writeBytes(bytes, offset, length);
         if (out.readableBytes() >= CHUNK_BYTES) {
-            ByteBuf full = out;
-            out = null;
-            channel.write(full, channel.voidPromise());
+            queueBuffer();
         }
+    }
+
+    private void queueBuffer() {
+        ByteBuf full = out;
+        out = null;
+        channel.write(full, channel.voidPromise());
     }
 
     @Override

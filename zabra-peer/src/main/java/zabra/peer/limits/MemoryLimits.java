@@ -34,6 +34,7 @@ public record MemoryLimits(
     private static final long LANE_BYTES = 2L << 20;
 
     private static final long WORKING_BYTES_BASE = 24L << 20;
+    private static final long REPLY_CACHE_BYTES_MAX = 64L << 20;
     private static final long LINK_BYTES_MAX = 128L << 20;
 
     /** The defaults for a heap of this size, and as much direct memory. */
@@ -67,6 +68,14 @@ public record MemoryLimits(
      */
     public long proposedBytesMax() {
         return Math.min(workingBytes / 6, linkBytesMax() / 4);
+    }
+
+    /**
+     * The pieces of large replies that are kept for later reads. Replies always have twice this
+     * room.
+     */
+    public long replyCacheBytesMax() {
+        return Math.min(workingBytes / 8, REPLY_CACHE_BYTES_MAX);
     }
 
     /** The window of recent transactions. */

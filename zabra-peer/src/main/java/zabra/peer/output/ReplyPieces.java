@@ -41,9 +41,32 @@ public final class ReplyPieces {
         }
     }
 
+    /** Whether a body of this length is moved out of the writer in any case. */
+    public boolean isLong(long length) {
+        return length > Math.max(inlineMax, SharedPieces.PIECE_BYTES);
+    }
+
+    /**
+     * Appends the pieces that an earlier reply had for this key, or else runs {@code content}.
+     *
+     * @param key equal keys must stand for equal content, for ever
+     * @param keyBytes the length of the arrays in the key
+     * @param content writes to {@code out}, or through this object
+     */
+    public void writeCached(JuteWriter out, Object key, int keyBytes, Runnable content) {
+        move(out);
+        int first = pieces.size();
+        shared.cached(key).forEach(this::add);
+        if (pieces.size() == first) {
+            content.run();
+            move(out);
+            shared.cache(key, keyBytes, pieces.subList(first, pieces.size()));
+        }
+    }
+
     /** Call this between the items of a list. */
     public void moveIfLong(JuteWriter out) {
-        if (out.position() - start > Math.max(inlineMax, SharedPieces.PIECE_BYTES)) {
+        if (isLong(out.position() - start)) {
             move(out);
         }
     }
@@ -61,8 +84,12 @@ public final class ReplyPieces {
     }
 
     private void add(byte[] bytes, int offset, int length) {
-        shared.cut(bytes, offset, length, pieces::add);
-        movedBytes = Math.addExact(movedBytes, length);
+        shared.cut(bytes, offset, length, this::add);
+    }
+
+    private void add(SharedPieces.Piece piece) {
+        pieces.add(piece);
+        movedBytes = Math.addExact(movedBytes, piece.bytes.length);
     }
 
     /** The length of all pieces. */

@@ -108,7 +108,7 @@ record KeeperReads(ReadExecutor reads, DataTree tree, Acls acls, Extensions exte
             }
         }
         if (filter == ALL) {
-            reads.writeChildren(in.array(), offset, length, scratch, out);
+            reads.content.writeChildren(in.array(), offset, length, scratch, out);
         } else {
             writeNames(filter, scratch, out.writeInt(matching));
         }

@@ -48,6 +48,7 @@ public final class ReadExecutor {
     private final ReplySizes sizes;
     private final WatchLimit watchLimit;
     private final KeeperReads keeper;
+    final ZnodeContent content;
     private final PeerEvents events;
 
     public ReadExecutor(SharedState shared, PeerEvents events) {
@@ -56,6 +57,7 @@ public final class ReadExecutor {
         this.acls = shared.acls();
         this.budget = shared.budget();
         this.events = events;
+        this.content = new ZnodeContent(tree);
         this.keeper = new KeeperReads(this, tree, acls, shared.extensions());
         this.sizes = new ReplySizes(tree, acls, budget.limits());
         this.watchLimit = new WatchLimit(watches, budget);
@@ -266,17 +268,9 @@ public final class ReadExecutor {
         if (error != ErrorCode.OK) {
             return error;
         }
-        writeData(view, scratch.pieces, out);
-        return ErrorCode.OK;
-    }
-
-    private static void writeData(ZnodeView view, ReplyPieces pieces, JuteWriter out) {
-        if (view.dataLength() < 0) {
-            out.writeInt(-1);
-        } else {
-            pieces.writeBuffer(out, view.dataArray(), view.dataOffset(), view.dataLength());
-        }
+        content.writeData(in.array(), offset, length, scratch, out);
         view.writeStat(out);
+        return ErrorCode.OK;
     }
 
     private ErrorCode exists(
@@ -339,24 +333,11 @@ public final class ReadExecutor {
         if (error != ErrorCode.OK) {
             return error;
         }
-        writeChildren(in.array(), offset, length, scratch, out);
+        content.writeChildren(in.array(), offset, length, scratch, out);
         if (op != OpCode.GET_CHILDREN) {
             view.writeStat(out);
         }
         return ErrorCode.OK;
-    }
-
-    /** Writes the names of the children of the scratch's view, which has that path. */
-    void writeChildren(byte[] path, int offset, int length, ReadBuffers scratch, JuteWriter out) {
-        ZnodeView view = scratch.view;
-        if (scratch.names != null && ReplySizes.ofChildren(view) <= ChildListCache.BYTES_MAX) {
-            scratch.names.write(tree, view, path, offset, length, out);
-        } else {
-            out.writeInt(view.childCount());
-            tree.children(
-                    view,
-                    (name, from, count) -> scratch.pieces.writeBuffer(out, name, from, count));
-        }
     }
 
     private ErrorCode getAcl(

@@ -77,7 +77,9 @@ final class BudgetFixture {
                         new Watches(acls),
                         acls,
                         budget,
-                        new SharedPieces(budget.of(MemoryKind.REPLIES)),
+                        new SharedPieces(
+                                budget.of(MemoryKind.REPLIES),
+                                budget.limits().replyCacheBytesMax()),
                         new ClientLease(0),
                         Accounting.of(limits.budgetBytes(), 0),
                         new TenantLimits(),
