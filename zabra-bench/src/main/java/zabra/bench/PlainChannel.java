@@ -34,10 +34,18 @@ final class PlainChannel implements StreamChannel {
             socket.write(out);
         }
         if (out.hasRemaining()) {
-            ByteBuffer rest = ByteBuffer.allocateDirect(unsent.remaining() + out.remaining());
-            unsent = rest.put(unsent).put(out).flip();
+            keep(out);
             key.interestOps(SelectionKey.OP_READ | SelectionKey.OP_WRITE);
         }
+    }
+
+    private void keep(ByteBuffer out) {
+        int length = out.remaining();
+        if (unsent.capacity() - unsent.limit() < length) {
+            unsent = ByteBuffer.allocateDirect(2 * unsent.remaining() + length).put(unsent).flip();
+        }
+        int end = unsent.limit();
+        unsent.limit(end + length).slice(end, length).put(out);
     }
 
     @Override

@@ -6,6 +6,7 @@ import zabra.protocol.Acl;
 import zabra.protocol.JuteWriter;
 import zabra.protocol.OpCode;
 import zabra.protocol.RequestHeader;
+import zabra.protocol.SetWatches;
 
 /** Encodes requests as frames. The sender fills in the xid. */
 public final class RequestFrames {
@@ -41,6 +42,13 @@ public final class RequestFrames {
 
     public static byte[] delete(String path) {
         return frame(OpCode.DELETE, out -> out.writeString(path).writeInt(-1));
+    }
+
+    /** Restores watches on the data of znodes that have not changed. */
+    public static byte[] setWatches(List<String> paths) {
+        SetWatches watches =
+                new SetWatches(Long.MAX_VALUE, paths, List.of(), List.of(), List.of(), List.of());
+        return frame(OpCode.SET_WATCHES, out -> watches.write(out, OpCode.SET_WATCHES));
     }
 
     /** A ping or the end of a session. */

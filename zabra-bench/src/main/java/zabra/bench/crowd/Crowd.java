@@ -54,6 +54,9 @@ final class Crowd implements AutoCloseable {
 
     /** What a crowd hears; asked by its thread, and may send. */
     interface Listener {
+        /** A session has a new connection. */
+        default void onAttached(CrowdSession session) {}
+
         /** A watch fired. */
         default void onEvent(CrowdSession session, long now) {}
 
@@ -367,6 +370,7 @@ final class Crowd implements AutoCloseable {
             }
             if (session.attach(response, now)) {
                 attached++;
+                listener.onAttached(session);
             } else {
                 refused++;
                 session.fallSilent();

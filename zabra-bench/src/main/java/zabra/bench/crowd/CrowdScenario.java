@@ -11,7 +11,8 @@ public enum CrowdScenario {
     STORM,
     EXPIRY,
     IDLE,
-    GAP;
+    GAP,
+    HOLD;
 
     /** The scenario with this name, ignoring case. */
     public static Optional<CrowdScenario> of(String word) {
@@ -39,6 +40,7 @@ public enum CrowdScenario {
                         case EXPIRY -> new Expiry(crowd, options).run(cue);
                         case IDLE -> idle(crowd, options, cue);
                         case GAP -> new Gap(crowd, options).run(cue);
+                        case HOLD -> new HeldWatches(crowd, options).run(cue);
                     };
             measurements.put("retries", crowd.retries());
             return measurements;
@@ -48,10 +50,16 @@ public enum CrowdScenario {
     private static Measurements idle(Crowd crowd, CrowdOptions options, Cue cue) {
         crowd.await(cue, "empty");
         crowd.join(options.sessions(), options.timeout());
+        return stayIdle(crowd, cue);
+    }
+
+    static Measurements stayIdle(Crowd crowd, Cue cue) {
         crowd.await(cue, "idle");
         Measurements measurements = new Measurements();
         measurements.put("attached", crowd.attached());
         measurements.put("lost", crowd.lost());
+        measurements.put("expired", crowd.refused());
+        measurements.put("errors", crowd.errors());
         return measurements;
     }
 }

@@ -32,6 +32,7 @@ import zabra.json.JsonObject;
             "  storm     all connect at once, are cut off at once, and come back at once",
             "  expiry    all have --each ephemerals and expire together, while others write",
             "  idle      all do nothing",
+            "  hold      each session watches --each znodes, and again after each reconnect",
             "  gap       one writer per server, and the longest time without an acknowledged write",
             "",
             "With --cues it prints 'cue NAME' at each step where you can act on the server, and"

@@ -135,4 +135,12 @@ class CrowdTest {
         assertThat(measurements.get("expired")).isZero();
         assertThat(points).containsExactly("strike");
     }
+
+    @Test
+    void sessionsHoldTheirWatchesUntilTheCue() {
+        Measurements measurements = run(CrowdScenario.HOLD, 3, 3_500);
+        assertThat(measurements.get("attached")).isEqualTo(3);
+        assertThat(measurements.get("errors")).isZero();
+        assertThat(points).containsExactly("idle");
+    }
 }
