@@ -1,4 +1,4 @@
-"""Turns the measured values into the tables and the chart of docs/benchmarks.md."""
+"""Turns the measured values into the table and the chart of docs/benchmarks.md."""
 
 import html
 import math
@@ -12,20 +12,25 @@ FEATURES = DOCS / "feature-benchmarks.md"
 REFERENCES = ("reference", "reference tuned")
 
 HEADLINES = {
-    "W2 setData 100": "Writes of 100 bytes, three servers",
-    "W2 setData 1K": "Writes of 1 KB, three servers",
-    "W1 setData": "Writes of 100 bytes, one server",
-    "W5 getData 100": "Reads of 100 bytes, one server",
-    "W3 three": "One write at a time, three servers",
     "W16 locks": "Curator hands a lock over",
     "W16 cache": "CuratorCache loads 100,000 znodes",
-    "W16 topic": "Kafka creates 5,000 partitions",
-    "W15 connect CPU": "Server CPU for a new TLS session",
-    "W11": "Restart after loading two million znodes",
-    "W11 again": "Restart from a snapshot of them",
-    "W10 resident": "Memory for each znode",
-    "W14 resident": "Memory of an idle server",
+    "W21 a": "YCSB A: half reads, half updates",
+    "W21 c": "YCSB C: only reads",
+    "W19 writes": "Four writers set 1 MB",
+    "W19 reads CPU": "100 watchers read 3 MB 20 times: CPU",
+    "W19 queue CPU": "Listing 100,000 children: CPU",
+    "W2 setData 100": "Writes of 100 bytes",
+    "W2 setData 1K": "Writes of 1 KB",
+    "W3 three": "One write at a time",
+    "W22 setData": "Slow disk and network: writes",
+    "W22 one": "Slow disk and network: one write",
+    "W17 local": "Reads of 100 bytes",
+    "W17 linearizable": "Linearizable reads",
+    "W21 heap": "Heap for a million znodes",
+    "W21 failover": "Their leader is killed: pause",
+    "W21 restart": "It restarts and serves",
 }
+ROUNDS_MIN = 5
 
 
 class Value(TypedDict):
@@ -52,8 +57,9 @@ def number(value: float) -> str:
 
 
 def counted(values: list[Value]) -> list[float]:
-    """Those that are not void, or all if there are no others."""
-    return [v["value"] for v in values if not v["void"]] or [v["value"] for v in values]
+    """The undisturbed ones if they are enough. Otherwise all, so that no kind of server keeps only its lucky round."""
+    undisturbed = [v["value"] for v in values if not v["void"]]
+    return undisturbed if len(undisturbed) >= ROUNDS_MIN else [v["value"] for v in values]
 
 
 def median(line: Line, server: str) -> float | None:
@@ -67,7 +73,7 @@ def cell(line: Line, server: str) -> str:
         return "–"
     values = counted(line["values"][server])
     spread = f" ±{(max(values) - min(values)) / 2 / middle:.0%}" if middle and len(values) > 1 else ""
-    return number(middle) + spread + (" (disturbed)" if all(v["void"] for v in line["values"][server]) else "")
+    return number(middle) + spread
 
 
 def ratio(line: Line, server: str) -> float | None:
@@ -98,7 +104,9 @@ def table(titles: list[str], text_columns: int, rows: list[list[str]]) -> str:
 
 
 def headline_lines(lines: dict[str, Line]) -> list[tuple[str, Line]]:
-    return [(title, lines[key]) for key, title in HEADLINES.items() if key in lines]
+    return [
+        (title, lines[key]) for key, title in HEADLINES.items() if key in lines and rounds(lines[key]) >= ROUNDS_MIN
+    ]
 
 
 def headlines(lines: dict[str, Line], facts: dict[str, Any]) -> str:
@@ -106,20 +114,13 @@ def headlines(lines: dict[str, Line], facts: dict[str, Any]) -> str:
         [title, line["unit"], cell(line, "zabra"), cell(line, better_reference(line)), factor(line)]
         for title, line in headline_lines(lines)
     ]
+    runs = [value for _, line in headline_lines(lines) for values in line["values"].values() for value in values]
     return (
         table(["", "unit", "Zabra", "ZooKeeper", "factor"], 2, rows)
         + f"\n\n{facts['date']}, commit {facts['commit']}, JDK {facts['java']}, {facts['machine']}."
         + f" An fdatasync of 4 KiB takes {facts['fsyncMicros']:.0f} µs."
+        + f" {sum(bool(run['void']) for run in runs)} of the {len(runs)} runs were [disturbed](#method)."
     )
-
-
-def beside_etcd(lines: dict[str, Line], facts: dict[str, Any]) -> str:
-    rows = [
-        [line["title"], line["unit"], cell(line, "zabra"), cell(line, better_reference(line)), cell(line, "etcd")]
-        for key, line in lines.items()
-        if "etcd" in line["values"] and not key.endswith(" p99")
-    ]
-    return table(["", "unit", "Zabra", "ZooKeeper", f"etcd {facts['etcd']}"], 2, rows)
 
 
 def rounds(line: Line) -> int:
@@ -127,14 +128,14 @@ def rounds(line: Line) -> int:
 
 
 def results(lines: dict[str, Line]) -> str:
+    servers = sorted({server for line in lines.values() for server in line["values"]}, reverse=True)
     rows = [
         [key.split()[0], line["title"], line["unit"]]
-        + [cell(line, server) for server in ("zabra", *REFERENCES)]
+        + [cell(line, server) for server in servers]
         + [factor(line), share_of_limit(line), str(rounds(line))]
         for key, line in lines.items()
     ]
-    titles = ["", "workload", "unit", "Zabra", "ZooKeeper", "ZooKeeper, tuned", "factor", "of the limit", "rounds"]
-    return table(titles, 3, rows)
+    return table(["", "workload", "unit", *servers, "factor", "of the limit", "rounds"], 3, rows)
 
 
 def chart(lines: dict[str, Line]) -> str:
@@ -174,8 +175,7 @@ def replace_section(page: Path, name: str, script: str, text: str) -> None:
 
 
 def write(lines: dict[str, Line], facts: dict[str, Any]) -> None:
-    lines = in_order(lines)
+    if not headline_lines(lines):
+        return
     replace_section(COMPARISON, "headlines", "bench/compare", headlines(lines, facts))
-    replace_section(COMPARISON, "etcd", "bench/compare", beside_etcd(lines, facts))
-    replace_section(COMPARISON, "results", "bench/compare", results(lines))
     (DOCS / "benchmarks.svg").write_text(chart(lines))

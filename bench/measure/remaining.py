@@ -12,14 +12,13 @@ class Remaining:
         self.begun = clock()
         self.finished = 0
 
-    def done(self):
-        """One more group is measured."""
-        self.finished += 1
+    def done(self, rounds=1):
+        """So many more rounds of the present group are measured."""
+        self.finished += rounds
 
     def seconds(self):
         each = [self.sheet.took(g.title(self.wanted)) or g.seconds for g in self.groups]
-        rounds, groups = divmod(self.finished, len(self.groups))
-        return (self.rounds - rounds) * sum(each) - sum(each[:groups])
+        return sum([seconds for seconds in each for _ in range(self.rounds)][self.finished :])
 
     def __str__(self):
         gone = self.clock() - self.begun

@@ -40,6 +40,7 @@ class Server:
         self.name, self.port, self.directory = name, port, directory
         self.command, self.env = command, env
         self.process = None
+        self.host = "localhost"
         self.tls_port, self.tls = None, None  # Where clients go by TLS, and the directory they need.
         self.loaded = False  # Whether the row that uses it has made its tree.
 
@@ -56,7 +57,7 @@ class Server:
 
     @property
     def address(self):
-        return f"localhost:{self.tls_port or self.port}"
+        return f"{self.host}:{self.tls_port or self.port}"
 
     @property
     def pids(self):
@@ -219,7 +220,8 @@ class Lab:
             command += [self._config(directory, port, extra)]
         else:
             env["SERVER_JVMFLAGS"] = " ".join([*self.options.jvm, *flags])
-            command = [HOME / "bin" / "zabra", "server", self._config(directory, port, extra)]
+            home = Path(self.options.baseline).resolve() if name == "baseline" else HOME
+            command = [home / "bin" / "zabra", "server", self._config(directory, port, extra)]
         if myid is not None:
             (directory / "data" / "myid").write_text(f"{myid}\n")
         server = Server(name, command, port, directory, env)
@@ -231,15 +233,21 @@ class Lab:
     def start(self, name, **more):
         return self.make(name, **more).launch()
 
-    def start_three(self, name, heap=None, extra=(), data=None):
-        """data: what each of them finds on its disk, a copy of that directory."""
+    def start_three(self, name, heap=None, extra=(), data=None, jvm=(), cloud=None):
+        """data: what each of them finds on its disk, a copy of that directory.
+
+        cloud: a Cloud, which delays their syncs and packets.
+        """
+        host = cloud.host if cloud else "127.0.0.1"
         ports = free_ports(9)
         lines = [
-            f"server.{i + 1}=127.0.0.1:{ports[3 * i]}:{ports[3 * i + 1]}" for i in range(3)
+            f"server.{i + 1}={host}:{ports[3 * i]}:{ports[3 * i + 1]}" for i in range(3)
         ] + list(extra)
+        if cloud:
+            lines.append("quorumListenOnAllIPs=true")
         heap = heap or self.options.ensemble_heap
         servers = [
-            self.make(name, port=ports[3 * i + 2], extra=lines, heap=heap, myid=i + 1)
+            self.make(name, port=ports[3 * i + 2], extra=lines, heap=heap, jvm=jvm, myid=i + 1)
             for i in range(3)
         ]
         if data is not None:
@@ -247,5 +255,7 @@ class Lab:
                 shutil.copytree(data, server.directory / "data", dirs_exist_ok=True)
             os.sync()
         for server in servers:
+            if cloud:
+                cloud.adopt(server)
             server.launch()
         return Ensemble(name, servers)

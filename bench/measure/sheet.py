@@ -44,10 +44,10 @@ class Sheet:
         say(f"{key:34s} {server:16s} {number(value)} {line['unit']}{mark}")
         self.save()
 
-    def begin(self, group):
-        """Begins a round of a group of rows; says how many there were before."""
+    def begin(self, group, rounds=1):
+        """Begins rounds of a group of rows; says how many there were before."""
         turn = self.stored["turns"].get(group, 0)
-        self.round = self.stored["turns"][group] = turn + 1
+        self.round, self.stored["turns"][group] = turn + 1, turn + rounds
         return turn
 
     def took(self, title, seconds=None):

@@ -15,7 +15,9 @@ def line(better: str, values: dict[str, float]) -> page.Line:
         "title": "a title",
         "unit": "ms",
         "better": better,
-        "values": {server: [{"value": value, "void": None, "round": 1}] for server, value in values.items()},
+        "values": {
+            server: [{"value": value, "void": None, "round": i} for i in range(5)] for server, value in values.items()
+        },
     }
 
 
@@ -30,17 +32,23 @@ class Page(unittest.TestCase):
         self.assertEqual("25%", page.share_of_limit(line("more", {"zabra": 1, "limit": 4})))
         self.assertEqual("25%", page.share_of_limit(line("less", {"zabra": 4, "limit": 1})))
 
-    def test_a_disturbed_value_counts_only_without_another(self) -> None:
-        row = line("more", {"zabra": 1})
-        row["values"]["zabra"][0]["void"] = "busy"
-        self.assertEqual("1 (disturbed)", page.cell(row, "zabra"))
-        row["values"]["zabra"].append({"value": 5, "void": None, "round": 2})
-        self.assertEqual("5", page.cell(row, "zabra"))
+    def test_a_disturbed_value_counts_until_five_others_are_there(self) -> None:
+        row = line("more", {"zabra": 5})
+        row["values"]["zabra"][0] = {"value": 1, "void": "busy", "round": 0}
+        self.assertEqual("5 ±40%", page.cell(row, "zabra"))
+        row["values"]["zabra"].append({"value": 5, "void": None, "round": 5})
+        self.assertEqual("5 ±0%", page.cell(row, "zabra"))
+
+    def test_the_page_shows_no_row_with_fewer_than_five_rounds(self) -> None:
+        row = line("more", {"zabra": 5})
+        self.assertTrue(page.headline_lines({"W16 locks": row}))
+        row["values"]["zabra"].pop()
+        self.assertFalse(page.headline_lines({"W16 locks": row}))
 
     def test_the_bar_of_a_worse_row_points_left(self) -> None:
         lines = {
-            "W11": line("less", {"zabra": 1, "reference": 2}),
-            "W14 resident": line("less", {"zabra": 2, "reference": 1}),
+            "W21 heap": line("less", {"zabra": 1, "reference": 2}),
+            "W21 restart": line("less", {"zabra": 2, "reference": 1}),
         }
         _, better, worse = ElementTree.fromstring(page.chart(lines)).findall("{*}rect")
         self.assertEqual(better.attrib["width"], worse.attrib["width"])

@@ -124,6 +124,12 @@ class Sharing(unittest.TestCase):
         self.assertEqual(list(rates.ALONE), firsts)
         self.assertEqual(sorted(rates.ALONE), sorted(rows.rotated(rates.ALONE, 3)))
 
+    def test_servers_that_stay_take_turns_and_continue_the_earlier_rounds(self):
+        s = sheet.Sheet(FACTS, store=None)
+        s.begin("W2", 3)
+        b = rows.Bench(SimpleNamespace(rounds=2), None, None, s, set(), turn=s.begin("W2", 2))
+        self.assertEqual([(4, "a"), (4, "b"), (5, "b"), (5, "a")], [(s.round, name) for name in b.rounds("ab")])
+
     def test_only_the_first_run_at_a_server_has_the_long_warm_up(self):
         options = SimpleNamespace(warmup=5, rewarm=1.5, duration=3)
         warmth = rates.Warmth(options)
@@ -187,7 +193,7 @@ def measured(group, wanted):
             "processes": [{"cpuMicrosPerOperation": 1}],
         }
 
-    options = SimpleNamespace(warmup=5, rewarm=1.5, duration=3, servers="")
+    options = SimpleNamespace(warmup=5, rewarm=1.5, duration=3, servers="", baseline=None)
     lab = SimpleNamespace(start=lambda name, **more: Started(name))
     quiet = SimpleNamespace(measure=lambda lab, work: (work(), None))
     real, rates.bench = rates.bench, bench
@@ -206,10 +212,10 @@ class Left(unittest.TestCase):
         self.assertEqual(300, left.seconds())
         s.took("W1", 60)
         left.done()
-        self.assertEqual(50 + 60 + 50, left.seconds())
+        self.assertEqual(60 + 50 + 50, left.seconds())
         s.took("W5", 40)
         left.done()
-        self.assertEqual(100, left.seconds())
+        self.assertEqual(40 + 40, left.seconds())
 
 
 class Slices(unittest.TestCase):

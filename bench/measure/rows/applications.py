@@ -1,9 +1,8 @@
-"""W16: what Curator and Kafka see of three servers."""
+"""W23: what Kafka sees of three servers."""
 
 # The other modules of this package have no types.
 # mypy: allow-untyped-calls
 
-import json
 import re
 import subprocess
 import tempfile
@@ -11,42 +10,27 @@ import time
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from ..machine import HOME, die, fetch
+from ..machine import die, fetch
 from ..servers import Ensemble, Server, free_ports
 from .rates import warm
 
 if TYPE_CHECKING:
     from . import Bench
 
-CURATOR = HOME / "zabra-interop/src/test/java/zabra/interop/curator/CuratorMeasure.java"
 PARTITIONS = 5000
 TIMEOUT_SECONDS = 300
 
 
 def applications(b: "Bench") -> None:
-    b.sheet.line("W16 locks", "Curator: four sessions compete for a lock", "handovers/s", "more")
-    b.sheet.line("W16 cache", "Curator: a CuratorCache loads 100,000 znodes", "ms", "less")
     kafka_creates = f"Kafka creates {PARTITIONS:,} partitions"
-    b.sheet.line("W16 znodes", f"{kafka_creates}: its controller writes their znodes", "ms", "less")
-    b.sheet.line("W16 topic", f"{kafka_creates}: until kafka-topics returns", "ms", "less")
+    b.sheet.line("W23 znodes", f"{kafka_creates}: its controller writes their znodes", "ms", "less")
+    b.sheet.line("W23 topic", f"{kafka_creates}: until kafka-topics returns", "ms", "less")
     for name in b.kinds("zabra", "reference"):
         with b.lab.start_three(name) as ensemble:
             warm(b, ensemble)
-            found, void = b.measure(lambda: curator(b.lab.java, ensemble))
-            b.sheet.add("W16 locks", name, found["handovers"], void)
-            b.sheet.add("W16 cache", name, found["cacheMillis"], void)
             (znodes, topic), void = b.measure(lambda: kafka(b.lab.java, ensemble))
-            b.sheet.add("W16 znodes", name, znodes, void)
-            b.sheet.add("W16 topic", name, topic, void)
-
-
-def curator(java: Path, ensemble: Ensemble) -> dict[str, float]:
-    jars = f"{fetch('reference', java)}/*"
-    command = [str(java / "bin" / "java"), "-Xmx1g", "-cp", jars, str(CURATOR), ensemble.address]
-    done = subprocess.run(command, capture_output=True, text=True, timeout=TIMEOUT_SECONDS, check=False)
-    if done.returncode != 0:
-        die(f"Curator failed against {ensemble.name}:\n{done.stderr[-3000:]}")
-    return dict(json.loads(done.stdout))
+            b.sheet.add("W23 znodes", name, znodes, void)
+            b.sheet.add("W23 topic", name, topic, void)
 
 
 def kafka(java: Path, ensemble: Ensemble) -> tuple[float, float]:

@@ -1,7 +1,7 @@
 """W7 to W9: thousands of watchers, of connections at once, and of ephemerals that end."""
 
 from ..generator import crowd
-from ..machine import live_heap
+from ..machine import live_heap, say
 from .rates import Warmth, announce, rate
 
 KINDS = ("zabra", "reference", "reference tuned")
@@ -38,7 +38,8 @@ def record(b, key, name, found, field, void):
     if found is None:
         return
     if found.get("errors"):
-        void = f"{found['errors']:.0f} errors"
+        say(f"{key} {name} does not count: {found['errors']:.0f} errors")
+        return
     b.sheet.add(key, name, found[field], void)
 
 

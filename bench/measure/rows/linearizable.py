@@ -7,10 +7,11 @@ import math
 from typing import TYPE_CHECKING
 
 from .. import etcd
+from ..generator import bench
 from ..machine import say
 from ..servers import Server
 from . import failover
-from .rates import Warmth, announce, announce_three, announce_waiting, rate, warm
+from .rates import Warmth, announce, announce_three, announce_waiting, rate
 
 if TYPE_CHECKING:
     from . import Bench
@@ -25,12 +26,11 @@ def announce_reads(b: "Bench") -> None:
 
 def reads(b: "Bench") -> None:
     announce_reads(b)
-    for name, key in [("zabra", LOCAL), ("zabra", LINEARIZABLE), ("reference", LOCAL)]:
-        if not b.kinds(name):
-            continue
-        settings = ["read.linearizable=true"] if key == LINEARIZABLE else []
-        with b.lab.start_three(name, extra=settings) as ensemble:
-            warm(b, ensemble, reads=100)
+    with b.ensembles("zabra", "reference") as local, b.ensembles("zabra", extra=["read.linearizable=true"]) as strict:
+        runs = [(ensemble, LOCAL) for ensemble in local] + [(ensemble, LINEARIZABLE) for ensemble in strict]
+        for ensemble, _ in runs:
+            bench(ensemble, "read", "--connections", 64, "--warmup", 3 * b.options.warmup, "--duration", 0.5)
+        for ensemble, key in b.rounds(runs):
             rate(b, ensemble, key, "read", Warmth(b.options, warm=True).shape(64, 16, 100))
 
 
@@ -54,7 +54,7 @@ def beside_etcd(b: "Bench") -> None:
         leader = etcd.leader(servers)
         run, void = b.measure(lambda: etcd.load([leader], etcd.put("small", 100), 1, 1, seconds))
         b.sheet.add("W3 three", "etcd", run.percentile(0.5), void)
-        etcd_rate(b, servers, "W2 setData 1K", etcd.put("large", 1000), (99, 10, seconds))
+        etcd_rate(b, servers, "W2 setData 1K", etcd.put("large", 1000), (64, 16, seconds))
     for _ in range(failover.STRIKES):
         with etcd.three_servers(b.lab) as servers:
             b.sheet.add("W13 small", "etcd", etcd.gap_millis(servers, etcd.leader(servers).kill))

@@ -1,6 +1,10 @@
 """W1 to W6: how many requests a second, how fast, and what each costs the server."""
 
 from ..generator import bench
+from ..machine import say
+from ..stock_client import MAX_BUFFER
+from .curator import curator
+from .large import large
 
 ALONE = ("zabra", "reference", "reference tuned", "limit")
 THREE = ("zabra", "reference", "reference tuned")
@@ -29,7 +33,8 @@ def rate(b, server, key, workload, arguments):
 
     run, void = b.measure(work)
     if run["errorCount"]:
-        void = f"{run['errorCount']} errors: {run['errors']}"
+        say(f"{key} {server.name} does not count: {run['errorCount']} errors: {run['errors']}")
+        return
     b.sheet.add(key, server.name, run["operationsPerSecond"], void)
     cpu = sum(p["cpuMicrosPerOperation"] for p in run["processes"])
     b.sheet.add(key + " CPU", server.name, cpu, void)
@@ -119,12 +124,12 @@ def warm(b, ensemble, reads=50):
 
 def announce_three(b):
     announce(b, "W2 setData 100", "three servers: setData 64×16, 100 B")
-    announce(b, "W2 create", "three servers: create 16×64, 100 B")
-    announce(b, "W2 setData 1K", "three servers: setData 99×10, 1 KB")
+    announce(b, "W4 create", "three servers: create 16×64, 100 B")
+    announce(b, "W2 setData 1K", "three servers: setData 64×16, 1 KB")
 
 
 def three_servers(b):
-    """W2, W4 and W3's three servers; create is last, because it leaves a large tree."""
+    """W2, W4, W16, W19, W20 and W3's three servers; create is last, because it leaves a large tree."""
     announce_three(b)
     if "W3" in b.wanted:
         announce_waiting(b)
@@ -132,21 +137,25 @@ def three_servers(b):
         for share in SHARES:
             title = f"three servers: 250×100, 1 KB, {share} % reads"
             announce(b, f"W4 {share}", title)
-    for name in b.kinds(*THREE):
-        with b.lab.start_three(name) as ensemble:
+    with b.ensembles(*THREE, jvm=[MAX_BUFFER]) as ensembles:
+        for ensemble in ensembles:
             warm(b, ensemble)
-            warmth = Warmth(b.options, warm=True)
+        warmth = Warmth(b.options, warm=True)
+        for ensemble in b.rounds(ensembles):
             if "W2" in b.wanted:
                 rate(b, ensemble, "W2 setData 100", "write", warmth.shape(64, 16, 100))
+                rate(b, ensemble, "W2 setData 1K", "write", warmth.shape(64, 16, 1000))
             if "W3" in b.wanted:
                 value, void = p50(b, ensemble.leader(), "write", warmth)
-                b.sheet.add("W3 three", name, value, void)
-            if "W2" in b.wanted:
-                rate(b, ensemble, "W2 setData 1K", "write", warmth.shape(99, 10, 1000))
+                b.sheet.add("W3 three", ensemble.name, value, void)
             if "W4" in b.wanted:
                 for share in SHARES:
                     mix = warmth.shape(250, 100, 1000, "--reads", share)
                     rate(b, ensemble, f"W4 {share}", "mix", mix)
-            if "W2" in b.wanted:
-                last = warmth.shape(16, 64, 100, "--keep")
-                rate(b, ensemble, "W2 create", "create", last)
+        if "W16" in b.wanted:
+            curator(b, ensembles)
+        if b.wanted & {"W19", "W20"}:
+            large(b, ensembles)
+        if "W4" in b.wanted:
+            for ensemble in b.rounds(ensembles):
+                rate(b, ensemble, "W4 create", "create", warmth.shape(16, 64, 100, "--keep"))

@@ -41,7 +41,7 @@ def snapshots(b):
 
 def start(b, name, count):
     """A server that writes a snapshot after so many transactions."""
-    if name == "zabra":
+    if name != "reference":
         return b.lab.start(name, extra=[f"snapCount={count}"])
     return b.lab.start(name, jvm=[f"-Dzookeeper.snapCount={count}"])
 

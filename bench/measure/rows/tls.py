@@ -20,7 +20,7 @@ def tls(b):
             rate(b, server, "W15 getData", "read", warmth.shape(64, 16, 100))
             rate(b, server, "W15 setData", "write", warmth.shape(64, 16, 100))
             sessions(b, server, "W15")
-        boring_ssl = "tls.boringSsl=true" if name == "zabra" else "ssl.sslProvider=OPENSSL"
+        boring_ssl = "ssl.sslProvider=OPENSSL" if name.startswith("reference") else "tls.boringSsl=true"
         with b.lab.start(name, tls=True, extra=[boring_ssl]) as server:
             bench(server, "mix", "--connections", 64, "--warmup", b.options.warmup, "--duration", 0.5)
             sessions(b, server, "W15 native")
