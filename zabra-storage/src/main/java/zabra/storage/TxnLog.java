@@ -12,11 +12,11 @@ import zabra.protocol.Zxid;
  * must not be used again, the server ends. (What a failed sync left on disk cannot be known: pages
  * that could not be written may count as clean afterwards, so a second sync proves nothing.)
  *
- * <p>A sync writes everything since the last one with a single write into space that is already
- * filled with zeros, so that the sync itself has no metadata to write; large batches, which would
- * have everything written twice for that, into space that is not. Behind each batch stands a mark,
- * where readers of the plain format look no further; it lets recovery tell a batch torn by a crash
- * from damage to what was synced.
+ * <p>A sync writes everything since the last one into space that is already filled with zeros, so
+ * that the sync itself has no metadata to write; large batches, which would have everything written
+ * twice for that, into space that is not. Behind each batch stands a mark, where readers of the
+ * plain format look no further; it lets recovery tell a batch torn by a crash from damage to what
+ * was synced.
  */
 public final class TxnLog implements Closeable {
     private static final int BUFFER_START = 64 << 10;
@@ -108,7 +108,10 @@ public final class TxnLog implements Closeable {
     private void appendRecord(Slice payload) throws IOException {
         int length = payload.length();
         boolean isLong = length >= LONG_PAYLOAD;
-        int needed = (isLong ? 0 : length) + LogFormat.FRAME_LENGTH + LogFormat.MARK_LENGTH;
+        int needed =
+                (isLong ? LogFormat.SECTOR : length)
+                        + LogFormat.FRAME_LENGTH
+                        + LogFormat.MARK_LENGTH;
         if (buffered > 0 && buffered + needed > BUFFER_MAX) {
             writeBuffered();
         }
@@ -128,14 +131,24 @@ public final class TxnLog implements Closeable {
         buffer[buffered++] = LogFormat.END_OF_RECORD;
     }
 
-    /** Writes what is buffered, and then the payload. Its record ends with the next write. */
+    /**
+     * Writes what is buffered, and the payload's whole sectors from its own array. The rest stays
+     * buffered. No two of these writes may share a sector: recovery would take its state between
+     * them for damage.
+     */
     private void writeWithoutCopy(Slice payload) throws IOException {
-        long end = position + buffered + payload.length();
+        int head = Math.floorMod(-(position + buffered), LogFormat.SECTOR);
+        int tail = (payload.length() - head) % LogFormat.SECTOR;
+        int middle = payload.length() - head - tail;
+        System.arraycopy(payload.array(), payload.offset(), buffer, buffered, head);
+        buffered += head;
+        long end = position + buffered + middle;
         preallocate(end);
         file.write(position, buffer, 0, buffered);
-        file.write(position + buffered, payload.array(), payload.offset(), payload.length());
+        file.write(position + buffered, payload.array(), payload.offset() + head, middle);
         position = end;
-        buffered = 0;
+        System.arraycopy(payload.array(), payload.end() - tail, buffer, 0, tail);
+        buffered = tail;
     }
 
     private void checkRecord(long zxid, Slice payload) {

@@ -105,4 +105,27 @@ final class SectorEdgeTest {
         LogFormat.putInt(log, start + Long.BYTES, length + MARK_LENGTH + 1);
         assertThat(verdict()).isEqualTo(Kind.TORN);
     }
+
+    /** A crash then leaves each sector as it was before the batch, or as it is after it. */
+    @Test
+    void theWritesOfLongRecordsShareNoSector() throws IOException {
+        for (int shift = 0; shift < SECTOR; shift += 17) {
+            WatchedDisk disk = new WatchedDisk(new SimulatedDisk());
+            try (TxnLog writer = new TxnLog(disk, new TxnLogOptions(0, 0, true))) {
+                Histories.append(writer, 1, shift);
+                writer.sync();
+                disk.calls("write").clear();
+                Histories.append(writer, 2, 300_000);
+                Histories.append(writer, 3, 300_000);
+                Histories.append(writer, 4, 100);
+                writer.sync();
+                assertThat(
+                                disk.calls("write").stream()
+                                        .skip(1)
+                                        .map(call -> (long) call.getFirst() % SECTOR))
+                        .containsExactly(0L, 0L, 0L, 0L);
+            }
+            assertThat(Histories.recover(disk).zxids).hasSize(4);
+        }
+    }
 }
