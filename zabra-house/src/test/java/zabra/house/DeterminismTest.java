@@ -20,7 +20,8 @@ final class DeterminismTest {
             Set.of("protocol", "consensus", "tree", "peer", "simulator");
 
     /** Classes whose documentation says why they hold a lock. */
-    private static final Set<String> LOCKS = Set.of("zabra.tree.watch.Watches");
+    private static final Set<String> LOCKS =
+            Set.of("zabra.tree.watch.Watches", "zabra.tree.session.TouchedSessions");
 
     @Test
     void whatReplaysIsDeterministic() {

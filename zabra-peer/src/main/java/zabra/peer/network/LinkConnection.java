@@ -168,7 +168,9 @@ final class LinkConnection implements Receiver, SyncThreads.StateReceiver {
                 receivedPart();
                 return;
             }
-            int used = decoder.feed(bytes, offset, length - offset);
+            long allowed =
+                    announced || !messages.isEmpty() ? length : FIRST_BYTES_MAX - messageBytes;
+            int used = decoder.feed(bytes, offset, (int) Math.min(allowed, length - offset));
             offset += used;
             messageBytes += used;
             QuorumMessage message = decoder.take();
@@ -185,7 +187,7 @@ final class LinkConnection implements Receiver, SyncThreads.StateReceiver {
                     deliver();
                     state = port.threads().receive(snap.zxid(), this);
                 }
-            } else if (!announced && messageBytes > FIRST_BYTES_MAX) {
+            } else if (!announced && messageBytes >= FIRST_BYTES_MAX) {
                 throw new MarshallingException("its first message is too long");
             }
         }

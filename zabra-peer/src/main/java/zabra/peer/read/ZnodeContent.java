@@ -66,7 +66,10 @@ final class ZnodeContent {
         ReplyPieces pieces = scratch.pieces;
         long bytes = ReplySizes.ofChildren(view);
         List<ChildGroup> groups = pieces.isLong(bytes) ? view.childGroups() : List.of();
-        if (groups.isEmpty() && scratch.names != null && bytes <= ChildListCache.BYTES_MAX) {
+        // After many deletes, most groups are too small for their cache.
+        boolean whole =
+                groups.isEmpty() || view.childCount() < 2L * CACHED_GROUP_MIN * groups.size();
+        if (whole && scratch.names != null && bytes <= ChildListCache.BYTES_MAX) {
             scratch.names.write(tree, view, path, offset, length, out);
             return;
         }

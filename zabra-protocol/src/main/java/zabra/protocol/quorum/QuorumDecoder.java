@@ -5,6 +5,7 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import zabra.protocol.JuteReader;
 import zabra.protocol.MarshallingException;
+import zabra.protocol.txn.LongMessages;
 
 /**
  * Finds the messages of a connection on the quorum port. The bytes after a {@link
@@ -26,6 +27,9 @@ public final class QuorumDecoder extends StreamDecoder<QuorumMessage> {
 
     /** Type, zxid and the data's length. */
     private static final int HEAD = 16;
+
+    /** Room for what follows the data of a long packet, such as identities. */
+    private static final int TRAILER_BYTES = 256;
 
     /** What is asked next of the bytes that {@link #extend} sees. */
     private enum Stage {
@@ -115,5 +119,13 @@ public final class QuorumDecoder extends StreamDecoder<QuorumMessage> {
     @Override
     QuorumMessage decodeAndKeep(JuteReader in) {
         return QuorumCodec.read(in, true);
+    }
+
+    @Override
+    int capacityFor(int arrived, int need, int capacity) {
+        // The need can grow in many small steps.
+        return LongMessages.deservesWholeArray(arrived, need)
+                ? Math.max(need + TRAILER_BYTES, capacity + capacity / 8)
+                : super.capacityFor(arrived, need, capacity);
     }
 }

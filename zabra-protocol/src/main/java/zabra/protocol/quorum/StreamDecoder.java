@@ -4,7 +4,6 @@ import java.util.Arrays;
 import java.util.Objects;
 import zabra.protocol.JuteReader;
 import zabra.protocol.MarshallingException;
-import zabra.protocol.txn.LongMessages;
 
 /**
  * Finds messages that tell their own end in a stream that comes in pieces of any size.
@@ -23,7 +22,7 @@ import zabra.protocol.txn.LongMessages;
  *
  * <p>It never takes a byte beyond the message it is in. A message that comes in one piece is
  * decoded where it lies; else its bytes are held, in an array that grows with what has arrived, not
- * with what a length promised. After a {@link MarshallingException} the stream has no meaning any
+ * with a promised length alone. After a {@link MarshallingException} the stream has no meaning any
  * more: every further call throws it again. Not thread-safe.
  *
  * @param <M> the messages
@@ -38,9 +37,6 @@ public abstract sealed class StreamDecoder<M>
 
     /** An array larger than this is not kept for the next message. */
     private static final int KEPT_MAX = 64 * 1024;
-
-    /** Room for what follows the data of a long packet, such as identities. */
-    private static final int TRAILER_BYTES = 256;
 
     private final int headLength;
     private final JuteReader reader = new JuteReader();
@@ -164,17 +160,17 @@ public abstract sealed class StreamDecoder<M>
     private void hold(byte[] bytes, int offset, int length) {
         int wanted = heldLength + length;
         if (held.length < wanted) {
-            held = Arrays.copyOf(held, capacityFor(wanted));
+            held = Arrays.copyOf(held, capacityFor(wanted, need, held.length));
         }
         System.arraycopy(bytes, offset, held, heldLength, length);
         heldLength = wanted;
     }
 
-    private int capacityFor(int wanted) {
-        if (LongMessages.deservesWholeArray(wanted, need)) {
-            // The need can grow in many small steps.
-            return Math.max(need + TRAILER_BYTES, held.length + held.length / 8);
-        }
-        return Math.max(wanted, Math.min(need, 2 * held.length));
+    /**
+     * The length of the next array, when {@code arrived} bytes of {@code need} no longer fit into
+     * {@code capacity}.
+     */
+    int capacityFor(int arrived, int need, int capacity) {
+        return Math.max(arrived, Math.min(need, 2 * capacity));
     }
 }

@@ -2,7 +2,8 @@ package zabra.tree.session;
 
 /**
  * The sessions that were touched and not taken yet, so that a report need not look at the idle
- * ones. Any thread.
+ * ones. Lanes add and the replica takes, so it has a lock. A session takes that once for each
+ * report.
  */
 final class TouchedSessions {
     private final LongMap<TrackedSession> sessions = new LongMap<>();
