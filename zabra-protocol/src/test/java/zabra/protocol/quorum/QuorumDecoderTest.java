@@ -288,7 +288,8 @@ class QuorumDecoderTest {
                             sent.position() - at);
             System.arraycopy(sent.array(), at, reused, 0, count);
             at += decoder.feed(reused, 0, count);
-            if (decoder.take() instanceof QuorumMessage message) {
+            QuorumMessage message = decoder.take();
+            if (message != null) {
                 received.add(message);
             }
         }
