@@ -1,6 +1,5 @@
 package zabra.server.health;
 
-import java.util.Optional;
 import zabra.network.http.HttpAnswer;
 
 /** Whether a voter serves, as another one sees it. */
@@ -15,19 +14,26 @@ enum Readiness {
     AWAY;
 
     /**
-     * @param answer what its page {@code /readyz} says; empty if it does not answer
+     * @param answer what its page {@code /readyz} says
      */
-    static Readiness of(Optional<HttpAnswer> answer) {
-        if (answer.isEmpty()) {
-            return AWAY;
-        }
-        if (answer.get().isOk()) {
+    static Readiness of(HttpAnswer answer) {
+        if (answer.isOk()) {
             return READY;
         }
-        return switch (answer.get().text()) {
+        return switch (answer.text()) {
             case HealthPages.LEAVING -> LEAVING;
             case HealthPages.STOPPING, HealthPages.ENDING -> AWAY;
             default -> IDLE;
         };
+    }
+
+    /**
+     * @param answer what it says to {@code srvr}; empty if it has closed the connection
+     */
+    static Readiness ofSrvr(String answer) {
+        if (answer.contains("\nMode: leader") || answer.contains("\nMode: follower")) {
+            return READY;
+        }
+        return answer.isEmpty() ? AWAY : IDLE;
     }
 }

@@ -2,7 +2,6 @@ package zabra.server.health;
 
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -37,7 +36,7 @@ public final class StopWait {
      * @param pages this server's health pages
      */
     public StopWait(long self, Membership membership, VoterPages others, HealthPages pages) {
-        this(self, membership.quorums(), readiness(others), pages);
+        this(self, membership.quorums(), others::readiness, pages);
     }
 
     StopWait(long self, Quorums quorums, Supplier<Map<Long, Readiness>> others, HealthPages pages) {
@@ -45,14 +44,6 @@ public final class StopWait {
         this.quorums = quorums;
         this.others = others;
         this.pages = pages;
-    }
-
-    static Supplier<Map<Long, Readiness>> readiness(VoterPages others) {
-        return () -> {
-            Map<Long, Readiness> seen = new TreeMap<>();
-            others.ask("/readyz").forEach((sid, answer) -> seen.put(sid, Readiness.of(answer)));
-            return seen;
-        };
     }
 
     /**

@@ -5,10 +5,13 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
+import zabra.network.client.SrvrClient;
 import zabra.network.http.HttpAnswer;
 import zabra.network.http.HttpClient;
+import zabra.protocol.quorum.PeerAddress;
 
 /** Asks the other voters for their health pages, on the port that all servers share. Any thread. */
 public final class VoterPages {
@@ -33,22 +36,47 @@ public final class VoterPages {
 
     /** Each voter's answer by server id; empty if it gave none. May block for seconds. */
     Map<Long, Optional<HttpAnswer>> ask(String path) {
-        Map<Long, CompletableFuture<Optional<HttpAnswer>>> asked = new TreeMap<>();
-        for (long sid : membership.voters()) {
-            if (sid != self) {
-                asked.put(sid, ask(membership.members().get(sid), path));
-            }
-        }
-        Map<Long, Optional<HttpAnswer>> answers = new TreeMap<>();
-        asked.forEach((sid, answer) -> answers.put(sid, answer.join()));
-        return answers;
+        return askAll(voter -> page(voter, path), Optional.empty());
     }
 
-    private CompletableFuture<Optional<HttpAnswer>> ask(Member voter, String path) {
-        String host = voter.endpoints().getFirst().host();
-        return CompletableFuture.supplyAsync(
-                        () -> client.get(host, port, path),
-                        task -> Thread.ofVirtual().name("zabra-ask").start(task))
-                .completeOnTimeout(Optional.empty(), ANSWER_MILLIS, TimeUnit.MILLISECONDS);
+    /** Whether each voter serves. May block for seconds. */
+    Map<Long, Readiness> readiness() {
+        return askAll(
+                voter -> page(voter, "/readyz").map(Readiness::of).orElseGet(() -> bySrvr(voter)),
+                Readiness.AWAY);
+    }
+
+    private Optional<HttpAnswer> page(Member voter, String path) {
+        return client.get(host(voter), port, path);
+    }
+
+    /** ZooKeeper has no health pages, so this asks at the plain client port of the server line. */
+    private static Readiness bySrvr(Member voter) {
+        return voter.client()
+                .map(address -> new PeerAddress(host(voter), address.port()))
+                .flatMap(new SrvrClient(Optional.empty())::ask)
+                .map(Readiness::ofSrvr)
+                .orElse(Readiness.AWAY);
+    }
+
+    private static String host(Member voter) {
+        return voter.endpoints().getFirst().host();
+    }
+
+    private <T> Map<Long, T> askAll(Function<Member, T> question, T noAnswer) {
+        Map<Long, CompletableFuture<T>> asked = new TreeMap<>();
+        for (long sid : membership.voters()) {
+            if (sid != self) {
+                asked.put(
+                        sid,
+                        CompletableFuture.supplyAsync(
+                                        () -> question.apply(membership.members().get(sid)),
+                                        task -> Thread.ofVirtual().name("zabra-ask").start(task))
+                                .completeOnTimeout(noAnswer, ANSWER_MILLIS, TimeUnit.MILLISECONDS));
+            }
+        }
+        Map<Long, T> answers = new TreeMap<>();
+        asked.forEach((sid, answer) -> answers.put(sid, answer.join()));
+        return answers;
     }
 }

@@ -5,12 +5,19 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import zabra.consensus.quorum.Membership;
 import zabra.network.http.HttpClient;
 import zabra.network.http.HttpLimits;
@@ -52,7 +59,7 @@ final class VoterPagesTest {
     }
 
     private void expect(Readiness readiness) {
-        Map<Long, Readiness> seen = StopWait.readiness(others("1 2 3")).get();
+        Map<Long, Readiness> seen = others("1 2 3").readiness();
         assertThat(seen).isEqualTo(Map.of(2L, readiness, 3L, readiness));
     }
 
@@ -69,6 +76,34 @@ final class VoterPagesTest {
         expect(Readiness.AWAY);
         server.close();
         expect(Readiness.AWAY);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "Zxid: 0x1|Mode: leader|, READY",
+        "Zxid: 0x1|Mode: follower|, READY",
+        "Zxid: 0x1|Mode: read-only|, IDLE",
+        "This ZooKeeper instance is not currently serving requests|, IDLE",
+        "'', AWAY"
+    })
+    void asksAVoterWithoutHealthPagesAtItsClientPort(String answer, Readiness expected)
+            throws Exception {
+        try (ServerSocket zooKeeper = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
+            server.close();
+            zooKeeper.setSoTimeout(30_000);
+            Membership members =
+                    Membership.parse(
+                            "server.1=127.0.0.1:1:2\nserver.2=127.0.0.1:3:4;"
+                                    + zooKeeper.getLocalPort());
+            VoterPages others = new VoterPages(1, members, port, HttpClient.plain());
+            var seen = CompletableFuture.supplyAsync(others::readiness);
+            try (Socket asking = zooKeeper.accept()) {
+                assertThat(asking.getInputStream().readNBytes(4)).asString().isEqualTo("srvr");
+                asking.getOutputStream()
+                        .write(answer.replace('|', '\n').getBytes(StandardCharsets.UTF_8));
+            }
+            assertThat(seen.get()).isEqualTo(Map.of(2L, expected));
+        }
     }
 
     private void check(String voters) throws IOException {
