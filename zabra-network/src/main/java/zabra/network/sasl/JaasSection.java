@@ -93,10 +93,13 @@ record JaasSection(String name, Configuration file, List<AppConfigurationEntry> 
         }
     }
 
-    /** Passwords by user, from the options {@code user_NAME="PASSWORD"}. */
-    Map<String, String> users() {
+    /** Passwords by user, from the options {@code usersDirectory} and {@code user_NAME}. */
+    Map<String, String> users() throws IOException {
         Map<String, String> users = new HashMap<>();
         for (AppConfigurationEntry entry : entries) {
+            if (entry.getOptions().get("usersDirectory") instanceof String directory) {
+                users.putAll(UsersDirectory.read(Path.of(directory)));
+            }
             entry.getOptions()
                     .forEach((key, value) -> {
                         if (key.startsWith(USER)) {

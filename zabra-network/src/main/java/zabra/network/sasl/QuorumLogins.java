@@ -74,7 +74,8 @@ public final class QuorumLogins {
                 options, hosts, acceptor, SaslLogin.of(learner, DIGEST), mismatch(learner, server));
     }
 
-    private static Optional<String> mismatch(JaasSection learner, JaasSection server) {
+    private static Optional<String> mismatch(JaasSection learner, JaasSection server)
+            throws IOException {
         boolean accepted =
                 learner.isKerberos()
                         ? server.isKerberos()
