@@ -24,8 +24,19 @@ image:
   pullPolicy: IfNotPresent
   pullSecrets: []
 
+# A parent chart may also set "enabled" and "global": docs/chart.md, "As a subchart".
+
+# -- Replaces "zabra" in RELEASE-zabra, and in the label app.kubernetes.io/name.
+nameOverride: ""
+
 # -- Name of everything; empty: from the release's.
 fullnameOverride: ""
+
+# -- Empty: the release's namespace.
+namespaceOverride: ""
+
+# -- Who made the volumes: "zabra", "bitnami" or "pravega" (docs/adoption.md). Keep it as long as you keep them.
+layout: zabra
 
 # -- The ensemble's name, written into each volume: one of another ensemble is refused. Empty: the name of everything.
 clusterName: ""
@@ -74,6 +85,38 @@ tls:
   # -- "require", or a step on the way there from plain text, or back: "allow" takes both and speaks plain text, "prefer" takes both and
   # speaks TLS.
   mode: require
+
+auth:
+  # -- A Secret with an entry for each user: the key is the name, and the value is the password.
+  usersSecret: ""
+  # -- A Secret with your own jaas.conf, and for Kerberos with krb5.conf and keytabs. It is mounted at /jaas.
+  jaasSecret: ""
+  # -- true: the servers refuse clients that do not log in.
+  required: false
+  # -- The user who passes all checks.
+  superUser: ""
+  # -- A Secret whose entry "digest" is super:HASH, for a super user of the scheme digest.
+  superDigestSecret: ""
+
+console:
+  # -- The console on port 8181, for "kubectl port-forward".
+  enabled: false
+  # -- true: its users may make the changes that their permissions allow.
+  write: false
+  # -- The host names of your ingress. With any, the Service NAME-console opens the console to the cluster.
+  hosts: []
+
+# -- More variables and mounts for the server's container, and more volumes for its pod, as Kubernetes writes them.
+extraEnv: []
+extraEnvFrom: []
+extraVolumeMounts: []
+extraVolumes: []
+
+# -- Containers that run before each server.
+initContainers: []
+
+# -- Containers that run beside each server. From Kubernetes 1.29 on, they start before it and stop after it.
+sidecars: []
 
 # -- The number of the user and group that run the server. "auto" lets the cluster choose, as OpenShift requires.
 user: 10001

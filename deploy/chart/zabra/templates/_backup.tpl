@@ -7,10 +7,13 @@
 {{- .Values.backup.secret | default (printf "%s-backup" (include "zabra.fullname" .)) -}}
 {{- end -}}
 
-{{/* Not empty if voters and maintenance pods need the ServiceAccount for a role. Released charts have no such values. */}}
-{{- define "zabra.hasRole" -}}
+{{/*
+Not empty if voters and maintenance pods need the ServiceAccount also without scaling: for a role, or because Bitnami's
+StatefulSet has one. Kubernetes keeps its name there when an upgrade removes it. Released charts have no such values.
+*/}}
+{{- define "zabra.keepsAccount" -}}
 {{- $account := .Values.serviceAccount | default dict -}}
-{{- if or $account.always $account.annotations (.Values.backup | default dict).roleArn -}}
+{{- if or $account.always $account.annotations (.Values.backup | default dict).roleArn (eq (include "zabra.layout" .) "bitnami") -}}
 true
 {{- end -}}
 {{- end -}}
@@ -146,8 +149,7 @@ The young generation of the image's flags is meant for G1: here it would take mo
     {{- include "zabra.containerSecurity" . | nindent 4 }}
   volumeMounts:
     {{- include "zabra.backupMounts" . | nindent 4 }}
-    - name: data
-      mountPath: /data
+    {{- include "zabra.dataMount" . | nindent 4 }}
       readOnly: true
     {{- if $tls }}
     - name: tls

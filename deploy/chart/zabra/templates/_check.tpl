@@ -1,14 +1,19 @@
 {{/* What a schema cannot say. */}}
 {{- define "zabra.check" -}}
 {{- if gt (len (include "zabra.fullname" .)) 45 -}}
-{{- fail "fullnameOverride: at most 45 characters, for the names of pods must stay below 63" -}}
+{{- fail (printf "fullnameOverride: the name %s is too long for the names of pods. Set one of at most 45 characters" (include "zabra.fullname" .)) -}}
 {{- end -}}
 {{- if and .Values.maintenance (not .Values.storage.persistent) -}}
 {{- fail "maintenance: there are no volumes to be held, storage.persistent is false" -}}
 {{- end -}}
+{{- $auth := .Values.auth | default dict -}}
+{{- if and (or $auth.required $auth.superUser) (not (include "zabra.hasLogins" .)) -}}
+{{- fail "auth: required and superUser need users who can log in. Set auth.usersSecret or auth.jaasSecret" -}}
+{{- end -}}
+{{- include "zabra.checkLayout" . -}}
 {{- if .Release.IsUpgrade -}}
-{{- $config := lookup "v1" "ConfigMap" .Release.Namespace (include "zabra.fullname" .) -}}
-{{- if $config -}}
+{{- $config := lookup "v1" "ConfigMap" (include "zabra.namespace" .) (include "zabra.fullname" .) -}}
+{{- if contains "\ncluster.name=" (dig "data" "zoo.cfg" "" $config) -}}
 {{- $before := len (regexFindAll "(?m)^server\\.[0-9]+=.*:3888;" (dig "data" "zoo.cfg" "" $config) -1) -}}
 {{- if eq $before 0 -}}{{- $before = 1 -}}{{- end -}}
 {{- $steps := list "no TLS" "allow" "prefer" "require" -}}
@@ -18,7 +23,7 @@
 {{- $between := ternary (add1 $step) (sub $step 1) (gt $next $step) -}}
 {{- fail (printf "tls.mode: servers with %s and servers with %s do not understand each other, and an upgrade replaces them one by one; upgrade to %s first: docs/kubernetes.md, \"TLS\"" (index $steps $step) (index $steps $next) (index $steps $between)) -}}
 {{- end -}}
-{{- $running := dig "spec" "replicas" 0 (lookup "apps/v1" "StatefulSet" .Release.Namespace (include "zabra.fullname" .)) | int -}}
+{{- $running := dig "spec" "replicas" 0 (lookup "apps/v1" "StatefulSet" (include "zabra.namespace" .) (include "zabra.fullname" .)) | int -}}
 {{- if and (contains "member.scaling=kubernetes" (dig "data" "zoo.cfg" "" $config)) (not (has $running (list 0 $before (int .Values.replicas)))) -}}
 {{- fail (printf "replicas: the StatefulSet was scaled to %d without Helm, and this upgrade would undo that. Add --set replicas=%d: docs/kubernetes.md, \"Scale\"" $running $running) -}}
 {{- end -}}
@@ -39,7 +44,7 @@
 {{- define "zabra.checkStorage" -}}
 {{- $top := index . 0 -}}
 {{- $name := index . 1 -}}
-{{- $there := lookup "apps/v1" "StatefulSet" $top.Release.Namespace $name -}}
+{{- $there := lookup "apps/v1" "StatefulSet" (include "zabra.namespace" $top) $name -}}
 {{- if $there -}}
 {{- $storage := $top.Values.storage -}}
 {{- $claims := dig "spec" "volumeClaimTemplates" list $there -}}
@@ -58,8 +63,10 @@
 {{- $changed = append $changed "storage.annotations" -}}
 {{- end -}}
 {{- end -}}
-{{- if $changed -}}
-{{- fail (printf "%s: Kubernetes does not change the claims of a StatefulSet. Run \"kubectl -n %s delete statefulset %s --cascade=orphan\", which leaves its pods running, and then this upgrade again; it does not change volumes that are there: docs/kubernetes.md, \"Volumes\", says how" (join ", " $changed) $top.Release.Namespace $name) -}}
+{{- if and $changed (not (include "zabra.runsZabra" $there.spec.template)) -}}
+{{- fail (printf "%s: must be as in the claims of the StatefulSet %s that you adopt: %s" (join ", " $changed) $name (toJson $claims)) -}}
+{{- else if $changed -}}
+{{- fail (printf "%s: Kubernetes does not change the claims of a StatefulSet. Run \"kubectl -n %s delete statefulset %s --cascade=orphan\", which leaves its pods running, and then this upgrade again; it does not change volumes that are there: docs/kubernetes.md, \"Volumes\", says how" (join ", " $changed) (include "zabra.namespace" $top) $name) -}}
 {{- end -}}
 {{- end -}}
 {{- end -}}

@@ -18,6 +18,30 @@ The limits of session timeouts are set, because the short tick would lower them.
 {{- $_ := set $keys "standaloneEnabled" false -}}
 {{- $_ := set $keys "member.scaling" "kubernetes" -}}
 {{- end -}}
+{{- $auth := .Values.auth | default dict -}}
+{{- if include "zabra.hasLogins" . -}}
+{{- $_ := set $keys "authProvider.sasl" "org.apache.zookeeper.server.auth.SASLAuthenticationProvider" -}}
+{{- end -}}
+{{- if $auth.required -}}
+{{- $_ := set $keys "sessionRequireClientSASLAuth" true -}}
+{{- end -}}
+{{- with $auth.superUser -}}
+{{- $_ := set $keys "superUser" . -}}
+{{- end -}}
+{{- $console := .Values.console | default dict -}}
+{{- if $console.enabled -}}
+{{- $_ := set $keys "console.port" 8181 -}}
+{{- $_ := set $keys "console.write" ($console.write | default false) -}}
+{{- end -}}
+{{- if include "zabra.hasConsoleService" . -}}
+{{- $_ := set $keys "console.address" "0.0.0.0" -}}
+{{- $_ := set $keys "console.hosts" (join "," $console.hosts) -}}
+{{- end -}}
+{{- $domain := printf "%s-headless" $full -}}
+{{- if ne (include "zabra.layout" .) "zabra" -}}
+{{- /* Clients in other namespaces may follow /zookeeper/config, and could resolve its old names. */ -}}
+{{- $domain = printf "%s.%s.svc" $domain (include "zabra.namespace" .) -}}
+{{- end -}}
 {{- range $key, $value := .Values.config -}}
 {{- $_ := set $keys $key $value -}}
 {{- end -}}
@@ -45,12 +69,23 @@ member.stopWaitSeconds={{ int .Values.stopWaitSeconds }}
 standaloneEnabled=false
 {{- end }}
 {{- range $i := until $replicas }}
-server.{{ add1 $i }}={{ $full }}-{{ $i }}.{{ $full }}-headless:2888:3888;2181
+server.{{ add1 $i }}={{ $full }}-{{ $i }}.{{ $domain }}:2888:3888;2181
 {{- end }}
 {{- range $i := until $observers }}
-server.{{ add 101 $i }}={{ $full }}-observer-{{ $i }}.{{ $full }}-headless:2888:3888:observer;2181
+server.{{ add 101 $i }}={{ $full }}-observer-{{ $i }}.{{ $domain }}:2888:3888:observer;2181
 {{- end }}
 {{- end }}
+{{- end -}}
+
+{{/* Not empty if the chart gives the servers a JAAS file. */}}
+{{- define "zabra.hasLogins" -}}
+{{- $auth := .Values.auth | default dict -}}
+{{- if or $auth.usersSecret $auth.jaasSecret -}}true{{- end -}}
+{{- end -}}
+
+{{- define "zabra.hasConsoleService" -}}
+{{- $console := .Values.console | default dict -}}
+{{- if and $console.enabled $console.hosts -}}true{{- end -}}
 {{- end -}}
 
 {{/*

@@ -1,15 +1,50 @@
+{{/*
+Released charts ignored an alias, and refused the value "enabled". So an alias counts only together with that value:
+a new name would give an existing ensemble new, empty volumes.
+*/}}
+{{- define "zabra.name" -}}
+{{- if .Values.nameOverride -}}
+{{- .Values.nameOverride -}}
+{{- else if and (hasKey .Values "enabled") (ne .Chart.Name "zabra") -}}
+{{- .Chart.Name | lower | replace "_" "-" -}}
+{{- else -}}
+{{- ternary "zookeeper" "zabra" (eq (include "zabra.layout" .) "bitnami") -}}
+{{- end -}}
+{{- end -}}
+
+{{/* Another name than zabra is not shortened, because a parent chart computes it, too. */}}
 {{- define "zabra.fullname" -}}
+{{- $name := include "zabra.name" . -}}
 {{- if .Values.fullnameOverride -}}
 {{- .Values.fullnameOverride -}}
-{{- else if contains "zabra" .Release.Name -}}
+{{- else if eq $name "zabra" -}}
+{{- include "zabra.defaultFullname" . -}}
+{{- else -}}
+{{- ternary .Release.Name (printf "%s-%s" .Release.Name $name) (contains $name .Release.Name) -}}
+{{- end -}}
+{{- end -}}
+
+{{- define "zabra.defaultFullname" -}}
+{{- if contains "zabra" .Release.Name -}}
 {{- .Release.Name | trunc 45 | trimSuffix "-" -}}
 {{- else -}}
 {{- printf "%s-zabra" (.Release.Name | trunc 39 | trimSuffix "-") -}}
 {{- end -}}
 {{- end -}}
 
+{{- define "zabra.namespace" -}}
+{{- .Values.namespaceOverride | default .Release.Namespace -}}
+{{- end -}}
+
+{{/* Without an override the objects name no namespace, so that the plain manifests fit any. */}}
+{{- define "zabra.namespaceField" -}}
+{{- with .Values.namespaceOverride }}
+  namespace: {{ . | quote }}
+{{- end }}
+{{- end -}}
+
 {{- define "zabra.selector" -}}
-app.kubernetes.io/name: zabra
+app.kubernetes.io/name: {{ include "zabra.name" . }}
 app.kubernetes.io/instance: {{ .Release.Name }}
 {{- end -}}
 

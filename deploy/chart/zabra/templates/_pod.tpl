@@ -6,7 +6,8 @@ runAsUser: {{ $user }}
 runAsGroup: {{ $user }}
 fsGroup: {{ $user }}
 {{- end }}
-fsGroupChangePolicy: OnRootMismatch
+{{- /* Pravega's servers run as root, and leave such files below a directory that already has our group. */}}
+fsGroupChangePolicy: {{ ternary "Always" "OnRootMismatch" (eq (include "zabra.layout" .) "pravega") }}
 seccompProfile:
   type: RuntimeDefault
 {{- end -}}
@@ -22,17 +23,39 @@ capabilities:
 {{/* What pods of voters and observers have in common: list of the root, the component, its values. */}}
 {{- define "zabra.statefulset" -}}
 {{- $top := index . 0 -}}
-{{- $component := index . 1 -}}
+{{- $votes := eq (index . 1) "server" -}}
+{{- $component := ternary (include "zabra.voterComponent" $top) "observer" $votes -}}
 {{- $own := index . 2 -}}
 {{- $values := $top.Values -}}
 {{- $full := include "zabra.fullname" $top -}}
-{{- $name := ternary $full (printf "%s-observer" $full) (eq $component "server") -}}
+{{- $name := ternary $full (printf "%s-observer" $full) $votes -}}
 {{- $tls := include "zabra.tlsSecret" $top -}}
 {{- $scheme := include "zabra.scheme" $top -}}
+{{- $auth := $values.auth | default dict -}}
+{{- $secrets := dict "tls" $tls "users" $auth.usersSecret "jaas" $auth.jaasSecret -}}
+{{- $backup := and $votes (include "zabra.backupTo" $top) -}}
+{{- $sidecars := $values.sidecars | default list -}}
+{{- if $backup -}}
+{{- $sidecars = append $sidecars (include "zabra.backupContainer" $top | fromYamlArray | first) -}}
+{{- end -}}
+{{- /* A native sidecar stops after the server, which may serve for minutes after it is asked to stop. */ -}}
+{{- $native := include "zabra.since" (list $top "1.29") -}}
+{{- $init := $values.initContainers | default list -}}
+{{- if $native -}}
+{{- range $sidecars -}}
+{{- $init = append $init (set (deepCopy .) "restartPolicy" "Always") -}}
+{{- end -}}
+{{- end -}}
+{{- $podLabels := $values.podLabels | default dict -}}
+{{- if and $votes (eq (include "zabra.layout" $top) "pravega") -}}
+{{- /* The operator's client Service selects this label, and so does its StatefulSet on the way back. */ -}}
+{{- $podLabels = set (deepCopy $podLabels) "app" $full -}}
+{{- end -}}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: {{ $name }}
+  {{- include "zabra.namespaceField" $top }}
   labels:
     {{- include "zabra.labels" $top | nindent 4 }}
     app.kubernetes.io/component: {{ $component }}
@@ -56,7 +79,7 @@ spec:
   template:
     metadata:
       labels:
-        {{- with $values.podLabels }}
+        {{- with $podLabels }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
         {{- include "zabra.selector" $top | nindent 8 }}
@@ -64,18 +87,18 @@ spec:
       annotations:
         zabra.io/config-checksum: {{ include "zabra.configOfPods" $top | sha256sum | trunc 16 }}
         {{- $default := "kubectl.kubernetes.io/default-container" }}
-        {{- if and (include "zabra.backupTo" $top) (eq $component "server") (not (hasKey ($values.podAnnotations | default dict) $default)) }}
+        {{- if and $sidecars (not (hasKey ($values.podAnnotations | default dict) $default)) }}
         {{ $default }}: zabra
         {{- end }}
         {{- with $values.podAnnotations }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
     spec:
-      {{- if and $values.scaling (eq $component "server") }}
+      {{- if and $values.scaling $votes }}
       serviceAccountName: {{ $full }}
       automountServiceAccountToken: true
       {{- else }}
-      {{- if and (include "zabra.hasRole" $top) (eq $component "server") }}
+      {{- if and (include "zabra.keepsAccount" $top) $votes }}
       serviceAccountName: {{ $full }}
       {{- end }}
       automountServiceAccountToken: false
@@ -128,6 +151,10 @@ spec:
               {{- include "zabra.selector" $top | nindent 14 }}
               app.kubernetes.io/component: {{ $component }}
       {{- end }}
+      {{- with $init }}
+      initContainers:
+        {{- toYaml . | nindent 8 }}
+      {{- end }}
       containers:
         - name: zabra
           image: {{ include "zabra.image" $top }}
@@ -137,6 +164,14 @@ spec:
             - /jre/bin/java
             - "@/app/java.args"
             - -XX:MaxRAMPercentage={{ $values.heap.percent }}
+            {{- /* Not in zoo.cfg: an old pod may restart with the new zoo.cfg, and lacks these volumes. */}}
+            {{- if $auth.jaasSecret }}
+            - -Djava.security.auth.login.config=/jaas/jaas.conf
+            - -Djava.security.krb5.conf=/jaas/krb5.conf
+            - -Dpod=$(ZABRA_SET_MEMBER_NAME)
+            {{- else if $auth.usersSecret }}
+            - -Djava.security.auth.login.config=/conf/jaas.conf
+            {{- end }}
             {{- range $values.jvmFlags }}
             - {{ . | quote }}
             {{- end }}
@@ -150,7 +185,7 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.name
-            {{- if ne $component "server" }}
+            {{- if not $votes }}
             - name: ZABRA_SET_MEMBER_FIRST
               value: "101"
             {{- end }}
@@ -159,6 +194,20 @@ spec:
             - name: ZABRA_TLS
               value: /tls
             {{- end }}
+            {{- with $auth.superDigestSecret }}
+            - name: ZABRA_SET_DIGESTAUTHENTICATIONPROVIDER_SUPERDIGEST
+              valueFrom:
+                secretKeyRef:
+                  name: {{ . | quote }}
+                  key: digest
+            {{- end }}
+            {{- with $values.extraEnv }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
+          {{- with $values.extraEnvFrom }}
+          envFrom:
+            {{- toYaml . | nindent 12 }}
+          {{- end }}
           ports:
             - name: client
               containerPort: 2181
@@ -175,6 +224,11 @@ spec:
             {{- if $values.metrics.enabled }}
             - name: metrics
               containerPort: 7000
+              protocol: TCP
+            {{- end }}
+            {{- if include "zabra.hasConsoleService" $top }}
+            - name: console
+              containerPort: 8181
               protocol: TCP
             {{- end }}
           startupProbe:
@@ -216,31 +270,40 @@ spec:
           securityContext:
             {{- include "zabra.containerSecurity" . | nindent 12 }}
           volumeMounts:
-            - name: data
-              mountPath: /data
+            {{- include "zabra.dataMount" $top | nindent 12 }}
             - name: config
               mountPath: /conf
               readOnly: true
-            {{- if $tls }}
-            - name: tls
-              mountPath: /tls
+            {{- range $volume, $secret := $secrets }}
+            {{- if $secret }}
+            - name: {{ $volume }}
+              mountPath: /{{ $volume }}
               readOnly: true
             {{- end }}
-        {{- if and (include "zabra.backupTo" $top) (eq $component "server") }}
-        {{- include "zabra.backupContainer" $top | nindent 8 }}
+            {{- end }}
+            {{- with $values.extraVolumeMounts }}
+            {{- toYaml . | nindent 12 }}
+            {{- end }}
+        {{- if and $sidecars (not $native) }}
+        {{- toYaml $sidecars | nindent 8 }}
         {{- end }}
       volumes:
-        {{- if and (include "zabra.backupTo" $top) (eq $component "server") }}
+        {{- if $backup }}
         {{- include "zabra.backupVolumes" $top | nindent 8 }}
         {{- end }}
         - name: config
           configMap:
             name: {{ $full }}
-        {{- with $tls }}
-        - name: tls
+        {{- range $volume, $secret := $secrets }}
+        {{- if $secret }}
+        - name: {{ $volume }}
           secret:
-            secretName: {{ . }}
+            secretName: {{ $secret | quote }}
             defaultMode: 0440
+        {{- end }}
+        {{- end }}
+        {{- with $values.extraVolumes }}
+        {{- toYaml . | nindent 8 }}
         {{- end }}
         {{- if not $values.storage.persistent }}
         - name: data

@@ -8,12 +8,13 @@
 {{- range $i := until (int .Values.observers.replicas) -}}
 {{- $pods = append $pods (printf "%s-observer-%d.%s-headless" $full $i $full) -}}
 {{- end -}}
-{{- $namespace := .Release.Namespace -}}
+{{- $namespace := include "zabra.namespace" . -}}
 # One certificate for all servers; each is a client of the others, too.
 apiVersion: cert-manager.io/v1
 kind: Certificate
 metadata:
   name: {{ $full }}
+  {{- include "zabra.namespaceField" . }}
   labels:
     {{- include "zabra.labels" . | nindent 4 }}
 spec:

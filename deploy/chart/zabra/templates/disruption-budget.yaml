@@ -3,6 +3,7 @@ apiVersion: {{ if include "zabra.since" (list . "1.21") }}policy/v1{{ else }}pol
 kind: PodDisruptionBudget
 metadata:
   name: {{ include "zabra.fullname" . }}
+  {{- include "zabra.namespaceField" . }}
   labels:
     {{- include "zabra.labels" . | nindent 4 }}
 spec:
@@ -14,5 +15,5 @@ spec:
   selector:
     matchLabels:
       {{- include "zabra.selector" . | nindent 6 }}
-      app.kubernetes.io/component: server
+      app.kubernetes.io/component: {{ include "zabra.voterComponent" . }}
 {{- end }}

@@ -7,13 +7,14 @@ apiVersion: v1
 kind: Pod
 metadata:
   name: {{ $full }}-maintenance-{{ $i }}
+  {{- include "zabra.namespaceField" $ }}
   # Not the labels of servers: no service is to find it.
   labels:
     app.kubernetes.io/name: zabra-maintenance
     app.kubernetes.io/instance: {{ $.Release.Name }}
     app.kubernetes.io/managed-by: {{ $.Release.Service }}
 spec:
-  {{- if include "zabra.hasRole" $ }}
+  {{- if include "zabra.keepsAccount" $ }}
   serviceAccountName: {{ $full }}
   {{- end }}
   automountServiceAccountToken: false
@@ -62,8 +63,7 @@ spec:
       securityContext:
         {{- include "zabra.containerSecurity" $ | nindent 8 }}
       volumeMounts:
-        - name: data
-          mountPath: /data
+        {{- include "zabra.dataMount" $ | nindent 8 }}
         {{- if include "zabra.backupTo" $ }}
         {{- include "zabra.backupMounts" $ | nindent 8 }}
         {{- end }}

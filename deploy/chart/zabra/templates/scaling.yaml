@@ -1,10 +1,11 @@
 {{- $scales := and .Values.scaling (not .Values.maintenance) -}}
-{{- if or $scales (include "zabra.hasRole" .) -}}
+{{- if or $scales (include "zabra.keepsAccount" .) -}}
 # Lets the servers read how many replicas their StatefulSet is to have, and nothing else.
 apiVersion: v1
 kind: ServiceAccount
 metadata:
   name: {{ include "zabra.fullname" . }}
+  {{- include "zabra.namespaceField" . }}
   labels:
     {{- include "zabra.labels" . | nindent 4 }}
   {{- with (.Values.serviceAccount | default dict).annotations }}
@@ -19,6 +20,7 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:
   name: {{ include "zabra.fullname" . }}
+  {{- include "zabra.namespaceField" . }}
   labels:
     {{- include "zabra.labels" . | nindent 4 }}
 rules:
@@ -35,6 +37,7 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata:
   name: {{ include "zabra.fullname" . }}
+  {{- include "zabra.namespaceField" . }}
   labels:
     {{- include "zabra.labels" . | nindent 4 }}
 roleRef:
@@ -44,5 +47,5 @@ roleRef:
 subjects:
   - kind: ServiceAccount
     name: {{ include "zabra.fullname" . }}
-    namespace: {{ .Release.Namespace }}
+    namespace: {{ include "zabra.namespace" . }}
 {{- end }}

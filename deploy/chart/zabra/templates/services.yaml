@@ -3,6 +3,7 @@ apiVersion: v1
 kind: Service
 metadata:
   name: {{ include "zabra.fullname" . }}-headless
+  {{- include "zabra.namespaceField" . }}
   labels:
     {{- include "zabra.labels" . | nindent 4 }}
 spec:
@@ -29,6 +30,7 @@ apiVersion: v1
 kind: Service
 metadata:
   name: {{ include "zabra.fullname" . }}
+  {{- include "zabra.namespaceField" . }}
   labels:
     {{- include "zabra.labels" . | nindent 4 }}
   {{- with .Values.service.annotations }}
@@ -44,3 +46,22 @@ spec:
       port: 2181
       targetPort: client
       protocol: TCP
+{{- if include "zabra.hasConsoleService" . }}
+---
+# For an ingress. It is separate, because the Service for clients may be a load balancer.
+apiVersion: v1
+kind: Service
+metadata:
+  name: {{ include "zabra.fullname" . }}-console
+  {{- include "zabra.namespaceField" . }}
+  labels:
+    {{- include "zabra.labels" . | nindent 4 }}
+spec:
+  selector:
+    {{- include "zabra.selector" . | nindent 4 }}
+  ports:
+    - name: console
+      port: 8181
+      targetPort: console
+      protocol: TCP
+{{- end }}

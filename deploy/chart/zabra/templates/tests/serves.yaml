@@ -3,6 +3,7 @@ apiVersion: v1
 kind: Pod
 metadata:
   name: {{ include "zabra.fullname" . }}-test
+  {{- include "zabra.namespaceField" . }}
   labels:
     app.kubernetes.io/name: zabra-test
     app.kubernetes.io/instance: {{ .Release.Name }}

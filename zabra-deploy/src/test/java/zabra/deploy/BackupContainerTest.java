@@ -23,7 +23,7 @@ final class BackupContainerTest {
                         Chart.upgraded(copy, "80b47c2", BACKUP))) {
             JsonNode container =
                     Deploy.find(objects, "StatefulSet", "zabra")
-                            .at("/spec/template/spec/containers/1");
+                            .at("/spec/template/spec/initContainers/0");
             assertThat(container.path("args").toString())
                     .contains("--to=s3://backups/zabra", "--keep=7d");
             assertThat(container.at("/envFrom/0/secretRef/name").asText())
@@ -52,7 +52,7 @@ final class BackupContainerTest {
         String values = "backup: {to: 's3://backups/zabra', memory: " + memory + "}";
         JsonNode container =
                 Deploy.find(Chart.upgraded(copy, "18408dc", values), "StatefulSet", "zabra")
-                        .at("/spec/template/spec/containers/1");
+                        .at("/spec/template/spec/initContainers/0");
         assertThat(container.path("env").toString())
                 .contains("{\"name\":\"ZABRA_BACKUP_SUPERVISE\",\"value\":\"true\"}");
         assertThat(container.at("/envFrom/0/secretRef/optional").asBoolean()).isTrue();
@@ -91,7 +91,7 @@ final class BackupContainerTest {
                     .isEqualTo("{\"secretName\":\"age\",\"optional\":true}");
             assertThat(pod.at("/volumes/2").findValuesAsText("audience"))
                     .containsExactly("sts.amazonaws.com");
-            JsonNode container = pod.path("containers").get(pod.path("containers").size() - 1);
+            JsonNode container = pod.at(pod.equals(voter) ? "/initContainers/0" : "/containers/0");
             assertThat(container.path("volumeMounts").findValuesAsText("mountPath"))
                     .contains("/backup", "/backup-key", "/backup-token");
             assertThat(container.path("env").findValuesAsText("value"))
@@ -104,7 +104,7 @@ final class BackupContainerTest {
                             "eu-west-1");
         }
         assertThat(voter.at("/containers/0").toString()).doesNotContain("backup");
-        assertThat(voter.at("/containers/1/command").toString())
+        assertThat(voter.at("/initContainers/0/command").toString())
                 .endsWith("\"-Da=b c\",\"-Dd\",\"zabra.cli.Main\"]");
         assertThat(maintenance.at("/containers/0/env/0/value").asText())
                 .isEqualTo("'-Da=b c' '-Dd'");
@@ -141,7 +141,7 @@ final class BackupContainerTest {
                         Deploy.find(objects, "NetworkPolicy", "zabra")
                                 .at("/spec/ingress/2/ports/1/port")
                                 .asText())
-                .isEqualTo("backup-metrics");
+                .isEqualTo("7001");
         assertThat(
                         Deploy.find(objects, "Pod", "zabra-maintenance-0")
                                 .at("/spec/containers/0/envFrom/0/secretRef/name")

@@ -81,6 +81,25 @@ final class Chart {
         return render(helm, NEW_CLUSTER, values);
     }
 
+    /**
+     * The objects of a parent that has the chart under the alias {@code zookeeper}.
+     *
+     * @param parent an empty directory
+     */
+    static List<JsonNode> asSubchart(Path parent, String values) throws IOException {
+        copyTo(parent.resolve("charts/zabra"));
+        Files.writeString(
+                parent.resolve("Chart.yaml"),
+                """
+                apiVersion: v2
+                name: parent
+                version: 1.0.0
+                dependencies:
+                  - {name: zabra, alias: zookeeper, version: '*', condition: zookeeper.enabled}
+                """);
+        return render(new Helm(parent), NEW_CLUSTER, values);
+    }
+
     private static Helm copyTo(Path copy) {
         Path chart = Deploy.path("chart/zabra");
         try (Stream<Path> files = Files.walk(chart)) {

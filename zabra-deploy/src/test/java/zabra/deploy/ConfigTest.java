@@ -62,6 +62,7 @@ final class ConfigTest {
                 "{config: {maxClientCnxns: 100000000}} | zabra | 0 | 1",
                 "tls: {secret: servers, mode: allow} | zabra | 1 | 2",
                 "tls: {secret: servers, mode: prefer} | zabra | 1 | 2",
+                "auth: {usersSecret: users, superUser: admin} | zabra | 1 | 2",
                 "tls: {secret: servers} | zabra | 1 | 2"
             })
     void aPodIsTheMemberThatItsNameSays(String values, String set, int ordinal, long sid)
@@ -80,6 +81,20 @@ final class ConfigTest {
         assertThat(loaded.config().http().metrics().port())
                 .isEqualTo(port(objects, set, "metrics"));
         assertThat(loaded.config().clientPort().port()).isEqualTo(port(objects, set, "client"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', 127.0.0.1, 2", "zk.example.com, 0.0.0.0, 3"})
+    void onlyHostNamesOpenTheConsoleToTheCluster(String hosts, String address, int services)
+            throws Exception {
+        List<JsonNode> objects =
+                Chart.render(Chart.NEW_CLUSTER, "console: {enabled: true, hosts: [" + hosts + "]}");
+        var console = read(objects, "zabra", 0).config().http().console().port();
+        assertThat(console.host()).isEqualTo(address);
+        assertThat(console.port()).isEqualTo(8181);
+        assertThat(objects)
+                .filteredOn(object -> object.path("kind").asText().equals("Service"))
+                .hasSize(services);
     }
 
     /** Such a pod has no server line: kubectl scale does not change the configuration. */

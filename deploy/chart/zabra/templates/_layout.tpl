@@ -1,0 +1,151 @@
+{{/* Who made the volumes: zabra, bitnami or pravega. Released charts have no such value. */}}
+{{- define "zabra.layout" -}}
+{{- .Values.layout | default "zabra" -}}
+{{- end -}}
+
+{{/* Kubernetes does not change the selector of a StatefulSet, so an adopted one keeps Bitnami's. */}}
+{{- define "zabra.voterComponent" -}}
+{{- ternary "zookeeper" "server" (eq (include "zabra.layout" .) "bitnami") -}}
+{{- end -}}
+
+{{/* The data is at /data in every layout, so that all commands stay the same. */}}
+{{- define "zabra.dataMount" -}}
+- name: data
+  mountPath: /data
+  {{- if eq (include "zabra.layout" .) "bitnami" }}
+  subPath: data
+  {{- end }}
+{{- end -}}
+
+{{/* Not empty if this pod, or template of pods, is from this chart. */}}
+{{- define "zabra.runsZabra" -}}
+{{- range .spec.containers -}}
+{{- if eq .name "zabra" -}}true{{- end -}}
+{{- end -}}
+{{- end -}}
+
+{{/* Refuses values with which the servers would miss their data. Without a cluster, lookup finds nothing. */}}
+{{- define "zabra.checkLayout" -}}
+{{- $full := include "zabra.fullname" . -}}
+{{- $namespace := include "zabra.namespace" . -}}
+{{- $layout := include "zabra.layout" . -}}
+{{- $selector := set (include "zabra.selector" . | fromYaml) "app.kubernetes.io/component" (include "zabra.voterComponent" .) -}}
+{{- $set := lookup "apps/v1" "StatefulSet" $namespace $full -}}
+{{- if and (ne $layout "zabra") (not .Values.storage.persistent) -}}
+{{- fail (printf "storage.persistent: must be true, because the layout %s adopts volumes" $layout) -}}
+{{- end -}}
+{{- if $set -}}
+{{- if ne (toJson $set.spec.selector.matchLabels) (toJson $selector) -}}
+{{- fail (printf "layout, nameOverride: the StatefulSet %s selects %s, but these values select %s. Set them so that both agree, or follow docs/adoption.md" $full (toJson $set.spec.selector.matchLabels) (toJson $selector)) -}}
+{{- end -}}
+{{- if not (include "zabra.runsZabra" $set.spec.template) -}}
+{{- include "zabra.checkBitnami" (list . $set) -}}
+{{- end -}}
+{{- else -}}
+{{- include "zabra.checkRename" . -}}
+{{- include "zabra.checkClaim" . -}}
+{{- if eq $layout "pravega" -}}
+{{- include "zabra.checkPravega" (list . $selector) -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+
+{{/* Helm would delete the StatefulSet that this release has under another name, and start an empty ensemble. */}}
+{{- define "zabra.checkRename" -}}
+{{- if and .Release.IsUpgrade (not .Values.fullnameOverride) -}}
+{{- range (lookup "apps/v1" "StatefulSet" .Release.Namespace "").items -}}
+{{- $labels := .metadata.labels | default dict -}}
+{{- $chart := regexReplaceAll "-[0-9]+\\..*" (get $labels "helm.sh/chart") "" -}}
+{{- $replaced := or (eq $chart $.Chart.Name) (and (eq $chart "zookeeper") (not (include "zabra.runsZabra" .spec.template))) -}}
+{{- $votes := ne (get $labels "app.kubernetes.io/component") "observer" -}}
+{{- if and $replaced $votes (eq (get $labels "app.kubernetes.io/instance") $.Release.Name) -}}
+{{- fail (printf "nameOverride: this release has the ensemble %s, but these values start an empty one, %s/%s. Keep the old name with nameOverride=%s, or follow docs/adoption.md. If you want an empty ensemble, name it in fullnameOverride" .metadata.name (include "zabra.namespace" $) (include "zabra.fullname" $) (get $labels "app.kubernetes.io/name")) -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+
+{{/* A claim keeps the selector of the StatefulSet that made it as its labels. */}}
+{{- define "zabra.checkClaim" -}}
+{{- $name := printf "data-%s-0" (include "zabra.fullname" .) -}}
+{{- $claim := lookup "v1" "PersistentVolumeClaim" (include "zabra.namespace" .) $name -}}
+{{- $component := dig "metadata" "labels" "app.kubernetes.io/component" "" $claim -}}
+{{- $layout := get (dict "zookeeper" "bitnami" "server" "zabra") $component -}}
+{{- if and $layout (ne $component (include "zabra.voterComponent" .)) -}}
+{{- fail (printf "layout: the servers would not find the data of the claim %s. Set layout=%s" $name $layout) -}}
+{{- end -}}
+{{- end -}}
+
+{{/* List of the root and Bitnami's StatefulSet. */}}
+{{- define "zabra.checkBitnami" -}}
+{{- $top := index . 0 -}}
+{{- $spec := (index . 1).spec -}}
+{{- $env := dict -}}
+{{- range (first $spec.template.spec.containers).env -}}
+{{- $_ := set $env .name (.value | default "") -}}
+{{- end -}}
+{{- $claims := list -}}
+{{- range $spec.volumeClaimTemplates -}}
+{{- $claims = append $claims .metadata.name -}}
+{{- end -}}
+{{- $on := list "yes" "true" -}}
+{{- $unsupported := dict
+    "its own zoo.cfg" (contains "/zoo.cfg" (toJson (first $spec.template.spec.containers).volumeMounts))
+    "a dataLogDir" (get $env "ZOO_DATA_LOG_DIR")
+    "another volume than the claim template \"data\"" (ne (join "," $claims) "data")
+    "another minServerId than 1" (not (has (regexFind "::[0-9]+" (get $env "ZOO_SERVERS")) (list "" "::1")))
+    "another client port than 2181" (not (has (get $env "ZOO_PORT_NUMBER") (list "" "2181")))
+    "another podManagementPolicy than Parallel" (ne $spec.podManagementPolicy "Parallel")
+    "TLS" (or (has (get $env "ZOO_TLS_CLIENT_ENABLE") $on) (has (get $env "ZOO_TLS_QUORUM_ENABLE") $on)) -}}
+{{- range $what, $found := $unsupported -}}
+{{- if $found -}}
+{{- fail (printf "layout: this chart cannot adopt a release with %s. Keep Bitnami's chart, and change only its image: docs/images.md" $what) -}}
+{{- end -}}
+{{- end -}}
+{{- if and (has (get $env "ZOO_ENABLE_AUTH") $on) (not (include "zabra.hasLogins" $top)) -}}
+{{- fail "auth.usersSecret: the release has users with passwords. Put them into a new Secret: docs/chart.md, \"Passwords\"" -}}
+{{- end -}}
+{{- if and (has (get $env "ZOO_ENABLE_QUORUM_AUTH") $on) (not (contains "\nquorum.auth.learnerRequireSasl=true" (include "zabra.config" $top))) -}}
+{{- fail "auth.jaasSecret: the servers of the release log in to each other. Give the new ones the same logins: docs/chart.md, \"Kerberos and your own JAAS file\"" -}}
+{{- end -}}
+{{- include "zabra.checkJoin" (list $top $spec.replicas (has (get $env "ZOO_RECONFIG_ENABLED") $on)) -}}
+{{- end -}}
+
+{{/* The new StatefulSet takes the operator's pods only if they have its labels. List of the root and the selector. */}}
+{{- define "zabra.checkPravega" -}}
+{{- $top := index . 0 -}}
+{{- $selector := index . 1 -}}
+{{- $full := include "zabra.fullname" $top -}}
+{{- $count := 0 -}}
+{{- range $pod := (lookup "v1" "Pod" (include "zabra.namespace" $top) "").items -}}
+{{- if and (regexMatch (printf "^%s-[0-9]+$" $full) $pod.metadata.name) (not (include "zabra.runsZabra" $pod)) -}}
+{{- $count = add1 $count -}}
+{{- range $label, $value := $selector -}}
+{{- if ne (dig "metadata" "labels" $label "" $pod) $value -}}
+{{- fail (printf "layout: give the pod %s the label %s=%s first: docs/adoption.md" $pod.metadata.name $label $value) -}}
+{{- end -}}
+{{- end -}}
+{{- if not (contains (printf "\"claimName\":\"data-%s\"" $pod.metadata.name) (toJson $pod.spec.volumes)) -}}
+{{- fail (printf "layout: the pod %s has no claim to adopt. Keep the operator, and change only its image: docs/images.md" $pod.metadata.name) -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- if $count -}}
+{{- include "zabra.checkJoin" (list $top $count true) -}}
+{{- end -}}
+{{- end -}}
+
+{{/* The new servers must form one ensemble with ZooKeeper's. List of the root, the number of those, and their reconfigEnabled. */}}
+{{- define "zabra.checkJoin" -}}
+{{- $top := index . 0 -}}
+{{- $running := index . 1 | int -}}
+{{- if ne $running (int $top.Values.replicas) -}}
+{{- fail (printf "replicas: the ensemble that you adopt has %d servers. Set this number, and scale afterwards" $running) -}}
+{{- end -}}
+{{- if ne (index . 2) (contains "\nreconfigEnabled=true" (include "zabra.config" $top)) -}}
+{{- fail (printf "scaling: set it to %t, as reconfigEnabled of the ensemble that you adopt. Servers that differ in this can lose their quorum" (index . 2)) -}}
+{{- end -}}
+{{- if or (include "zabra.scheme" $top) (int $top.Values.observers.replicas) -}}
+{{- fail "tls, observers: adopt the ensemble without them, and add them when all pods run Zabra" -}}
+{{- end -}}
+{{- end -}}
