@@ -9,6 +9,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The chart as Helm renders it. */
@@ -16,10 +18,29 @@ final class Chart {
     static final String NEW_CLUSTER = "1.30.0";
     static final String OLD_CLUSTER = "1.20.2";
 
+    /** A call of lookup, with its four arguments. */
+    private static final Pattern LOOKUP =
+            Pattern.compile("lookup( \"\\S+ \\S+(?: (?:\\([^)]*\\)|[^ )]+)){2})");
+
+    private static final Path SHARED_COPY = sharedCopy();
+
     private Chart() {}
 
+    private static Path sharedCopy() {
+        try {
+            Path copy = Files.createTempDirectory("chart");
+            copyTo(copy, UnaryOperator.identity(), "{}");
+            try (Stream<Path> files = Files.walk(copy)) {
+                files.forEach(file -> file.toFile().deleteOnExit());
+            }
+            return copy;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     static Helm helm() {
-        return new Helm(Deploy.path("chart/zabra"));
+        return new Helm(SHARED_COPY);
     }
 
     /**
@@ -100,18 +121,35 @@ final class Chart {
         return render(new Helm(parent), NEW_CLUSTER, values);
     }
 
+    /**
+     * The objects of an upgrade in a cluster that has objects.
+     *
+     * @param copy an empty directory
+     * @param cluster those objects in YAML, by API version, kind, namespace and name
+     */
+    static List<JsonNode> upgradedIn(Path copy, String cluster, String values) {
+        return render(
+                copyTo(copy, text -> text.replace(".Release.IsUpgrade", "true"), cluster),
+                NEW_CLUSTER,
+                values);
+    }
+
     private static Helm copyTo(Path copy) {
+        return copyTo(copy, text -> text.replace("helm.sh/hook", "a/b"), "{}");
+    }
+
+    /** Helm in this process would ask the developer's cluster, so lookup reads the given one. */
+    private static Helm copyTo(Path copy, UnaryOperator<String> edit, String cluster) {
+        String fake = "dig$1 dict (fromYaml `" + cluster + "`)";
         Path chart = Deploy.path("chart/zabra");
         try (Stream<Path> files = Files.walk(chart)) {
             for (Path file : (Iterable<Path>) files::iterator) {
                 Path target = copy.resolve(chart.relativize(file).toString());
                 if (Files.isDirectory(file)) {
                     Files.createDirectories(target);
-                } else if (file.getParent().endsWith("tests")) {
-                    Files.writeString(
-                            target, Files.readString(file).replaceAll("helm\\.sh/hook", "a/b"));
                 } else {
-                    Files.copy(file, target);
+                    String text = edit.apply(Files.readString(file));
+                    Files.writeString(target, LOOKUP.matcher(text).replaceAll(fake));
                 }
             }
             return new Helm(copy);
