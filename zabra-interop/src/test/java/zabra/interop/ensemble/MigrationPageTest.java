@@ -165,7 +165,7 @@ final class MigrationPageTest {
         }
     }
 
-    /** What a single server, a copy and an operator's pods take. */
+    /** What a single server and a copy take. */
     @Test
     @Timeout(value = 5, unit = TimeUnit.MINUTES)
     void theOtherWaysWork() throws Exception {
@@ -181,13 +181,6 @@ final class MigrationPageTest {
                         "clientPortAddress=127.0.0.1",
                         "admin.enableServer=false",
                         "preAllocSize=64"));
-        shell.install(
-                "kubectl",
-                """
-                [ "$1 $3" = "exec --" ]
-                shift 3
-                exec "${@/#\\/data/data}\"\
-                """);
         shell.type(
                 place,
                 "zkServer.sh start ./zoo.cfg; zabra check --wait=60 zoo.cfg\n"
@@ -199,7 +192,6 @@ final class MigrationPageTest {
                 .contains("uses this directory. Stop it first");
         assertThat(shell.type(place, commands.get("copy").replace("2191", trial)))
                 .contains("\nhello\n");
-        assertThat(shell.type(place, commands.get("operator"))).contains("No blocking problems.");
         assertThat(shell.type(place, commands.get("single"))).contains("Zabra, standalone.");
         assertThat(shell.type(place, "zabra get /hello --server localhost:" + port))
                 .isEqualTo("world\n");

@@ -56,7 +56,7 @@ public final class Shell {
     }
 
     /** Adds a command, or replaces one. */
-    public void install(String name, String script) throws IOException {
+    private void install(String name, String script) throws IOException {
         Path file = commands.resolve(name);
         Files.writeString(file, "#!/usr/bin/env bash\n" + script + "\n");
         assertThat(file.toFile().setExecutable(true)).isTrue();
