@@ -49,7 +49,7 @@ final class SubchartTest {
                 .isNotEmpty()
                 .allSatisfy(object -> {
                     assertThat(object.at("/metadata/namespace").asText()).isEqualTo("other");
-                    assertThat(object.toString()).doesNotContain("\"default", ".default");
+                    assertThat(object.toString()).doesNotContainPattern("[\".]default\\b");
                 });
     }
 
