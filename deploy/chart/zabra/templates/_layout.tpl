@@ -56,10 +56,10 @@
 {{- range (lookup "apps/v1" "StatefulSet" .Release.Namespace "").items -}}
 {{- $labels := .metadata.labels | default dict -}}
 {{- $chart := regexReplaceAll "-[0-9]+\\..*" (get $labels "helm.sh/chart") "" -}}
-{{- $replaced := or (eq $chart $.Chart.Name) (and (eq $chart "zookeeper") (not (include "zabra.runsZabra" .spec.template))) -}}
+{{- $replaced := or (has $chart (list "zabra" $.Chart.Name)) (and (eq $chart "zookeeper") (not (include "zabra.runsZabra" .spec.template))) -}}
 {{- $votes := ne (get $labels "app.kubernetes.io/component") "observer" -}}
 {{- if and $replaced $votes (eq (get $labels "app.kubernetes.io/instance") $.Release.Name) -}}
-{{- fail (printf "nameOverride: this release has the ensemble %s, but these values start an empty one, %s/%s. Keep the old name with nameOverride=%s, or follow docs/adoption.md. If you want an empty ensemble, name it in fullnameOverride" .metadata.name (include "zabra.namespace" $) (include "zabra.fullname" $) (get $labels "app.kubernetes.io/name")) -}}
+{{- fail (printf "nameOverride: this release has the ensemble %s, but these values start an empty one, %s/%s. Keep all earlier values, also nameOverride=%s and fullnameOverride=%s, or follow docs/adoption.md. If you want an empty ensemble, name it in fullnameOverride" .metadata.name (include "zabra.namespace" $) (include "zabra.fullname" $) (get $labels "app.kubernetes.io/name") .metadata.name) -}}
 {{- end -}}
 {{- end -}}
 {{- end -}}
@@ -105,10 +105,15 @@
 {{- if and (has (get $env "ZOO_ENABLE_AUTH") $on) (not (include "zabra.hasLogins" $top)) -}}
 {{- fail "auth.usersSecret: the release has users with passwords. Put them into a new Secret: docs/chart.md, \"Passwords\"" -}}
 {{- end -}}
-{{- if and (has (get $env "ZOO_ENABLE_QUORUM_AUTH") $on) (not (contains "\nquorum.auth.learnerRequireSasl=true" (include "zabra.config" $top))) -}}
-{{- fail "auth.jaasSecret: the servers of the release log in to each other. Give the new ones the same logins: docs/chart.md, \"Kerberos and your own JAAS file\"" -}}
+{{- $config := include "zabra.config" $top -}}
+{{- $quorumLogin := and (contains "\nquorum.auth.learnerRequireSasl=true" $config) (contains "\nquorum.auth.serverRequireSasl=true" $config) -}}
+{{- if and (has (get $env "ZOO_ENABLE_QUORUM_AUTH") $on) (not $quorumLogin) -}}
+{{- fail "auth.jaasSecret: the servers of the release log in to each other. Give the new ones the same logins, and require them on both sides: docs/chart.md, \"Kerberos and your own JAAS file\"" -}}
 {{- end -}}
-{{- include "zabra.checkJoin" (list $top $spec.replicas (has (get $env "ZOO_RECONFIG_ENABLED") $on)) -}}
+{{- if ne (int $spec.replicas) (int $top.Values.replicas) -}}
+{{- fail (printf "replicas: the ensemble that you adopt has %d servers. Set this number, and scale afterwards" (int $spec.replicas)) -}}
+{{- end -}}
+{{- include "zabra.checkJoin" (list $top (has (get $env "ZOO_RECONFIG_ENABLED") $on)) -}}
 {{- end -}}
 
 {{/* The new StatefulSet takes the operator's pods only if they have its labels. List of the root and the selector. */}}
@@ -116,10 +121,10 @@
 {{- $top := index . 0 -}}
 {{- $selector := index . 1 -}}
 {{- $full := include "zabra.fullname" $top -}}
-{{- $count := 0 -}}
+{{- $atLeast := 0 -}}
 {{- range $pod := (lookup "v1" "Pod" (include "zabra.namespace" $top) "").items -}}
 {{- if and (regexMatch (printf "^%s-[0-9]+$" $full) $pod.metadata.name) (not (include "zabra.runsZabra" $pod)) -}}
-{{- $count = add1 $count -}}
+{{- $atLeast = max $atLeast (regexFind "[0-9]+$" $pod.metadata.name | atoi | add1) -}}
 {{- range $label, $value := $selector -}}
 {{- if ne (dig "metadata" "labels" $label "" $pod) $value -}}
 {{- fail (printf "layout: give the pod %s the label %s=%s first: docs/adoption.md" $pod.metadata.name $label $value) -}}
@@ -130,20 +135,22 @@
 {{- end -}}
 {{- end -}}
 {{- end -}}
-{{- if $count -}}
-{{- include "zabra.checkJoin" (list $top $count true) -}}
+{{- if $atLeast -}}
+{{- /* Nothing replaces a lost pod at this step, so the pods do not tell the size of the ensemble. */ -}}
+{{- $replicas := int $top.Values.replicas -}}
+{{- $lastClaim := printf "data-%s-%d" $full (sub $replicas 1) -}}
+{{- if or (lt $replicas (int $atLeast)) (not (lookup "v1" "PersistentVolumeClaim" (include "zabra.namespace" $top) $lastClaim)) -}}
+{{- fail "replicas: does not fit the pods and claims. Take spec.replicas of the saved ZookeeperCluster, and scale afterwards" -}}
+{{- end -}}
+{{- include "zabra.checkJoin" (list $top true) -}}
 {{- end -}}
 {{- end -}}
 
-{{/* The new servers must form one ensemble with ZooKeeper's. List of the root, the number of those, and their reconfigEnabled. */}}
+{{/* The new servers must form one ensemble with ZooKeeper's. List of the root and their reconfigEnabled. */}}
 {{- define "zabra.checkJoin" -}}
 {{- $top := index . 0 -}}
-{{- $running := index . 1 | int -}}
-{{- if ne $running (int $top.Values.replicas) -}}
-{{- fail (printf "replicas: the ensemble that you adopt has %d servers. Set this number, and scale afterwards" $running) -}}
-{{- end -}}
-{{- if ne (index . 2) (contains "\nreconfigEnabled=true" (include "zabra.config" $top)) -}}
-{{- fail (printf "scaling: set it to %t, as reconfigEnabled of the ensemble that you adopt. Servers that differ in this can lose their quorum" (index . 2)) -}}
+{{- if ne (index . 1) (contains "\nreconfigEnabled=true" (include "zabra.config" $top)) -}}
+{{- fail (printf "scaling: set it to %t, as reconfigEnabled of the ensemble that you adopt. Servers that differ in this can lose their quorum" (index . 1)) -}}
 {{- end -}}
 {{- if or (include "zabra.scheme" $top) (int $top.Values.observers.replicas) -}}
 {{- fail "tls, observers: adopt the ensemble without them, and add them when all pods run Zabra" -}}

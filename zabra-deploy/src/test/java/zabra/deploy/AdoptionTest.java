@@ -90,4 +90,26 @@ final class AdoptionTest {
         refused(cluster, "nameOverride: zk", "has the ensemble old");
         assertThat(Chart.upgradedIn(copy, cluster.replace("server", "observer"), "")).isNotEmpty();
     }
+
+    @ParameterizedTest
+    @CsvSource({"1, false", "3, true", "5, false"})
+    void lostPodsOfTheOperatorDoNotShrinkTheEnsemble(int replicas, boolean accepted) {
+        String cluster =
+                """
+                v1:
+                  PersistentVolumeClaim: {default: {data-zabra-0: {kind: x}, data-zabra-2: {kind: x}}}
+                  Pod: {default: {'': {items: [{
+                    metadata: {name: zabra-2, labels: {
+                      app.kubernetes.io/name: zabra,
+                      app.kubernetes.io/instance: zabra,
+                      app.kubernetes.io/component: server}},
+                    spec: {containers: [], volumes: [{claimName: data-zabra-2}]}}]}}}
+                """;
+        String values = "{layout: pravega, replicas: %d}".formatted(replicas);
+        if (accepted) {
+            assertThat(Chart.upgradedIn(copy, cluster, values)).isNotEmpty();
+        } else {
+            refused(cluster, values, "replicas: does not fit");
+        }
+    }
 }
