@@ -79,8 +79,12 @@ java_arguments() {
 -Xlog:aot*=off
 -Xlog:cds*=off
 -cp
-/app/lib/*
 ARGS
+    # The AOT cache needs the order of its training, which bin/zabra has sorted. The wildcard finds jars that users add.
+    {
+        find "$others/app/lib" "$app/app/lib" -maxdepth 1 -name '*.jar' -printf '/app/lib/%f\n' | sort
+        echo '/app/lib/*'
+    } | paste -sd: >>"$1"
     # G1 in small containers, too, as in bin/zabra; but a collector that is named behind this file wins, where
     # two names would end the JVM. From JDK 27 on G1 is the choice of every JVM, and the flag has no effect.
     [ "$major" -ge 27 ] || sed -i '1i -XX:+AlwaysActAsServerClassMachine' "$1"

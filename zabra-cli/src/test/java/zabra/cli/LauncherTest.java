@@ -14,6 +14,7 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import zabra.server.data.OwnerProcess;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -75,10 +76,34 @@ final class LauncherTest {
 
     @Test
     void needsNoHomeDirectoryAndMindsNoBlank() throws Exception {
+        String jar = home.toRealPath() + "/lib/zabra-cli.jar";
         assertThat(server())
-                .endsWith(
-                        "-cp", home.toRealPath() + "/lib/*", "zabra.cli.Main", "server", "zoo.cfg")
+                .endsWith("-cp", jar, "zabra.cli.Main", "server", "zoo.cfg")
                 .contains("-XX:+UseG1GC", "-XX:MaxNewSize=128m", OURS);
+    }
+
+    @Test
+    void namesTheJarsInSortedOrderBeforeThoseOfTheUser() throws Exception {
+        Path lib = home.toRealPath().resolve("lib");
+        for (String jar : List.of("b.jar", "C.jar", "a.jar")) {
+            Files.createFile(lib.resolve(jar));
+        }
+        environment.put("CLASSPATH", "/own.jar");
+        String sorted = "@/C.jar:@/a.jar:@/b.jar:@/zabra-cli.jar:/own.jar";
+        assertThat(server()).containsSequence("-cp", sorted.replace("@", lib.toString()));
+    }
+
+    @Test
+    void onlyAServerShowsZooKeepersClassInTheProcessList() throws Exception {
+        String name = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
+        assertThat(server()).contains(name);
+        assertThat(run("server", "--check", "zoo.cfg").lines()).doesNotContain(name);
+        assertThat(run("shell").lines()).doesNotContain(name);
+    }
+
+    @Test
+    void zabraDoesNotTakeItsOwnServerForAZooKeeper() throws Exception {
+        assertThat(new OwnerProcess(1, server()).isZooKeeper()).isFalse();
     }
 
     @Test
@@ -172,7 +197,8 @@ final class LauncherTest {
         assertThat(String.join("\n", changed.lines())).contains("changed", "ZABRA_NO_BUILD=1");
 
         environment.put("ZABRA_NO_BUILD", "1");
+        Path jar = Files.createFile(target.resolve("dist/lib/zabra-cli.jar"));
         assertThat(run("version").lines())
-                .endsWith("-cp", target.toRealPath() + "/dist/lib/*", "zabra.cli.Main", "version");
+                .endsWith("-cp", jar.toRealPath().toString(), "zabra.cli.Main", "version");
     }
 }

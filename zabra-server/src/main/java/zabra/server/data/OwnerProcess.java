@@ -83,7 +83,9 @@ public record OwnerProcess(long pid, List<String> arguments) {
     }
 
     public boolean isZooKeeper() {
-        return arguments.stream().anyMatch(ZOOKEEPERS::contains);
+        // bin/zabra also names ZooKeeper's class, for scripts that search the process list.
+        return !arguments.contains("zabra.cli.Main")
+                && arguments.stream().anyMatch(ZOOKEEPERS::contains);
     }
 
     private boolean hasOpen(DataDirs dirs) {
