@@ -26,6 +26,26 @@ make_configuration() {
             /usr/lib/zabra/zoo_sample.cfg >"$conf/zoo.cfg"
 }
 
+# detach_configuration: replaces a link to the directory of ZooKeeper's package with a copy. Removing that package would
+# delete the files.
+detach_configuration() {
+    case $(readlink -e "$conf") in
+        /etc/zookeeper/conf_example | /etc/zookeeper/conf.dist)
+            cp -aT "$conf/" "$conf.zabra-new"
+            rm "$conf"
+            mv "$conf.zabra-new" "$conf"
+            ;;
+    esac
+}
+
+# copy_defaults: ZooKeeper's init scripts read JVM settings from this file. The server reads only files in $conf.
+copy_defaults() {
+    heading="# Copied from /etc/default/zookeeper"
+    if grep -qs '^[^#]' /etc/default/zookeeper && ! grep -qsx "$heading" "$conf/environment"; then
+        { printf '\n%s\n' "$heading" && grep '^[^#]' /etc/default/zookeeper; } >>"$conf/environment"
+    fi
+}
+
 setting() {
     sed -n "s/^[[:space:]]*$1[[:space:]]*=[[:space:]]*//p" "$conf/zoo.cfg" | tail -n 1 | sed 's/[[:space:]]*$//'
 }

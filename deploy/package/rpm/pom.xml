@@ -46,11 +46,9 @@
                                 <require>libz.so.1()(64bit)</require>
                             </requires>
                             <provides>
-                                <provide>zookeeper</provide>
                                 <provide>zookeeper-server</provide>
                             </provides>
                             <obsoletes>
-                                <obsolete>zookeeper</obsolete>
                                 <obsolete>zookeeper-server</obsolete>
                             </obsoletes>
                             <beforeInstallation>
