@@ -12,6 +12,17 @@ readonly JAVA_MODULES=java.base,java.logging,java.management,java.naming,java.se
 # recorder and PKCS #11 key stores.
 readonly USER_MODULES=java.desktop,java.instrument,java.net.http,java.sql,jdk.charsets,jdk.crypto.cryptoki,jdk.httpserver,jdk.jdwp.agent,jdk.jfr,jdk.management.agent,jdk.management.jfr,jdk.naming.rmi,jdk.net,jdk.zipfs
 
+# need_programs NAME...: ends the script if one of them is not on the PATH.
+need_programs() {
+    local program
+    for program in "$@"; do
+        command -v "$program" >/dev/null || {
+            echo "$0: $program is missing. docs/releasing.md says how to install it." >&2
+            exit 1
+        }
+    done
+}
+
 # java_places: prints the directories where JDKs are looked for, as the build does it (CONTRIBUTING.md).
 java_places() {
     local name
