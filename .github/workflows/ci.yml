@@ -4,6 +4,7 @@ on:
   push:
     branches: [main]
   pull_request:
+  workflow_call:
   schedule:
     - cron: "17 2 * * 0"
   workflow_dispatch:
@@ -58,3 +59,22 @@ jobs:
             target/ci/*.log
             target/ci/*.txt
             target/coverage
+
+  install:
+    if: github.event_name == 'schedule' || inputs.soak
+    strategy:
+      fail-fast: false
+      matrix:
+        runner: [ubuntu-24.04, ubuntu-24.04-arm]
+        command: [.ci/systemd, deploy/release/rehearse]
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+          # .ci/systemd builds an older release.
+          fetch-depth: 0
+      - uses: ./.github/actions/release-tools
+      - run: sudo apt-get install -y --no-install-recommends debian-archive-keyring mmdebstrap systemd-container
+      - run: sudo --preserve-env env "PATH=$PATH" ${{ matrix.command }}
