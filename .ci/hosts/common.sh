@@ -1,5 +1,5 @@
 # What the scripts in this directory share. They run only inside .ci/machine.
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2034
 set -Eeuo pipefail
 trap 'echo "failed in line $LINENO: $BASH_COMMAND" >&2; journalctl -n 20 -u zabra -u zookeeper-server >&2' ERR
 export ZABRA_NO_AOT=1

@@ -65,6 +65,24 @@ tell_of_takeover() {
     fi
 }
 
+# pause_for_alias: when zookeeper-server.service becomes an alias, systemd mixes the states of both units, and can lose
+# track of a running server. So that server stops first.
+pause_for_alias() {
+    [ -d /run/systemd/system ] && [ ! -L /usr/lib/systemd/system/zookeeper-server.service ] || return 0
+    for unit in zabra.service zookeeper-server.service; do
+        if systemctl --quiet is-active "$unit"; then
+            : >/run/zabra.start
+            systemctl stop "$unit"
+        fi
+    done
+}
+
+# resume start|enable: does it if an earlier script has asked for it.
+resume() {
+    [ ! -e "/run/zabra.$1" ] || systemctl "$1" zabra.service || true
+    rm -f "/run/zabra.$1"
+}
+
 # stop_server: one that runs without systemd, however it was started.
 stop_server() {
     timeout 60 /usr/lib/zabra/bin/zabra stop --wait "$(setting dataDir)" >/dev/null 2>&1 || true

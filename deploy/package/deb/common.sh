@@ -18,3 +18,13 @@ chmod_init_scripts() {
         [ ! -f "$script" ] || chmod "$1" "$script"
     done
 }
+
+# register_link: installing the package zookeeper would point a plain link to that package's own configuration.
+# It respects a chosen alternative.
+register_link() {
+    link=/etc/zookeeper/conf
+    if [ -L $link ] && [ "$(zookeeper_status)" != installed ] && target=$(readlink -e $link); then
+        update-alternatives --quiet --install $link zookeeper-conf "$target" 50
+        update-alternatives --quiet --set zookeeper-conf "$target"
+    fi
+}
