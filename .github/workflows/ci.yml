@@ -37,7 +37,7 @@ jobs:
       # .ci/lint gets its tools with micromamba.
       - uses: mamba-org/setup-micromamba@v2
       # Root can open every file, so this test needs an ordinary user.
-      - run: bin/fast-tests -B -Dtest=FileSystemDiskTest -pl zabra-storage -am
+      - run: mvn -B -Pfast -Dtest=FileSystemDiskTest -pl zabra-storage -am test
       # Several tests and stages need root. Maven must still use the repository that is cached.
       - run: sudo --preserve-env env "PATH=$PATH" "MAVEN_OPTS=-Dmaven.repo.local=$HOME/.m2/repository" .ci/run
       - if: always()
