@@ -40,6 +40,7 @@ final class EnvironmentFilesTest {
         for (String each : List.of("bin", "conf", "lib", "native", "jre/bin")) {
             Files.createDirectories(home.resolve(each));
         }
+        Files.createFile(home.resolve("lib/a.jar"));
         for (String each : List.of("zabra", "zkCli.sh", "zkEnv.sh", "zkServer.sh")) {
             Files.copy(Path.of("../bin", each), home.resolve("bin").resolve(each));
         }
@@ -82,8 +83,8 @@ final class EnvironmentFilesTest {
             textBlock =
                     """
                     JVMFLAGS="$JVMFLAGS -Xmx1g"                          | -Xmx1g
-                    export CLASSPATH=$CLASSPATH:/more/*                  | /lib/\\*:.*/more/\\*
-                    CLASSPATH=/more.jar                                  | /lib/\\*:.*/more.jar
+                    export CLASSPATH=$CLASSPATH:/more/*                  | /lib/a.jar:.*/more/\\*
+                    CLASSPATH=/more.jar                                  | /lib/a.jar:.*/more.jar
                     JVMFLAGS=-Da; [ -f /no/such ] && . /no/such          | -Da
                     false; no-such-command; JVMFLAGS=-Da                 | -Da
                     set -eu; file=x; home=x; JVMFLAGS=-Da                | -Da
