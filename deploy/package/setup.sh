@@ -26,6 +26,26 @@ make_configuration() {
             /usr/lib/zabra/zoo_sample.cfg >"$conf/zoo.cfg"
 }
 
+# detach_configuration: replaces a link to the directory of ZooKeeper's package with a copy. Removing that package would
+# delete the files.
+detach_configuration() {
+    case $(readlink -e "$conf") in
+        /etc/zookeeper/conf_example | /etc/zookeeper/conf.dist)
+            cp -aT "$conf/" "$conf.zabra-new"
+            rm "$conf"
+            mv "$conf.zabra-new" "$conf"
+            ;;
+    esac
+}
+
+# copy_defaults: ZooKeeper's init scripts read JVM settings from this file. The server reads only files in $conf.
+copy_defaults() {
+    heading="# Copied from /etc/default/zookeeper"
+    if grep -qs '^[^#]' /etc/default/zookeeper && ! grep -qsx "$heading" "$conf/environment"; then
+        { printf '\n%s\n' "$heading" && grep '^[^#]' /etc/default/zookeeper; } >>"$conf/environment"
+    fi
+}
+
 setting() {
     sed -n "s/^[[:space:]]*$1[[:space:]]*=[[:space:]]*//p" "$conf/zoo.cfg" | tail -n 1 | sed 's/[[:space:]]*$//'
 }
@@ -43,6 +63,24 @@ tell_of_takeover() {
         echo "zabra: the server may not start. The check of its configuration says:"
         echo "$said"
     fi
+}
+
+# pause_for_alias: when zookeeper-server.service becomes an alias, systemd mixes the states of both units, and can lose
+# track of a running server. So that server stops first.
+pause_for_alias() {
+    [ -d /run/systemd/system ] && [ ! -L /usr/lib/systemd/system/zookeeper-server.service ] || return 0
+    for unit in zabra.service zookeeper-server.service; do
+        if systemctl --quiet is-active "$unit"; then
+            : >/run/zabra.start
+            systemctl stop "$unit"
+        fi
+    done
+}
+
+# resume start|enable: does it if an earlier script has asked for it.
+resume() {
+    [ ! -e "/run/zabra.$1" ] || systemctl "$1" zabra.service || true
+    rm -f "/run/zabra.$1"
 }
 
 # stop_server: one that runs without systemd, however it was started.
