@@ -24,6 +24,11 @@ chmod_init_scripts() {
 register_link() {
     link=/etc/zookeeper/conf
     if [ -L $link ] && [ "$(zookeeper_status)" != installed ] && target=$(readlink -e $link); then
+        # A link to another link must keep following that one.
+        case $(readlink $link) in
+            /etc/alternatives/*) return 0 ;;
+            /*) target=$(readlink $link) ;;
+        esac
         update-alternatives --quiet --install $link zookeeper-conf "$target" 50
         update-alternatives --quiet --set zookeeper-conf "$target"
     fi
