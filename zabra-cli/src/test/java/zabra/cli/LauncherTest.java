@@ -14,9 +14,9 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import zabra.server.data.OwnerProcess;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import zabra.server.data.OwnerProcess;
 
 /** {@code bin/zabra}, with a {@code java} that only tells its arguments, one a line. */
 final class LauncherTest {
