@@ -44,8 +44,8 @@ a new name would give an existing ensemble new, empty volumes.
 {{- end -}}
 
 {{- define "zabra.selector" -}}
-app.kubernetes.io/name: {{ include "zabra.name" . }}
-app.kubernetes.io/instance: {{ .Release.Name }}
+app.kubernetes.io/name: {{ include "zabra.name" . | toYaml }}
+app.kubernetes.io/instance: {{ .Release.Name | toYaml }}
 {{- end -}}
 
 {{- define "zabra.labels" -}}

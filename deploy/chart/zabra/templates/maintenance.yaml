@@ -11,7 +11,7 @@ metadata:
   # Not the labels of servers: no service is to find it.
   labels:
     app.kubernetes.io/name: zabra-maintenance
-    app.kubernetes.io/instance: {{ $.Release.Name }}
+    app.kubernetes.io/instance: {{ $.Release.Name | toYaml }}
     app.kubernetes.io/managed-by: {{ $.Release.Service }}
 spec:
   {{- if include "zabra.keepsAccount" $ }}

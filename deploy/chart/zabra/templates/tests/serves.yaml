@@ -6,7 +6,7 @@ metadata:
   {{- include "zabra.namespaceField" . }}
   labels:
     app.kubernetes.io/name: zabra-test
-    app.kubernetes.io/instance: {{ .Release.Name }}
+    app.kubernetes.io/instance: {{ .Release.Name | toYaml }}
     app.kubernetes.io/managed-by: {{ .Release.Service }}
   annotations:
     helm.sh/hook: test

@@ -96,4 +96,15 @@ final class SubchartTest {
                                 "{layout: pravega, storage: {persistent: false}}"))
                 .hasMessageContaining("storage.persistent: must be true");
     }
+
+    @Test
+    void aNameThatLooksLikeABooleanStaysText() {
+        JsonNode service =
+                Deploy.find(
+                        Chart.render(Chart.NEW_CLUSTER, "nameOverride: 'true'"),
+                        "Service",
+                        "zabra-true");
+        assertThat(service.at("/spec/selector").path("app.kubernetes.io/name").isTextual())
+                .isTrue();
+    }
 }
