@@ -294,7 +294,7 @@ final class RequestDispatcher implements FrameInput.Owner {
                     long expected = route == Route.READ ? replyBytes - margin(op) : 0;
                     ClientRequest request = accept(xid, op, in, replyBytes);
                     try {
-                        // This reads the frame, into whose array the replica may write.
+                        // Accounting reads the frame, so the replica must not change it yet.
                         account(replyBytes >= ReplySizes.TOO_LARGE ? 0 : expected);
                     } finally {
                         order(request);

@@ -70,10 +70,7 @@ public record MemoryLimits(
         return Math.min(workingBytes / 6, linkBytesMax() / 4);
     }
 
-    /**
-     * The pieces of large replies that are kept for later reads. Replies always have twice this
-     * room.
-     */
+    /** The size of the cache of large replies: at most half of the memory for replies. */
     public long replyCacheBytesMax() {
         return Math.min(workingBytes / 8, REPLY_CACHE_BYTES_MAX);
     }

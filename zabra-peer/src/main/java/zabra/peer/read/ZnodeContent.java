@@ -25,9 +25,7 @@ final class ZnodeContent {
      */
     private static final String OWN_ZNODES = "/zookeeper/";
 
-    /**
-     * A transaction leaves one value in a znode. Another incarnation may have other transactions.
-     */
+    /** The key includes the incarnation, because a replaced tree can reuse the same zxids. */
     private record DataKey(long incarnation, Slice path, long mzxid, int version) {}
 
     private final DataTree tree;

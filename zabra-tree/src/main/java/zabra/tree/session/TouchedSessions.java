@@ -2,8 +2,8 @@ package zabra.tree.session;
 
 /**
  * The sessions that were touched and not taken yet, so that a report need not look at the idle
- * ones. Lanes add and the replica takes, so it has a lock. A session takes that once for each
- * report.
+ * ones. Lanes and the replica share this set under a lock. Only a session's first touch after a
+ * report takes the lock.
  */
 final class TouchedSessions {
     private final LongMap<TrackedSession> sessions = new LongMap<>();

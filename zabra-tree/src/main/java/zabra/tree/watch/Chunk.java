@@ -9,8 +9,8 @@ final class Chunk {
     private static final int BITMAP_WORDS = 1024;
 
     /**
-     * So many values of an array are as large as one word. A bitmap becomes an array again at one
-     * value a word, so that a set at the border does not flutter.
+     * Four values in the array take as much memory as one word of the bitmap. The bitmap becomes an
+     * array again only at one value per word, so that a set does not switch back and forth.
      */
     private static final int VALUES_PER_WORD = 4;
 
