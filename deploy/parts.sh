@@ -17,7 +17,7 @@ need_programs() {
     local program
     for program in "$@"; do
         command -v "$program" >/dev/null || {
-            echo "$0: $program is missing. docs/releasing.md says how to install it." >&2
+            echo "$0: $program is missing. docs/internals/releasing.md says how to install it." >&2
             exit 1
         }
     done

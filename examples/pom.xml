@@ -39,7 +39,7 @@
         <!-- It brings ZooKeeper's client and Netty 4.1. -->
         <dependency>
             <groupId>org.apache.curator</groupId>
-            <artifactId>curator-framework</artifactId>
+            <artifactId>curator-recipes</artifactId>
             <version>5.9.0</version>
             <scope>test</scope>
         </dependency>

@@ -1,4 +1,4 @@
-# Turns a tag into a release. docs/releasing.md lists the variables and secrets.
+# Turns a tag into a release. docs/internals/releasing.md lists the variables and secrets.
 name: Release
 
 on:

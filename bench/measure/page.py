@@ -8,7 +8,7 @@ from typing import Any, TypedDict
 
 DOCS = Path(__file__).resolve().parent.parent.parent / "docs"
 COMPARISON = DOCS / "benchmarks.md"
-FEATURES = DOCS / "feature-benchmarks.md"
+FEATURES = DOCS.parent / "bench" / "results" / "README.md"
 REFERENCES = ("reference", "reference tuned")
 
 HEADLINES = {
@@ -119,7 +119,7 @@ def headlines(lines: dict[str, Line], facts: dict[str, Any]) -> str:
         table(["", "unit", "Zabra", "ZooKeeper", "factor"], 2, rows)
         + f"\n\n{facts['date']}, commit {facts['commit']}, JDK {facts['java']}, {facts['machine']}."
         + f" An fdatasync of 4 KiB takes {facts['fsyncMicros']:.0f} µs."
-        + f" {sum(bool(run['void']) for run in runs)} of the {len(runs)} runs were [disturbed](#method)."
+        + f" {sum(bool(run['void']) for run in runs)} of the {len(runs)} runs were [disturbed](../bench/README.md#method)."
     )
 
 

@@ -7,7 +7,7 @@ die() {
 }
 
 if [[ $# != 1 || $1 == -* ]]; then
-    echo "Usage: $0 DIRECTORY    (see docs/releasing.md)" >&2
+    echo "Usage: $0 DIRECTORY    (see docs/internals/releasing.md)" >&2
     exit 2
 fi
 mkdir -p "$1"
@@ -17,7 +17,7 @@ cd "$(dirname "${BASH_SOURCE[0]}")/../.." || exit
 . deploy/parts.sh
 
 for setting in ZABRA_RELEASE_{URL,OWNER,EMAIL,REGISTRY,KEY}; do
-    [[ -n ${!setting:-} ]] || die "set $setting. docs/releasing.md lists the settings."
+    [[ -n ${!setting:-} ]] || die "set $setting. docs/internals/releasing.md lists the settings."
 done
 [[ $ZABRA_RELEASE_REGISTRY =~ ^[a-z0-9.-]+(:[0-9]+)?(/[a-z0-9._-]+)*$ ]] ||
     die "write ZABRA_RELEASE_REGISTRY as HOST/PATH, in small letters and without a scheme."

@@ -1,4 +1,4 @@
-"""The workloads, by the names they have in docs/benchmarks.md."""
+"""The workloads, by the names they have in bench/README.md."""
 
 import contextlib
 from dataclasses import dataclass

@@ -1,13 +1,12 @@
-# Every value, with what it is by default. values.schema.json refuses what is not here.
+# All values, with their defaults. bin/reference copies them, and the comments that begin with "--", into docs/chart-values.md.
 
-# -- How many servers vote: 1 (no fail-over), 3 (one may fail), 5 (two).
+# -- How many servers vote: 3 survive one failure, and 5 survive two.
 replicas: 3
 
-# -- true: when you change the number of replicas, the leader adds or removes voters. Change it with the tool that installed
-# the chart. The servers get a ServiceAccount that may read this number. false: the number of voters stays, and an upgrade cannot change it.
+# -- The voters follow the number of replicas, which a ServiceAccount lets them read. false: it cannot change.
 scaling: true
 
-# -- Servers that only observe: more of them answer more reads, and none slows down writes.
+# -- Servers that answer reads, and do not vote.
 observers:
   replicas: 0
   # -- Empty: as those of the voters.
@@ -29,7 +28,7 @@ image:
 # -- Replaces "zabra" in RELEASE-zabra, and in the label app.kubernetes.io/name.
 nameOverride: ""
 
-# -- Name of everything; empty: from the release's.
+# -- The whole name of the objects, of at most 45 characters.
 fullnameOverride: ""
 
 # -- Empty: the release's namespace.
@@ -38,13 +37,13 @@ namespaceOverride: ""
 # -- Who made the volumes: "zabra", "bitnami" or "pravega" (docs/adoption.md). Keep it as long as you keep them.
 layout: zabra
 
-# -- The ensemble's name, written into each volume: one of another ensemble is refused. Empty: the name of everything.
+# -- A server refuses a volume with another name. Empty: the name of the objects.
 clusterName: ""
 
-# -- Further keys of zoo.cfg, over those that the chart sets (templates/_config.tpl).
+# -- More keys of zoo.cfg (docs/configuration.md).
 config: {}
 
-# -- At least 512Mi. Without a limit of memory the heap would be sized by the node.
+# -- The memory limit is required, and should be at least 512Mi. Change the request with it.
 resources:
   requests:
     cpu: 250m
@@ -56,12 +55,12 @@ heap:
   # -- Part of the memory limit, in percent. Compiled code, buffers and threads need some 150 MiB beside it.
   percent: 60
 
-# -- More flags for the JVM, at your own risk. One that names a garbage collector takes the place of the image's.
+# -- More flags for the JVM. A garbage collector here replaces G1.
 jvmFlags: []
 
-# An upgrade cannot change what follows: docs/kubernetes.md, "Volumes", says how to do it.
+# -- To change these later, see docs/kubernetes.md, "Volumes".
 storage:
-  # -- false: the data goes with the pod. For trying out, nothing else.
+  # -- false: the data is lost with the pod.
   persistent: true
   size: 20Gi
   # -- Empty: the cluster's default.
@@ -73,17 +72,15 @@ service:
   annotations: {}
 
 tls:
-  # -- Name of a Secret with tls.crt, tls.key and ca.crt: clients, servers and pages then speak TLS. docs/kubernetes.md, "TLS", has the
-  # names that the certificate needs.
+  # -- A Secret with tls.crt, tls.key and ca.crt, for all ports: docs/kubernetes.md, "TLS".
   secret: ""
   certManager:
-    # -- Name of cert-manager's issuer, which then makes the certificate. It must be one that fills in ca.crt, as an authority of your own does.
+    # -- The issuer that makes the certificate instead. It must fill in ca.crt.
     issuer: ""
     kind: Issuer
     # -- The API group of an external issuer, such as awspca.cert-manager.io.
     group: ""
-  # -- "require", or a step on the way there from plain text, or back: "allow" takes both and speaks plain text, "prefer" takes both and
-  # speaks TLS.
+  # -- "require" accepts only TLS. "allow" and "prefer" also accept plain text; with "prefer", servers use TLS between them.
   mode: require
 
 auth:
@@ -122,12 +119,13 @@ sidecars: []
 user: 10001
 
 disruptionBudget:
+  # -- A drain may evict only one server at a time.
   enabled: true
 
-# -- Two servers never share a host. "soft": they may where there are too few hosts, and one host is then a quorum.
+# -- Two servers never share a host. "soft": they may, so one lost host can stop the ensemble.
 antiAffinity: hard
 
-# -- Zones are filled evenly where nodes say in which they are.
+# -- Spread the servers evenly over the zones of the nodes.
 spreadByZone: true
 
 nodeSelector: {}
@@ -139,8 +137,7 @@ podLabels: {}
 # -- How long a server may take to hand over and stop, in seconds.
 terminationGracePeriodSeconds: 60
 
-# -- How long a voter that is told to stop goes on serving before that, while the other voters are no quorum without it: an update
-# then waits for a server that is down. 0: it stops at once.
+# -- How long a stopping voter keeps serving while the quorum needs it.
 stopWaitSeconds: 600
 
 # -- How long reading the data may take at a start, in minutes.
@@ -177,21 +174,24 @@ serviceAccount:
   annotations: {}
 
 networkPolicy:
-  # -- Only servers talk to servers; clients come from where clientsFrom says.
+  # -- Admit only servers to the ports between servers.
   enabled: false
   # -- Peers as in a NetworkPolicy's "from"; empty: every pod of every namespace.
   clientsFrom: []
+  # -- The same for the metrics port.
   metricsFrom: []
 
 metrics:
   # -- /metrics for Prometheus on port 7000.
   enabled: true
   podMonitor:
+    # -- A PodMonitor for the Prometheus operator.
     enabled: false
     interval: 30s
     # -- Those that your Prometheus selects; kube-prometheus-stack wants release: NAME-OF-ITS-RELEASE.
     labels: {}
   rules:
+    # -- Alerts, as a PrometheusRule.
     enabled: false
     # -- As those of the podMonitor.
     labels: {}

@@ -8,6 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.framework.recipes.locks.InterProcessMutex;
+import org.apache.curator.framework.recipes.locks.Locker;
+import org.apache.curator.retry.RetryNTimes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import zabra.client.Operation;
@@ -36,12 +41,25 @@ class ProgramsTest {
 
     @Test
     void lock(ZabraClient client) throws Exception {
-        client.create("/stock", null).await();
+        client.createOrSet("/stock", new byte[0]).await();
         Lock lock = new Lock(client, "/locks/stock");
         Operation write = new Operation.SetData("/stock", new byte[] {7}, -1);
         lock.withLock(
                 Duration.ofSeconds(10),
                 grant -> client.multi(List.of(grant.guard(), write)).await());
+        assertEquals(7, client.get("/stock").await().data()[0]);
+    }
+
+    @Test
+    void lockWithCurator(TestEnsemble zabra, ZabraClient client) throws Exception {
+        String servers = zabra.connectString();
+        try (CuratorFramework curator =
+                CuratorFrameworkFactory.newClient(servers, new RetryNTimes(5, 1000))) {
+            curator.start();
+            try (Locker lock = new Locker(new InterProcessMutex(curator, "/locks/stock"))) {
+                curator.create().orSetData().forPath("/stock", new byte[] {7});
+            }
+        }
         assertEquals(7, client.get("/stock").await().data()[0]);
     }
 

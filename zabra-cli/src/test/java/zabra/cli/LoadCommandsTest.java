@@ -121,7 +121,8 @@ final class LoadCommandsTest {
     @Test
     void theCommandsOfTheManualWork() throws Exception {
         List<String> outputs =
-                Files.readAllLines(Path.of("../docs/operations.md")).stream()
+                Files.readAllLines(Path.of("../docs/load.md")).stream()
+                        .takeWhile(line -> !line.startsWith("## "))
                         .filter(line -> line.matches("zabra (top|who|limit|session) .*"))
                         .map(line -> run(0, line.substring("zabra ".length())).out())
                         .toList();

@@ -20,7 +20,7 @@ final class DocumentStyleTest {
 
     private static final Pattern TEST_CLASS = Pattern.compile("\\b[A-Z]\\w*Test\\b");
     private static final Set<String> PAGES_ABOUT_TESTS =
-            Set.of("CONTRIBUTING.md", "docs/scenarios.md");
+            Set.of("CONTRIBUTING.md", "docs/internals/scenarios.md");
 
     @Test
     void decisionsHaveContextDecisionAndConsequences() throws IOException {
@@ -58,7 +58,9 @@ final class DocumentStyleTest {
         Path docs = Files.createDirectories(root.resolve("docs"));
         Files.writeString(root.resolve("README.md"), "Test it with -Dtest=CrashTest.");
         Files.writeString(docs.resolve("limits.md"), "See `HeapTest.refusesGrowth`.");
-        Files.writeString(docs.resolve("scenarios.md"), "See `HeapTest`.");
+        Files.writeString(
+                Files.createDirectory(docs.resolve("internals")).resolve("scenarios.md"),
+                "See `HeapTest`.");
 
         assertThat(misplacedTestNames(new Repository(root)))
                 .containsExactlyInAnyOrder("README.md: CrashTest", "docs/limits.md: HeapTest");

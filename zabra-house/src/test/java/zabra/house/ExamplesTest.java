@@ -15,7 +15,7 @@ final class ExamplesTest {
     private static final Pattern CODE = Pattern.compile("(?ms)^```(?:java|xml)$(.*?)^```$");
 
     @ParameterizedTest
-    @ValueSource(strings = {"docs/client.md", "docs/testing.md"})
+    @ValueSource(strings = {"docs/client.md", "docs/testing.md", "docs/other-clients.md"})
     void theCodeOfAPageIsInTheExamples(String page) throws IOException {
         Path root = Repository.ofWorkingDirectory().root();
         StringBuilder examples = new StringBuilder();

@@ -272,7 +272,7 @@ final class FamiliarMonitorsTest {
         assertThat(DASHBOARD).hasSizeGreaterThan(125);
         assertThat(missing).hasSizeLessThan(45);
         List<String> rows =
-                Files.readAllLines(Path.of("../docs/monitoring.md")).stream()
+                Files.readAllLines(Path.of("../docs/metrics.md")).stream()
                         .filter(line -> line.matches("\\| `.*\\| (no|instead): .*"))
                         .toList();
         for (String name : missing) {

@@ -7,7 +7,9 @@ import java.util.Arrays;
 import java.util.zip.Adler32;
 import zabra.protocol.Zxid;
 
-/** The fixed numbers and little pieces of the log's format; see {@code docs/formats.md}. */
+/**
+ * The fixed numbers and little pieces of the log's format; see {@code docs/internals/storage.md}.
+ */
 final class LogFormat {
     static final int MAGIC = 0x5A4B4C47;
     static final int VERSION = 2;

@@ -52,7 +52,7 @@ public final class LogRecords implements Closeable {
         return version;
     }
 
-    /** Who wrote it: 0 for the reference (docs/formats.md). */
+    /** Who wrote it: 0 for the reference (docs/internals/storage.md). */
     public long writer() {
         return writer;
     }

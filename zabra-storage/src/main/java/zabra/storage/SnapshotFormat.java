@@ -1,6 +1,6 @@
 package zabra.storage;
 
-/** The fixed numbers of the snapshot format; see {@code docs/formats.md}. */
+/** The fixed numbers of the snapshot format; see {@code docs/internals/storage.md}. */
 final class SnapshotFormat {
     static final int MAGIC = 0x5A4B534E;
     static final int VERSION = 2;

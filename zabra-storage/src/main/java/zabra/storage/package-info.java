@@ -1,6 +1,6 @@
 /**
  * Transaction log, snapshots and epoch files in ZooKeeper's formats, over the port {@link
- * zabra.storage.Disk}. {@code docs/formats.md} describes the formats.
+ * zabra.storage.Disk}. {@code docs/internals/storage.md} describes the formats.
  *
  * <p>Invariants:
  *

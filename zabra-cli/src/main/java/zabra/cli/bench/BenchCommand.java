@@ -65,7 +65,7 @@ public final class BenchCommand extends Subcommand {
 
     @Parameters(
             paramLabel = "WORKLOAD",
-            description = "One of the workloads below.",
+            description = "Such as write, read or mix. The help lists all.",
             arity = "0..1")
     private String workload;
 

@@ -41,7 +41,9 @@ import zabra.json.JsonObject;
                     + " file handles (ulimit -n)."
         })
 final class CrowdCommand extends Subcommand {
-    @Parameters(paramLabel = "OCCASION", description = "One of the occasions below.")
+    @Parameters(
+            paramLabel = "OCCASION",
+            description = "Such as fanout or idle. The help lists all.")
     private String scenario;
 
     /** It measures what clients see, so it has no local access. */

@@ -26,7 +26,7 @@ public class KeyOptions {
                             + ".")
     private Path file;
 
-    @Option(names = "--no-key", description = "Ignore these variables.")
+    @Option(names = "--no-key", description = "Ignore ZABRA_BACKUP_KEY_FILE and ZABRA_BACKUP_KEY.")
     private boolean none;
 
     @Spec private CommandSpec spec;

@@ -22,8 +22,8 @@ import zabra.protocol.OpCode;
  * leader itself renews the session for it.
  *
  * <p>Zabra may change its leader under an open connection. It then guarantees 2T/3 after each reply
- * (docs/zab.md, "Leases"). The lease is the shorter of the two, less a margin for timers and clock
- * rates.
+ * (docs/internals/zab.md, "Leases"). The lease is the shorter of the two, less a margin for timers
+ * and clock rates.
  *
  * <p>Send times and the end include {@link Driver#suspendedMillis}. The wait of step 2 does not, so
  * a jump of the wall clock can only shorten the lease.

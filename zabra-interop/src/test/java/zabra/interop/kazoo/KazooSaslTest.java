@@ -95,4 +95,16 @@ final class KazooSaslTest {
                 .endsWith("AuthFailedError");
         assertThat(server.log()).contains("wrong password");
     }
+
+    @Test
+    void theProgramOfTheManualWrites() throws IOException {
+        String page = Files.readString(Path.of("../docs/other-clients.md"));
+        String program = page.replaceFirst("(?s).*```python\n(.*?)```.*", "$1");
+        String script =
+                "import sys\nservers = sys.argv[1]\n"
+                        + program
+                        + "client.start()\nprint(client.get('/stock')[0].decode())\nclient.stop()";
+
+        assertThat(python(script, server.connectString())).isEqualTo("7");
+    }
 }

@@ -17,7 +17,7 @@ import zabra.interop.server.Await;
 
 /**
  * Two servers that have done the same. What ZooKeeper tells must be told here, too, or
- * docs/monitoring.md must say what became of it.
+ * docs/metrics.md must say what became of it.
  */
 public record Comparison(MonitoredServer reference, MonitoredServer ours) {
     private static final List<String> WORDS =
@@ -78,7 +78,7 @@ public record Comparison(MonitoredServer reference, MonitoredServer ours) {
         assertThat(baseNames(ours.monitorPage())).containsAll(told);
         Set<String> explained = new TreeSet<>();
         Set<String> promised = new TreeSet<>();
-        for (String line : Files.readAllLines(Path.of("../docs/monitoring.md"))) {
+        for (String line : Files.readAllLines(Path.of("../docs/metrics.md"))) {
             Set<String> names =
                     Pattern.compile("`([^`]+)`")
                             .matcher(line)
@@ -86,13 +86,15 @@ public record Comparison(MonitoredServer reference, MonitoredServer ours) {
                             .map(found -> found.group(1))
                             .collect(Collectors.toSet());
             explained.addAll(names);
-            if (line.startsWith("| `") && line.contains("| yes")) {
+            if (line.startsWith("| `")
+                    && line.matches(".*\\| (counter|gauge|summary|untyped) \\|")) {
                 promised.addAll(names);
             }
         }
         assertThat(theirs).hasSizeGreaterThan(100);
         assertThat(explained).containsAll(theirs);
         promised.retainAll(theirs);
+        assertThat(promised).hasSizeGreaterThan(80);
         assertThat(told).containsAll(promised);
     }
 

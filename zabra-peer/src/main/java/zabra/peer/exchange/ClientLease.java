@@ -7,7 +7,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  * Says until when this server may send to a client. A client gives up its connection after two
  * thirds of its session timeout without a message. No leader expires a session sooner than one
  * timeout after the last confirmation. So the server may send for one third. See "Leases" in
- * docs/zab.md.
+ * docs/internals/zab.md.
  *
  * <p>The replica renews the lease. Any thread may ask.
  */

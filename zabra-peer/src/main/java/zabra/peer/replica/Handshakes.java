@@ -16,7 +16,7 @@ import zabra.tree.session.SessionTracker;
 /**
  * Decides what becomes of a client's ConnectRequest: it gets a new session, returns to its session,
  * waits for a leader, or is refused. For a return, see "A session has one connection" in
- * docs/zab.md. Replica thread only.
+ * docs/internals/zab.md. Replica thread only.
  */
 final class Handshakes {
     private static final String UNKNOWN = "it is unknown, expired or closed";

@@ -39,7 +39,8 @@ final class OwnWrites {
     }
 
     /**
-     * Proposes the move of a session at once: see "A session has one connection" in docs/zab.md.
+     * Proposes the move of a session at once: see "A session has one connection" in
+     * docs/internals/zab.md.
      *
      * @return the zxid of the move
      */

@@ -10,8 +10,9 @@ import zabra.protocol.OpCode;
 import zabra.protocol.Slice;
 
 /**
- * The bytes of transactions, the same in the log, in proposals and in multis (docs/formats.md).
- * Reading checks everything; a type that no transaction can have is refused.
+ * The bytes of transactions, the same in the log, in proposals and in multis
+ * (docs/internals/storage.md). Reading checks everything; a type that no transaction can have is
+ * refused.
  */
 public final class TxnCodec {
     /** The digest version written after a transaction. */

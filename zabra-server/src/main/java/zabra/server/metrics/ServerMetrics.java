@@ -41,7 +41,7 @@ import zabra.tree.watch.EventType;
 
 /**
  * Collects the metrics of a server on request, under ZooKeeper's names where it has them.
- * docs/monitoring.md explains each.
+ * docs/metrics.md lists them.
  */
 final class ServerMetrics {
     private static final String MEMORY = "memory_bytes";

@@ -1,9 +1,6 @@
 package zabra.server.run;
 
-/**
- * Why the process of a server ended, and the exit code that says so. The codes are ZooKeeper's; the
- * table in docs/operations.md has each of them.
- */
+/** Why the process of a server ended, and the exit code that says so. The codes are ZooKeeper's. */
 public enum ServerExit {
     STOPPED(0, "stopped as asked (SIGTERM, Ctrl-C)"),
     FAILED(1, "something failed; the message says what"),

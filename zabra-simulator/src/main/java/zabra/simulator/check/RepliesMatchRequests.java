@@ -31,7 +31,10 @@ final class RepliesMatchRequests implements Check {
     private boolean limitsEphemerals;
     private boolean limitsSessions;
 
-    /** Each allows one SystemError, as docs/limits.md says for writes that wait at the leader. */
+    /**
+     * Each allows one SystemError, as docs/internals/bounds.md says for writes that wait at the
+     * leader.
+     */
     private int forwardedRefused;
 
     RepliesMatchRequests(History history, List<String> linearizable) {
