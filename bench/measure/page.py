@@ -27,8 +27,7 @@ HEADLINES = {
     "W17 local": "Reads of 100 bytes",
     "W17 linearizable": "Linearizable reads",
     "W21 heap": "Heap for a million znodes",
-    "W21 failover": "Their leader is killed: pause",
-    "W21 restart": "It restarts and serves",
+    "W21 restart": "Restart with them",
 }
 ROUNDS_MIN = 5
 

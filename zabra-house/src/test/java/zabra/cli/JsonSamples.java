@@ -39,8 +39,8 @@ final class JsonSamples {
             ask: srvr -s SERVER
             backup-key: ~/key
             backup: ~/1.cfg --to ~/store --once
-            backups: ~/store
-            verify: ~/store
+            backups: ~/store --max-age 1h
+            verify: ~/store --max-age 1h
             diff: /app --from ~/store --since 0x100000001
             log: ~/1.cfg --path /app --kind set
             snapshot: ~/data1/version-2/snapshot.0

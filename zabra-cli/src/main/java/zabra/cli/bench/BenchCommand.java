@@ -109,7 +109,7 @@ public final class BenchCommand extends Subcommand {
             names = "--warmup",
             paramLabel = "DURATION",
             converter = Durations.Seconds.class,
-            description = "How long to run before that (3s). A bare number is seconds.")
+            description = "How long to run before measuring (3s). A bare number is seconds.")
     private Duration warmup = Duration.ofSeconds(3);
 
     @Option(
