@@ -77,7 +77,7 @@ public record Comparison(MonitoredServer reference, MonitoredServer ours) {
         Set<String> told = baseNames(ours.monitor());
         assertThat(baseNames(ours.monitorPage())).containsAll(told);
         Set<String> explained = new TreeSet<>();
-        Set<String> promised = new TreeSet<>();
+        Set<String> promised = new TreeSet<>(Set.of("version", "server_state", "peer_state"));
         for (String line : Files.readAllLines(Path.of("../docs/metrics.md"))) {
             Set<String> names =
                     Pattern.compile("`([^`]+)`")
