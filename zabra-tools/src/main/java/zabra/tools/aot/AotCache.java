@@ -9,7 +9,6 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import zabra.bench.BenchException;
 import zabra.storage.DurableFiles;
@@ -19,7 +18,7 @@ import zabra.tools.dev.ServerFiles;
 
 /** Builds the JVM's AOT cache from the classes that servers load under all kinds of request. */
 public final class AotCache {
-    private static final int ROUNDS = 3;
+
     private static final String CACHE = "zabra.aot";
 
     /** Only classes: no profiles and no machine code. Decision 0034 has the reasons. */
@@ -56,14 +55,12 @@ public final class AotCache {
         try {
             out.println("Training: running temporary servers for about 20 seconds");
             Path cache = train(launcher, directory);
-            Gain gain = compare(launcher, directory);
+            long withMillis = firstAnswerMillis(launcher, directory, WITH);
+            long withoutMillis = firstAnswerMillis(launcher, directory, WITHOUT);
             install(cache, target);
             out.printf(
                     "%s: %d MB%nTime to the first answer: %d ms with the cache, %d ms without it%n",
-                    target,
-                    Files.size(target) / 1_000_000,
-                    gain.withMillis(),
-                    gain.withoutMillis());
+                    target, Files.size(target) / 1_000_000, withMillis, withoutMillis);
 
         } catch (BenchException e) {
             throw new IOException("the training failed: " + e.getMessage(), e);
@@ -105,22 +102,7 @@ public final class AotCache {
         return cache;
     }
 
-    /** From the start of a server to its first answer, medians. */
-    private record Gain(long withMillis, long withoutMillis) {}
-
-    /** Alternates the two kinds of start, so that other load slows both. */
-    private static Gain compare(Path launcher, Path directory)
-            throws IOException, InterruptedException {
-        List<Long> with = new ArrayList<>();
-        List<Long> without = new ArrayList<>();
-        for (int i = 0; i < ROUNDS; i++) {
-            with.add(time(launcher, directory, WITH));
-            without.add(time(launcher, directory, WITHOUT));
-        }
-        return new Gain(median(with), median(without));
-    }
-
-    private static long time(Path launcher, Path directory, List<String> flags)
+    private static long firstAnswerMillis(Path launcher, Path directory, List<String> flags)
             throws IOException, InterruptedException {
         ServerFiles.delete(directory.resolve("data"));
         try (TrainingServer server = start(launcher, directory, flags)) {
@@ -134,11 +116,6 @@ public final class AotCache {
             throws IOException {
         List<Integer> ports = FreePorts.find("127.0.0.1", 2, List.of());
         return TrainingServer.start(launcher, directory, ports.getFirst(), ports.getLast(), flags);
-    }
-
-    private static long median(List<Long> values) {
-        Collections.sort(values);
-        return values.get(values.size() / 2);
     }
 
     /** Replaces the cache atomically, because a server may start meanwhile. */

@@ -18,7 +18,7 @@ import zabra.tools.dev.ServerFiles;
 /** A temporary server process, started by the same script as a real server. */
 final class TrainingServer implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
-    private static final int PAUSE_MILLIS = 2;
+    private static final int PAUSE_MILLIS = 20;
     private static final int TAIL_LINES = 8;
 
     private final Process process;
