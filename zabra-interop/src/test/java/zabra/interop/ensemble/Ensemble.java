@@ -26,6 +26,7 @@ final class Ensemble implements AutoCloseable {
     static final Duration PATIENCE = Duration.ofSeconds(90);
 
     private final Network network;
+    private final Pace pace = new Pace();
     private final List<Member> members = new ArrayList<>();
 
     /** The lines that all configurations share. */
@@ -158,7 +159,8 @@ final class Ensemble implements AutoCloseable {
                             directory.resolve("server" + id),
                             port,
                             address,
-                            kinds.get(id - 1)));
+                            kinds.get(id - 1),
+                            ensemble.pace));
         }
         for (Member member : ensemble.members) {
             member.startBy(network.command(member.id()));
@@ -179,6 +181,10 @@ final class Ensemble implements AutoCloseable {
 
     Member member(int id) {
         return members.get(id - 1);
+    }
+
+    Pace pace() {
+        return pace;
     }
 
     Network network() {

@@ -16,6 +16,8 @@ import zabra.interop.server.Await;
 import zabra.interop.server.FourLetterWord;
 import zabra.interop.server.ServerKind;
 import zabra.interop.wire.RawClient;
+import zabra.interop.wire.Request;
+import zabra.protocol.OpCode;
 
 /**
  * All clients of a run: on each server a writer that stays, two that roam, brief sessions, and a
@@ -37,20 +39,21 @@ final class Load implements AutoCloseable {
     Load(Ensemble ensemble) throws Exception {
         this.ensemble = ensemble;
         List<Integer> ports = ensemble.ports();
+        Pace pace = ensemble.pace();
         for (Member member : ensemble.members()) {
-            Writer writer = new Writer("w" + member.id(), List.of(member.port()), history);
+            Writer writer = new Writer("w" + member.id(), List.of(member.port()), history, pace);
             pinned.put(member.id(), writer);
             writers.add(writer);
         }
         for (int i = 0; i < ROAMING; i++) {
-            writers.add(new Writer("roaming" + i, ports, history));
+            writers.add(new Writer("roaming" + i, ports, history, pace));
         }
         try (RawClient client = RawClient.connect(ensemble.leader().port(), SESSION_MILLIS)) {
             Writer.prepare(client, writers.stream().map(Client::name).toList());
             client.closeSession();
         }
-        brief = new BriefSessions(ports);
-        curator = ensemble.knowsCurator() ? new CuratorPair(ensemble.connectString()) : null;
+        brief = new BriefSessions(ports, pace);
+        curator = ensemble.knowsCurator() ? new CuratorPair(ensemble.connectString(), pace) : null;
         writers.forEach(writer -> running.add(threads.submit(writer)));
         running.add(threads.submit(brief));
         if (curator != null) {
@@ -132,15 +135,28 @@ final class Load implements AutoCloseable {
         Await.until(
                 "ephemerals of ended sessions are gone",
                 Duration.ofSeconds(60),
+                Duration.ofMillis(100),
                 () -> {
                     for (Member member : ensemble.members()) {
-                        Set<String> there = Trees.of(member.port()).keySet();
+                        Set<String> there = ephemerals(member);
                         if (ended.stream().anyMatch(there::contains)) {
                             return false;
                         }
                     }
                     return true;
                 });
+    }
+
+    private static Set<String> ephemerals(Member member) throws IOException {
+        try (RawClient client = RawClient.connect(member.port(), SESSION_MILLIS)) {
+            client.succeed(Request.ofPath(OpCode.SYNC, "/"));
+            List<String> names =
+                    client.succeed(Request.read(OpCode.GET_CHILDREN, "/ephemerals", false))
+                            .reader()
+                            .readStrings();
+            client.closeSession();
+            return names.stream().map(name -> "/ephemerals/" + name).collect(Collectors.toSet());
+        }
     }
 
     private String summary(int znodes) throws IOException {

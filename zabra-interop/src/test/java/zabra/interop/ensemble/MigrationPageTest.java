@@ -7,6 +7,7 @@ import static zabra.interop.server.ServerKind.ZABRA;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -67,7 +68,9 @@ final class MigrationPageTest {
             }
             List<Future<Void>> leaders = latch.tasks().stream().map(threads::submit).toList();
             load.awaitProgress(ensemble.members(), 20, "fair weather");
-            tryACopy(shell, ensemble.leader());
+            try (Pace.Slowdown _ = ensemble.pace().slowDown()) {
+                tryACopy(shell, ensemble.leader());
+            }
             Set<ServerKind> untyped = EnumSet.allOf(ServerKind.class);
             for (ServerKind next : List.of(ZABRA, REFERENCE, ZABRA)) {
                 while (!ensemble.isAll(next)) {
@@ -141,6 +144,7 @@ final class MigrationPageTest {
         Await.until(
                 "all servers have the same digest",
                 Ensemble.PATIENCE,
+                Duration.ofMillis(100),
                 () -> {
                     Set<String> same = digests(ensemble.member(1));
                     same.retainAll(digests(ensemble.member(2)));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,22 +57,19 @@ final class LifeTest {
     private Site site;
     private Path loadOutput;
 
+    /** {@code -Dinterop.packages} names a directory that {@code bin/package} has filled already. */
     @BeforeAll
     static void install() throws Exception {
         Path lib = Path.of(System.getProperty("interop.lib", "../zabra-cli/target/dist/lib"));
         assumeTrue(OS.LINUX.isCurrentOs() && Files.isDirectory(lib), "needs Linux and mvn verify");
-        String script =
-                "../bin/package --only runtime --lib \"$1\" --output \"$2\" && cd \"$2\" && tar"
-                        + " -xzf ./*-linux-*.tar.gz --strip-components=1";
-        run(
-                new ProcessBuilder(
-                                "bash",
-                                "-c",
-                                script,
-                                "install",
-                                lib.toAbsolutePath().toString(),
-                                installed.toString())
-                        .redirectErrorStream(true));
+        String home = installed.toString();
+        String packages = System.getProperty("interop.packages", home);
+        if (packages.equals(home)) {
+            run("../bin/package", "--only", "runtime", "--lib", lib.toString(), "--output", home);
+        }
+        String processor = "aarch64".equals(System.getProperty("os.arch")) ? "arm64" : "x86_64";
+        String unpack = "tar -xzf \"$1\"/*-linux-$2.tar.gz -C \"$3\" --strip-components=1";
+        run("bash", "-c", unpack, "unpack", packages, processor, home);
     }
 
     @AfterEach
@@ -133,9 +131,9 @@ final class LifeTest {
         }
         startLoad("before");
         awaitService();
-        makeAotCache();
+        underLightLoad(this::makeAotCache);
         migrateTo(ServerKind.ZABRA);
-        useCommands();
+        underLightLoad(this::useCommands);
         changeMembers();
         renewCertificates();
         failOver();
@@ -170,7 +168,7 @@ final class LifeTest {
         int leader = leader();
         for (int id :
                 members.stream().sorted(Comparator.comparing(each -> each == leader)).toList()) {
-            type(id, "zabra check --wait=90 zoo.cfg");
+            underLightLoad(() -> type(id, "zabra check --wait=90 zoo.cfg"));
             running.get(id).destroy();
             running.get(id).waitFor();
             start(id, kind);
@@ -300,6 +298,20 @@ final class LifeTest {
                 site.command(Site.CLIENTS, command).redirectOutput(loadOutput.toFile()).start());
     }
 
+    private interface Step {
+        void run() throws Exception;
+    }
+
+    /** For steps that wait for a JVM to start. The full load would take most of its CPU. */
+    private void underLightLoad(Step step) throws Exception {
+        OutputStream load = running.get(Site.CLIENTS).getOutputStream();
+        load.write(CuratorLoad.LONG_PAUSE_MILLIS);
+        load.flush();
+        step.run();
+        load.write(CuratorLoad.SHORT_PAUSE_MILLIS);
+        load.flush();
+    }
+
     private List<String> printed(String prefix) throws IOException {
         String text = Files.readString(loadOutput, StandardCharsets.ISO_8859_1);
         return text.substring(0, text.lastIndexOf('\n') + 1)
@@ -342,8 +354,12 @@ final class LifeTest {
         throw new AssertionError("no leader; see " + directory);
     }
 
-    private void awaitService() throws IOException {
+    private void awaitService() throws Exception {
         for (int id : members) {
+            underLightLoad(() ->
+                    await(
+                            "server " + id + " listens",
+                            () -> !running.get(id).isAlive() || site.listens(id)));
             await(
                     "server " + id + " serves",
                     () -> {
@@ -373,7 +389,11 @@ final class LifeTest {
         environment.put("LANG", "C.UTF-8");
         environment.put("ZOOCFGDIR", site.home(id).toString());
         String cache = Files.exists(aotCache()) ? " -XX:AOTCache=" + aotCache() : "";
-        environment.put("JVMFLAGS", "-XX:TieredStopAtLevel=1" + cache + flags(site.properties(id)));
+        environment.put(
+                "JVMFLAGS",
+                "-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=10"
+                        + cache
+                        + flags(site.properties(id)));
         environment.put("CLIENT_JVMFLAGS", flags(site.clientProperties(id)));
         environment.put("ALL", site.connectString(members));
         return shell;
@@ -387,6 +407,10 @@ final class LifeTest {
 
     private String type(int id, String line) throws Exception {
         return run(shell(id, line));
+    }
+
+    private static void run(String... words) throws Exception {
+        run(new ProcessBuilder(words).redirectErrorStream(true));
     }
 
     private static String run(ProcessBuilder command) throws Exception {
