@@ -39,6 +39,7 @@ public final class Simulation {
             List.of(List.of(), List.of("/tree"), List.of("/tree/a", "/members"), List.of("/"));
 
     private final SimulationOptions options;
+    private final boolean changes;
     private final VirtualTime time = new VirtualTime();
     private final Trace trace;
     private final Checks checks;
@@ -69,7 +70,7 @@ public final class Simulation {
         if (membership != null) {
             trace.line("simulation", membership.text().replace('\n', ' '));
         }
-        boolean changes = membership != null && shape.oneIn(4) && !options.damagesFiles();
+        changes = membership != null && shape.oneIn(4) && !options.damagesFiles();
         int spare = changes ? shape.between(1, 3) : 0;
         List<Member> candidates = new ArrayList<>();
         List<String> names = new ArrayList<>();
@@ -137,6 +138,11 @@ public final class Simulation {
     private Network network(Dice dice, Dice shape) {
         long fastest = shape.between(20L, 500L);
         return new Network(time, dice, trace, fastest, fastest + shape.between(50L, 5_000L));
+    }
+
+    /** Whether the clients of this seed change the members. */
+    boolean changesMembers() {
+        return changes;
     }
 
     /** Runs to the end, or to the first rule that is broken. */

@@ -5,10 +5,15 @@ import static org.assertj.core.api.Assertions.fail;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import zabra.simulator.machine.Tampering;
 
-/** Looks for a planted bug in the seeds from 1 to {@code seeds}. */
-record BugSearch(Tampering bug, int servers, int seeds) {
+/** Looks for a planted bug in the seeds from 1 to {@code seeds} that are {@code relevant}. */
+record BugSearch(Tampering bug, int servers, int seeds, Predicate<Simulation> relevant) {
+    BugSearch(Tampering bug, int servers, int seeds) {
+        this(bug, servers, seeds, _ -> true);
+    }
+
     /**
      * Fails unless a seed breaks one of these rules. A seed that breaks another rule does not
      * count, and does not end the search: which one comes first changes with every new fault.
@@ -18,7 +23,11 @@ record BugSearch(Tampering bug, int servers, int seeds) {
         for (long seed = 1; seed <= seeds; seed++) {
             SimulationOptions options =
                     SimulationOptions.of(seed).withServers(servers).withTampering(bug);
-            Outcome outcome = new Simulation(options).run();
+            Simulation simulation = new Simulation(options);
+            if (!relevant.test(simulation)) {
+                continue;
+            }
+            Outcome outcome = simulation.run();
             if (!outcome.isGood()) {
                 if (List.of(rules).contains(outcome.violation().rule())) {
                     return;

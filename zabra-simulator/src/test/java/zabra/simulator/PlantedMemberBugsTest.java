@@ -102,6 +102,6 @@ class PlantedMemberBugsTest {
     }
 
     private static BugSearch found(Tampering tampering) {
-        return new BugSearch(tampering, 3, SEEDS);
+        return new BugSearch(tampering, 3, SEEDS, Simulation::changesMembers);
     }
 }
