@@ -14,8 +14,7 @@
 
     <properties>
         <maven.test.skip>${computing.tests.skip}</maven.test.skip>
-        <!-- The simulations only compute. They use the full compiler, with the limits that bin/zabra gives it. -->
-        <test.jvm.flags>-XX:+UseParallelGC -Xms512m -XX:FreqInlineSize=150 -XX:InlineSmallCode=1000</test.jvm.flags>
+        <test.jvm.flags>${test.jvm.computing}</test.jvm.flags>
     </properties>
 
     <dependencies>
