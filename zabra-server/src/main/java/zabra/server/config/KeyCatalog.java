@@ -73,8 +73,15 @@ final class KeyCatalog {
 
     /** The environment variable that sets the key of this name. */
     static String variable(String name) {
-        // An underscore for whatever a variable's name may not hold.
-        return ENVIRONMENT_PREFIX + name.toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]", "_");
+        // An underscore for whatever a variable's name may not hold. A regular expression would
+        // slow down each start.
+        StringBuilder variable = new StringBuilder(ENVIRONMENT_PREFIX);
+        String upper = name.toUpperCase(Locale.ROOT);
+        for (int i = 0; i < upper.length(); i++) {
+            char c = upper.charAt(i);
+            variable.append((c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ? c : '_');
+        }
+        return variable.toString();
     }
 
     /** Every name of every key, sorted. */
