@@ -24,7 +24,7 @@ class MainTest {
         assertThat(help.err()).isEmpty();
         assertThat(help.out()).startsWith("Usage: zabra " + command);
         CommandLine.Model.CommandSpec spec =
-                ZabraCommand.line().getSubcommands().get(command).getCommandSpec();
+                ZabraCommand.line(command).getSubcommands().get(command).getCommandSpec();
         assertThat(spec.usageMessage().description()).isNotEmpty();
         assertThat(spec.options())
                 .allSatisfy(option -> assertThat(option.description()).isNotEmpty());
@@ -34,7 +34,7 @@ class MainTest {
     @ParameterizedTest
     @MethodSource("commands")
     void theExamplesInTheHelpAreCommandLines(String command) {
-        expectExamplesParse(ZabraCommand.line().getSubcommands().get(command));
+        expectExamplesParse(ZabraCommand.line(command).getSubcommands().get(command));
     }
 
     @Test

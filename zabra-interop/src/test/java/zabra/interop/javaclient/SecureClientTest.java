@@ -81,9 +81,7 @@ final class SecureClientTest {
                                 .with("client.certReload", "true")
                                 .with("ssl.keyStore.location", keys.toString())
                                 .with("ssl.trustStore.location", authority.trustStore().toString())
-                                .with("X509AuthenticationProvider.superUser", "CN=root")
-                                // Handshakes are slow without the better compiler.
-                                .withFlags("-XX:+UseSerialGC"));
+                                .with("X509AuthenticationProvider.superUser", "CN=root"));
     }
 
     @AfterParameterizedClassInvocation

@@ -389,11 +389,7 @@ final class LifeTest {
         environment.put("LANG", "C.UTF-8");
         environment.put("ZOOCFGDIR", site.home(id).toString());
         String cache = Files.exists(aotCache()) ? " -XX:AOTCache=" + aotCache() : "";
-        environment.put(
-                "JVMFLAGS",
-                "-XX:TieredStopAtLevel=1 -XX:CompileThresholdScaling=10"
-                        + cache
-                        + flags(site.properties(id)));
+        environment.put("JVMFLAGS", "-XX:TieredStopAtLevel=1" + cache + flags(site.properties(id)));
         environment.put("CLIENT_JVMFLAGS", flags(site.clientProperties(id)));
         environment.put("ALL", site.connectString(members));
         return shell;

@@ -13,11 +13,7 @@ import java.util.stream.Collectors;
 /** Command lines that run a main class of this class path on this JDK. */
 public final class JavaCommand {
     /** For processes that come and go: what they take to start, and of memory, is little. */
-    static final List<String> LIGHT_FLAGS =
-            List.of(
-                    "-XX:+UseSerialGC",
-                    "-XX:TieredStopAtLevel=1",
-                    "-XX:CompileThresholdScaling=10");
+    static final List<String> LIGHT_FLAGS = List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1");
 
     private JavaCommand() {}
 

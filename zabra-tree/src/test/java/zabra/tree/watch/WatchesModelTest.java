@@ -118,10 +118,12 @@ class WatchesModelTest {
 
     private static boolean isTold(Set<Key> table, int who, String path, boolean above) {
         for (Key key : table) {
-            boolean under = key.path.equals("/") || path.startsWith(key.path + "/");
             if (key.watcher == who
                     && (key.path.equals(path)
-                            || (above && under && key.mode == WatchMode.PERSISTENT_RECURSIVE))) {
+                            || (above
+                                    && key.mode == WatchMode.PERSISTENT_RECURSIVE
+                                    && (key.path.equals("/")
+                                            || path.startsWith(key.path + "/"))))) {
                 return true;
             }
         }
