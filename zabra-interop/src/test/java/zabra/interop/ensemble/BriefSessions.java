@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
+import java.util.concurrent.locks.LockSupport;
 import zabra.interop.wire.RawClient;
 import zabra.interop.wire.Request;
 import zabra.protocol.OpCode;
@@ -19,15 +20,13 @@ final class BriefSessions implements Callable<Void> {
     private static final long PAUSE_NANOS = 50_000_000;
 
     private final List<Integer> ports;
-    private final Pace pace;
     private final SplittableRandom random = new SplittableRandom(7);
     private final List<String> ended = new ArrayList<>();
     private final List<RawClient> silent = new ArrayList<>();
     private volatile boolean stopped;
     private int serial;
 
-    BriefSessions(List<Integer> ports, Pace pace) {
-        this.pace = pace;
+    BriefSessions(List<Integer> ports) {
         this.ports = List.copyOf(ports);
     }
 
@@ -48,7 +47,7 @@ final class BriefSessions implements Callable<Void> {
             } catch (IOException e) {
                 // What this session created is nobody's now.
             }
-            pace.pause(PAUSE_NANOS);
+            LockSupport.parkNanos(PAUSE_NANOS);
         }
         for (RawClient client : silent) {
             client.close();

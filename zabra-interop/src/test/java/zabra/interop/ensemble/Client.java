@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import zabra.interop.wire.Frame;
 import zabra.interop.wire.Handshake;
 import zabra.interop.wire.RawClient;
@@ -25,7 +26,6 @@ abstract class Client implements Callable<Void> {
 
     private final String name;
     private final List<Integer> ports;
-    private final Pace pace;
     private final SplittableRandom random;
     private final AtomicLong done = new AtomicLong();
     private volatile boolean stopped;
@@ -33,8 +33,7 @@ abstract class Client implements Callable<Void> {
     private long lastZxid;
 
     /** With one of {@code ports} it stays, with more it moves now and then. */
-    Client(String name, List<Integer> ports, Pace pace) {
-        this.pace = pace;
+    Client(String name, List<Integer> ports) {
         this.name = name;
         this.ports = List.copyOf(ports);
         this.random = new SplittableRandom(name.hashCode());
@@ -81,12 +80,12 @@ abstract class Client implements Callable<Void> {
                 begin(client, fresh);
                 for (int i = 0; !stopped && (ports.size() == 1 || i < STAY); i++) {
                     work(client);
-                    pace.pause(BETWEEN_NANOS);
+                    LockSupport.parkNanos(BETWEEN_NANOS);
                 }
             } catch (IOException e) {
                 lost = e;
                 // The server went away, is not there yet, or has not seen what this session saw.
-                pace.pause(PAUSE_NANOS);
+                LockSupport.parkNanos(PAUSE_NANOS);
             } catch (AssertionError e) {
                 throw new AssertionError(name + ": " + e.getMessage(), e);
             }

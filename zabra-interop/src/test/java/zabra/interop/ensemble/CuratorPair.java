@@ -6,6 +6,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
@@ -25,13 +26,11 @@ final class CuratorPair implements AutoCloseable {
 
     private final CuratorFramework one;
     private final CuratorFramework two;
-    private final Pace pace;
     private final AtomicInteger inside = new AtomicInteger();
     private final AtomicLong acknowledged = new AtomicLong();
     private volatile boolean stopped;
 
-    CuratorPair(String connectString, Pace pace) throws Exception {
-        this.pace = pace;
+    CuratorPair(String connectString) throws Exception {
         one = client(connectString);
         two = client(connectString);
         one.create().orSetData().forPath(COUNTER, bytes(0));
@@ -79,7 +78,7 @@ final class CuratorPair implements AutoCloseable {
             } catch (Exception e) {
                 // A connection was lost on the way; the lock's znode is Curator's to remove.
             }
-            pace.pause(PAUSE_NANOS);
+            LockSupport.parkNanos(PAUSE_NANOS);
         }
         return null;
     }

@@ -26,7 +26,6 @@ final class Ensemble implements AutoCloseable {
     static final Duration PATIENCE = Duration.ofSeconds(90);
 
     private final Network network;
-    private final Pace pace = new Pace();
     private final List<Member> members = new ArrayList<>();
 
     /** The lines that all configurations share. */
@@ -159,8 +158,7 @@ final class Ensemble implements AutoCloseable {
                             directory.resolve("server" + id),
                             port,
                             address,
-                            kinds.get(id - 1),
-                            ensemble.pace));
+                            kinds.get(id - 1)));
         }
         for (Member member : ensemble.members) {
             member.startBy(network.command(member.id()));
@@ -181,10 +179,6 @@ final class Ensemble implements AutoCloseable {
 
     Member member(int id) {
         return members.get(id - 1);
-    }
-
-    Pace pace() {
-        return pace;
     }
 
     Network network() {

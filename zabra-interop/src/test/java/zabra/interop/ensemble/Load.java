@@ -39,21 +39,20 @@ final class Load implements AutoCloseable {
     Load(Ensemble ensemble) throws Exception {
         this.ensemble = ensemble;
         List<Integer> ports = ensemble.ports();
-        Pace pace = ensemble.pace();
         for (Member member : ensemble.members()) {
-            Writer writer = new Writer("w" + member.id(), List.of(member.port()), history, pace);
+            Writer writer = new Writer("w" + member.id(), List.of(member.port()), history);
             pinned.put(member.id(), writer);
             writers.add(writer);
         }
         for (int i = 0; i < ROAMING; i++) {
-            writers.add(new Writer("roaming" + i, ports, history, pace));
+            writers.add(new Writer("roaming" + i, ports, history));
         }
         try (RawClient client = RawClient.connect(ensemble.leader().port(), SESSION_MILLIS)) {
             Writer.prepare(client, writers.stream().map(Client::name).toList());
             client.closeSession();
         }
-        brief = new BriefSessions(ports, pace);
-        curator = ensemble.knowsCurator() ? new CuratorPair(ensemble.connectString(), pace) : null;
+        brief = new BriefSessions(ports);
+        curator = ensemble.knowsCurator() ? new CuratorPair(ensemble.connectString()) : null;
         writers.forEach(writer -> running.add(threads.submit(writer)));
         running.add(threads.submit(brief));
         if (curator != null) {

@@ -3,8 +3,6 @@ package zabra.interop.ensemble;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +12,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -36,7 +33,6 @@ final class Member {
     private final Path directory;
     private final int port;
     private final String address;
-    private final Pace pace;
     private ServerKind kind;
     private ProcessHandle process;
 
@@ -47,13 +43,12 @@ final class Member {
      * @param port where clients connect
      * @param address where it listens for them
      */
-    Member(int id, Path directory, int port, String address, ServerKind kind, Pace pace) {
+    Member(int id, Path directory, int port, String address, ServerKind kind) {
         this.id = id;
         this.directory = directory;
         this.port = port;
         this.address = address;
         this.kind = kind;
-        this.pace = pace;
     }
 
     /**
@@ -254,32 +249,16 @@ final class Member {
         }
     }
 
-    /**
-     * Waits until it serves clients; fails at once if its process ends instead. The load is slow
-     * until the client port opens, and at full speed while the server joins the others.
-     */
-    void awaitServing(Duration timeout) {
-        try (Pace.Slowdown _ = pace.slowDown()) {
-            await(
-                    "listens",
-                    timeout,
-                    () -> {
-                        new Socket(InetAddress.getLoopbackAddress(), port).close();
-                        return true;
-                    });
-        }
-        await("serves", timeout, this::serves);
-    }
-
-    private void await(String what, Duration timeout, Callable<Boolean> condition) {
+    /** Waits until it serves clients; fails at once if its process ends instead. */
+    void awaitServing(Duration patience) {
         Await.until(
-                this + " " + what,
-                timeout,
+                this + " serves",
+                patience,
                 () -> {
                     if (!isAlive()) {
                         throw new AssertionError(this + " ended:\n" + log());
                     }
-                    return condition.call();
+                    return serves();
                 });
     }
 

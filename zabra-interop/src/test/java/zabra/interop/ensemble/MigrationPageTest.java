@@ -68,9 +68,7 @@ final class MigrationPageTest {
             }
             List<Future<Void>> leaders = latch.tasks().stream().map(threads::submit).toList();
             load.awaitProgress(ensemble.members(), 20, "fair weather");
-            try (Pace.Slowdown _ = ensemble.pace().slowDown()) {
-                tryACopy(shell, ensemble.leader());
-            }
+            tryACopy(shell, ensemble.leader());
             Set<ServerKind> untyped = EnumSet.allOf(ServerKind.class);
             for (ServerKind next : List.of(ZABRA, REFERENCE, ZABRA)) {
                 while (!ensemble.isAll(next)) {

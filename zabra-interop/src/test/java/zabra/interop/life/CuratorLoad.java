@@ -9,16 +9,12 @@ import org.apache.curator.retry.RetryForever;
 
 /**
  * An application that writes under a Curator lock until its input ends. It prints each acknowledged
- * znode. Each byte of input sets the pause between writes, in milliseconds.
+ * znode.
  */
 public final class CuratorLoad {
     static final String ACKNOWLEDGED = "acknowledged ";
     static final String SESSION_LOST = "the session is lost";
     static final String SERVERS = "servers: ";
-    static final int SHORT_PAUSE_MILLIS = 20;
-    static final int LONG_PAUSE_MILLIS = 250;
-
-    private static volatile int pauseMillis = SHORT_PAUSE_MILLIS;
 
     private CuratorLoad() {}
 
@@ -34,9 +30,7 @@ public final class CuratorLoad {
                 });
         client.start();
         Thread.ofPlatform().daemon().start(() -> write(client, args[1]));
-        for (int next = System.in.read(); next >= 0; next = System.in.read()) {
-            pauseMillis = next;
-        }
+        System.in.readAllBytes();
         System.out.println(SERVERS + client.getZookeeperClient().getCurrentConnectionString());
         Runtime.getRuntime().halt(0);
     }
@@ -55,7 +49,7 @@ public final class CuratorLoad {
             } catch (Exception e) {
                 System.out.println("unknown outcome: " + e);
             }
-            LockSupport.parkNanos(pauseMillis * 1_000_000L);
+            LockSupport.parkNanos(20_000_000);
         }
     }
 }

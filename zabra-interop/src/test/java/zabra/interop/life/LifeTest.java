@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -131,9 +130,9 @@ final class LifeTest {
         }
         startLoad("before");
         awaitService();
-        underLightLoad(this::makeAotCache);
+        makeAotCache();
         migrateTo(ServerKind.ZABRA);
-        underLightLoad(this::useCommands);
+        useCommands();
         changeMembers();
         renewCertificates();
         failOver();
@@ -168,7 +167,7 @@ final class LifeTest {
         int leader = leader();
         for (int id :
                 members.stream().sorted(Comparator.comparing(each -> each == leader)).toList()) {
-            underLightLoad(() -> type(id, "zabra check --wait=90 zoo.cfg"));
+            type(id, "zabra check --wait=90 zoo.cfg");
             running.get(id).destroy();
             running.get(id).waitFor();
             start(id, kind);
@@ -298,20 +297,6 @@ final class LifeTest {
                 site.command(Site.CLIENTS, command).redirectOutput(loadOutput.toFile()).start());
     }
 
-    private interface Step {
-        void run() throws Exception;
-    }
-
-    /** For steps that wait for a JVM to start. The full load would take most of its CPU. */
-    private void underLightLoad(Step step) throws Exception {
-        OutputStream load = running.get(Site.CLIENTS).getOutputStream();
-        load.write(CuratorLoad.LONG_PAUSE_MILLIS);
-        load.flush();
-        step.run();
-        load.write(CuratorLoad.SHORT_PAUSE_MILLIS);
-        load.flush();
-    }
-
     private List<String> printed(String prefix) throws IOException {
         String text = Files.readString(loadOutput, StandardCharsets.ISO_8859_1);
         return text.substring(0, text.lastIndexOf('\n') + 1)
@@ -354,12 +339,8 @@ final class LifeTest {
         throw new AssertionError("no leader; see " + directory);
     }
 
-    private void awaitService() throws Exception {
+    private void awaitService() throws IOException {
         for (int id : members) {
-            underLightLoad(() ->
-                    await(
-                            "server " + id + " listens",
-                            () -> !running.get(id).isAlive() || site.listens(id)));
             await(
                     "server " + id + " serves",
                     () -> {

@@ -236,14 +236,6 @@ final class Site implements AutoCloseable {
         return socket;
     }
 
-    boolean listens(int id) {
-        try (Socket _ = new Socket(address(id), clientPort)) {
-            return true;
-        } catch (IOException e) {
-            return false;
-        }
-    }
-
     String srvr(int id) throws IOException {
         try (Socket socket = connect(id)) {
             socket.getOutputStream().write("srvr".getBytes(StandardCharsets.US_ASCII));
