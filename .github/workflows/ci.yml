@@ -47,7 +47,7 @@ jobs:
           sudo apt-get install -y --no-install-recommends clickhouse-server
           npm install --prefix target/tools/chdb chdb@3.4.0
           export NODE_PATH="$PWD/target/tools/chdb/node_modules" PATH="$PATH:$PWD/target/tools/bin"
-          mvn -B --no-transfer-progress --fail-at-end verify -Psoak
+          mvn -B --no-transfer-progress --fail-at-end --threads 1 verify -Psoak
       - if: inputs.coverage
         run: bin/coverage -B -Dtest.groups.excluded=soak
       - if: always()
