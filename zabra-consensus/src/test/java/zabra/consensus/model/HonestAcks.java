@@ -40,8 +40,7 @@ final class HonestAcks extends Invariant {
             } else {
                 Ledger.Proposed proposed = simulation.ledger.proposed.get(ack.zxid());
                 check(
-                        proposed != null
-                                && server.disk.recoverable().reversed().contains(proposed.txn()),
+                        proposed != null && server.disk.recoverable().contains(proposed.txn()),
                         () -> server + " acknowledges " + Zxid.toString(ack.zxid()));
             }
         }
