@@ -108,10 +108,8 @@ final class MixedEnsembleTest {
                     ensemble.start(ours);
                     ours.awaitServing(Ensemble.PATIENCE);
                     try (RawClient client = RawClient.connect(ours.port(), 60_000)) {
-                        try (Pipeline pipeline = new Pipeline(client)) {
-                            for (int i = 0; i < 100; i++) {
-                                pipeline.add(Request.setData(paths.get(i), new byte[i], -1));
-                            }
+                        for (int i = 0; i < 100; i++) {
+                            client.succeed(Request.setData(paths.get(i), new byte[i], -1));
                         }
                         client.closeSession();
                     }
