@@ -372,4 +372,11 @@ class AppliedKeysTest {
         assertThat(new ReadConfig(directory).lines("admin.enableServer=false").config())
                 .isEqualTo(ServerConfig.standalone(Path.of("/data"), 2181));
     }
+
+    @Test
+    void aVariableKeepsOnlyTheLettersAndDigitsOfAKey() {
+        assertThat(KeyCatalog.variable("4lw.commands.whitelist"))
+                .isEqualTo("ZABRA_SET_4LW_COMMANDS_WHITELIST");
+        assertThat(KeyCatalog.variable("azAZ09-_/:@[")).isEqualTo("ZABRA_SET_AZAZ09______");
+    }
 }
