@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 import zabra.cli.TestServer;
 import zabra.client.ConnectString;
@@ -291,12 +290,13 @@ class CheckCommandTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void asksATlsEnsembleWithTheCertificateOfTheFile(boolean sslQuorum) throws Exception {
+    @CsvSource({"true, false", "false, false", "true, true"})
+    void asksATlsEnsembleWithTheCertificateOfTheFile(boolean sslQuorum, boolean portUnification)
+            throws Exception {
         List<Integer> ports = FreePorts.find("127.0.0.1", 9, List.of());
         StringBuilder lines = new StringBuilder(new StoreFiles().writeBoth(directory, "ssl."));
         lines.append(new StoreFiles().writeBoth(directory, "ssl.quorum."))
-                .append("sslQuorum=" + sslQuorum + "\n");
+                .append("sslQuorum=" + sslQuorum + "\nportUnification=" + portUnification + "\n");
         for (int i = 0; i < 3; i++) {
             lines.append(
                     "server.%d=127.0.0.1:%d:%d;;%d\n"
@@ -321,8 +321,12 @@ class CheckCommandTest {
             assertThat(check("--wait=60", file)).as(out::toString).isZero();
             assertThat(out.toString()).contains("Zabra, leader");
             assertThat(check("127.0.0.1:" + ports.get(6))).as("without a certificate").isOne();
-            assertThat(check("--set=sslQuorum=" + !sslQuorum, file)).as(out::toString).isOne();
-            assertThat(out.toString()).endsWith("--accept=ensemble-tls\n");
+            assertThat(check("--set=sslQuorum=" + !sslQuorum, file))
+                    .as(out::toString)
+                    .isEqualTo(portUnification ? 0 : 1);
+            if (!portUnification) {
+                assertThat(out.toString()).endsWith("--accept=ensemble-tls\n");
+            }
             for (ZabraServer server : servers.subList(0, 2)) {
                 server.close();
                 assertThat(check(file)).as(out::toString).isOne();

@@ -37,6 +37,12 @@ public final class TlsPort {
     /** The first byte of every TLS handshake. No request and no four-letter word begins so. */
     private static final byte HANDSHAKE = 22;
 
+    /**
+     * The first byte of a TLS alert. A client sends one first if it gives up before its handshake,
+     * as {@code zabra check} does.
+     */
+    private static final byte ALERT = 21;
+
     private final Supplier<TlsContext> context;
     private final Handshakes handshakes;
     private final boolean plainToo;
@@ -117,6 +123,10 @@ public final class TlsPort {
             } else if (bytes.getByte(bytes.readerIndex()) == HANDSHAKE) {
                 handshake();
                 ctx.fireChannelRead(bytes);
+            } else if (bytes.getByte(bytes.readerIndex()) == ALERT) {
+                bytes.release();
+                leave();
+                ctx.close();
             } else if (plainToo) {
                 leave();
                 arrivals.serve(ctx.channel(), false, Optional.empty());
