@@ -61,11 +61,10 @@ public final class AotCache {
             out.printf(
                     "%s: %d MB%nTime to the first answer: %d ms with the cache, %d ms without it%n",
                     target, Files.size(target) / 1_000_000, withMillis, withoutMillis);
-
         } catch (BenchException e) {
             throw new IOException("the training failed: " + e.getMessage(), e);
         } finally {
-            ServerFiles.delete(directory);
+            delete(directory);
         }
     }
 
@@ -137,9 +136,14 @@ public final class AotCache {
         servers.forEach(ProcessHandle::destroyForcibly);
         servers.forEach(server -> server.onExit().join());
         try {
-            ServerFiles.delete(directory);
+            delete(directory);
         } catch (IOException | UncheckedIOException e) {
             System.err.println("zabra: " + directory + " could not be deleted: " + e.getMessage());
         }
+    }
+
+    /** After Ctrl-C, two threads call this. */
+    private static synchronized void delete(Path directory) throws IOException {
+        ServerFiles.delete(directory);
     }
 }
