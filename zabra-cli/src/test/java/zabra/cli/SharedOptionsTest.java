@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import zabra.json.JsonReader;
 import zabra.server.ZabraServer;
 import zabra.tools.connect.ClientSettings;
@@ -170,6 +171,18 @@ final class SharedOptionsTest {
         Map<?, ?> failure = (Map<?, ?>) json(code, line);
         assertThat(failure).asInstanceOf(MAP).containsEntry("error", error).containsKey("message");
         assertThat(Set.of("error", "path", "message").containsAll(failure.keySet())).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"get /secret", "ls /secret", "set /secret x", "export /secret", "ensemble"})
+    void aMissingLoginIsReportedWithAdvice(String line) throws IOException {
+        Map<?, ?> failure = (Map<?, ?>) json(1, line + " -s SERVER");
+        assertThat(failure.get("error")).isEqualTo("SESSIONCLOSEDREQUIRESASLAUTH");
+        assertThat(failure.get("message").toString())
+                .containsOnlyOnce("requires a login")
+                .contains("--auth-file", "CLIENT_JVMFLAGS")
+                .doesNotContain("No server");
     }
 
     @Test

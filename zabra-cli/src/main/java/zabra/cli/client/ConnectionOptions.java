@@ -287,13 +287,9 @@ public final class ConnectionOptions {
     }
 
     private static String advice(ErrorCode code) {
-        return switch (code) {
-            case NOAUTH -> ". Use --auth-file with the owner or the super user, or --local";
-            case SESSIONCLOSEDREQUIRESASLAUTH ->
-                    ". The server requires a login. For SASL, set"
-                            + " CLIENT_JVMFLAGS=-Djava.security.auth.login.config=FILE";
-            default -> "";
-        };
+        return code == ErrorCode.NOAUTH
+                ? ". Use --auth-file with the owner or the super user, or --local"
+                : "";
     }
 
     /** Prepares a session with each member of the ensemble. */

@@ -22,7 +22,7 @@ public final class GetCommand extends ZnodeCommand {
 
     @Override
     void run(ZabraClient client) throws InterruptedException {
-        client.sync(path);
+        client.sync(path).await();
         byte[] data = client.get(path).await().data();
         report.result(
                 () -> json(data),

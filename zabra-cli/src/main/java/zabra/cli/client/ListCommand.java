@@ -18,7 +18,7 @@ public final class ListCommand extends ZnodeCommand {
 
     @Override
     void run(ZabraClient client) throws InterruptedException {
-        client.sync(path);
+        client.sync(path).await();
         List<String> names = LongChildList.read(client, path).names().stream().sorted().toList();
         if (report.isJson()) {
             report.jsonResult(new JsonObject().put("path", path).put("children", names));

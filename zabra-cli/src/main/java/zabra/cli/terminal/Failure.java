@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import zabra.client.ClientException;
 import zabra.json.JsonObject;
+import zabra.protocol.ErrorCode;
 import zabra.storage.FailureText;
 import zabra.storage.StorageException;
 import zabra.tools.subtree.LongChildList;
@@ -29,15 +30,22 @@ public record Failure(String error, String path, String message) {
     public static Failure of(Throwable thrown) {
         return switch (thrown) {
             case UncheckedIOException e -> of(e.getCause());
-            case ClientException e ->
-                    new Failure(
-                            e.code().name(), e.path(), FailureText.of(e) + LongChildList.advice(e));
+            case ClientException e -> refused(e, FailureText.of(e) + LongChildList.advice(e));
             case IOException e when e.getCause() instanceof ClientException cause ->
-                    new Failure(cause.code().name(), cause.path(), text(e));
+                    refused(cause, text(e));
             case IOException e -> failed(text(e));
             case StorageException e -> failed(FailureText.of(e));
             default -> new Failure("INTERNAL", null, thrown.toString());
         };
+    }
+
+    private static Failure refused(ClientException refusal, String text) {
+        String advice =
+                refusal.code() == ErrorCode.SESSIONCLOSEDREQUIRESASLAUTH
+                        ? ". Log in with --auth-file, or by SASL with"
+                                + " CLIENT_JVMFLAGS=-Djava.security.auth.login.config=FILE"
+                        : "";
+        return new Failure(refusal.code().name(), refusal.path(), text + advice);
     }
 
     public JsonObject json() {

@@ -124,7 +124,13 @@ public final class RemoteEnsemble implements EnsembleAdmin, AutoCloseable {
                                             + " standaloneEnabled=false and a server line it is an"
                                             + " ensemble of one, which can grow"));
         } catch (ClientException e) {
-            throw new IOException("No server serves clients: " + e.getMessage(), e);
+            String problem =
+                    switch (e.code()) {
+                        case NOAUTH, AUTHFAILED, SESSIONCLOSEDREQUIRESASLAUTH ->
+                                "The members cannot be read: ";
+                        default -> "No server serves clients: ";
+                    };
+            throw new IOException(problem + e.getMessage(), e);
         }
     }
 
