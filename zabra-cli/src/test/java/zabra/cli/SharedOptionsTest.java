@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import zabra.client.ZabraClient;
 import zabra.json.JsonReader;
 import zabra.server.ZabraServer;
 import zabra.tools.connect.ClientSettings;
@@ -196,7 +197,22 @@ final class SharedOptionsTest {
         }
         assertThat(json(0, "get /bytes" + AS_BOB))
                 .isEqualTo(Map.of("path", "/bytes", "base64", "/wA="));
+        assertThat(run(0, "get /bytes" + AS_BOB).err()).contains("not exact", "--json");
+        assertThat(run(0, "get /secret" + AS_BOB).err()).isEmpty();
         assertThat(json(0, "delete /null" + AS_BOB)).isEqualTo(Map.of("deleted", "/null"));
+    }
+
+    @Test
+    void aSystemErrorIsReportedWithAdvice() throws Exception {
+        run(0, "limit set one --path /secret --sessions 1 ~/zoo.cfg");
+        try (ZabraClient first = ZabraClient.to("127.0.0.1:" + server.clientPort()).connect()) {
+            new Credential("digest", "bob:secret").addTo(first).await();
+            first.get("/secret").await();
+            assertThat(run(1, "get /secret" + AS_BOB).err())
+                    .contains("SYSTEMERROR", "reached a limit");
+        } finally {
+            run(0, "limit remove one ~/zoo.cfg");
+        }
     }
 
     /** Only a session finds the limits. */

@@ -1,6 +1,7 @@
 package zabra.cli.client;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import zabra.client.ZabraClient;
@@ -24,9 +25,17 @@ public final class GetCommand extends ZnodeCommand {
     void run(ZabraClient client) throws InterruptedException {
         client.sync(path).await();
         byte[] data = client.get(path).await().data();
-        report.result(
-                () -> json(data),
-                () -> data == null ? "" : new String(data, StandardCharsets.UTF_8));
+        report.result(() -> json(data), () -> data == null ? "" : text(data));
+    }
+
+    private String text(byte[] data) {
+        String text = new String(data, StandardCharsets.UTF_8);
+        if (!Arrays.equals(text.getBytes(StandardCharsets.UTF_8), data)) {
+            report.warn(
+                    "the data is not UTF-8 text, so this output is not exact. Use --json, or zabra"
+                            + " shell get -o FILE");
+        }
+        return text;
     }
 
     /** The same fields as the shell's {@code get} has. */

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import zabra.client.ClientException;
 import zabra.json.JsonObject;
-import zabra.protocol.ErrorCode;
 import zabra.storage.FailureText;
 import zabra.storage.StorageException;
 import zabra.tools.subtree.LongChildList;
@@ -30,7 +29,7 @@ public record Failure(String error, String path, String message) {
     public static Failure of(Throwable thrown) {
         return switch (thrown) {
             case UncheckedIOException e -> of(e.getCause());
-            case ClientException e -> refused(e, FailureText.of(e) + LongChildList.advice(e));
+            case ClientException e -> refused(e, FailureText.of(e));
             case IOException e when e.getCause() instanceof ClientException cause ->
                     refused(cause, text(e));
             case IOException e -> failed(text(e));
@@ -40,12 +39,23 @@ public record Failure(String error, String path, String message) {
     }
 
     private static Failure refused(ClientException refusal, String text) {
-        String advice =
-                refusal.code() == ErrorCode.SESSIONCLOSEDREQUIRESASLAUTH
-                        ? ". Log in with --auth-file, or by SASL with"
-                                + " CLIENT_JVMFLAGS=-Djava.security.auth.login.config=FILE"
-                        : "";
-        return new Failure(refusal.code().name(), refusal.path(), text + advice);
+        return new Failure(refusal.code().name(), refusal.path(), text + advice(refusal));
+    }
+
+    private static String advice(ClientException refusal) {
+        String forList = LongChildList.advice(refusal);
+        if (!forList.isEmpty()) {
+            return forList;
+        }
+        return switch (refusal.code()) {
+            case SESSIONCLOSEDREQUIRESASLAUTH ->
+                    ". Log in with --auth-file, or by SASL with"
+                            + " CLIENT_JVMFLAGS=-Djava.security.auth.login.config=FILE";
+            case SYSTEMERROR ->
+                    ". The server may lack memory, or have reached a limit. See its log and zabra"
+                            + " top --view capacity";
+            default -> "";
+        };
     }
 
     public JsonObject json() {
