@@ -52,8 +52,8 @@ public record Failure(String error, String path, String message) {
                     ". Log in with --auth-file, or by SASL with"
                             + " CLIENT_JVMFLAGS=-Djava.security.auth.login.config=FILE";
             case SYSTEMERROR ->
-                    ". The server may lack memory, or have reached a limit. See its log and zabra"
-                            + " top --view capacity";
+                    ". The server may lack memory, or have reached a limit. See zabra top"
+                            + " --view capacity and zabra limit list";
             default -> "";
         };
     }

@@ -126,7 +126,7 @@ public final class RemoteEnsemble implements EnsembleAdmin, AutoCloseable {
         } catch (ClientException e) {
             String problem =
                     switch (e.code()) {
-                        case NOAUTH, AUTHFAILED, SESSIONCLOSEDREQUIRESASLAUTH ->
+                        case NOAUTH, AUTHFAILED, SESSIONCLOSEDREQUIRESASLAUTH, SYSTEMERROR ->
                                 "The members cannot be read: ";
                         default -> "No server serves clients: ";
                     };
