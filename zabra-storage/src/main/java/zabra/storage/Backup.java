@@ -178,26 +178,11 @@ public final class Backup {
                 listener.txn(history);
                 count++;
             }
-            checkEnd(history, logs, snapshots);
+            history.checkEnd();
             if (count > 0) {
                 zip.closeEntry();
             }
             return new Summary(snapshotZxid, history.zxid(), count);
-        }
-    }
-
-    /** A damaged transaction ends the log, as one does that the server is just writing. */
-    static void checkEnd(LogHistory history, Disk logs, Disk snapshots) throws IOException {
-        try {
-            history.checkEnd();
-        } catch (StorageException damage) {
-            try (LogHistory again =
-                    LogHistory.after(logs, history.zxid(), SnapshotZxids.of(snapshots))) {
-                // What was being written is whole by now.
-                if (!again.next()) {
-                    throw damage;
-                }
-            }
         }
     }
 

@@ -24,10 +24,6 @@ public record LastWrite(long zxid, long timeMillis, boolean damaged) {
         LastWrite last = new LastWrite(0, 0);
         for (StorageNames.Named log : StorageNames.logs(logs).reversed()) {
             last = ofLog(logs, log.name());
-            // A record that a running server was writing looks damaged only once.
-            if (last.damaged && !last.equals(ofLog(logs, log.name()))) {
-                last = new LastWrite(last.zxid, last.timeMillis);
-            }
             if (last.zxid > 0) {
                 break;
             }
@@ -49,7 +45,7 @@ public record LastWrite(long zxid, long timeMillis, boolean damaged) {
                         LogFormat.getLong(
                                 reader.array(), reader.offset() + LogCursor.TIME_IN_PAYLOAD);
             }
-            return new LastWrite(zxid, time, reader.tail().kind() == LogTail.Kind.DAMAGED);
+            return new LastWrite(zxid, time, reader.liveTail().kind() == LogTail.Kind.DAMAGED);
         } catch (IOException | StorageException e) {
             // Damage must not prevent the restore that replaces it.
             return new LastWrite(zxid, time, true);

@@ -27,11 +27,9 @@ public final class LogCursor implements Closeable {
 
     static final int TIME_IN_PAYLOAD = 20;
 
-    private final StoredHistory files;
     private final LogHistory history;
 
-    LogCursor(StoredHistory files, LogHistory history) {
-        this.files = files;
+    LogCursor(LogHistory history) {
         this.history = history;
     }
 
@@ -60,7 +58,7 @@ public final class LogCursor implements Closeable {
     /** Fails if {@link #next} has returned false because of a damaged record. */
     public void checkEnd() throws IOException {
         try {
-            Backup.checkEnd(history, files.logDisk(), files.snapshotDisk());
+            history.checkEnd();
         } catch (StorageException e) {
             throw withoutAdvice(e);
         }

@@ -249,14 +249,14 @@ final class LogHistory implements Closeable {
     }
 
     /**
-     * Checks that {@link #next}, which said false, did not stop at a damaged transaction. Changes
-     * nothing; where a server writes the log, what it was writing may look damaged.
+     * Checks that {@link #next}, which said false, did not stop at a damaged transaction. It
+     * changes nothing, and a server may be writing the log.
      *
      * @throws StorageException where transactions that may have been acknowledged are damaged
      */
     void checkEnd() throws IOException {
         for (TxnLogReader end : ended) {
-            refuseDamage(end, end.tail());
+            refuseDamage(end, end.liveTail());
         }
     }
 

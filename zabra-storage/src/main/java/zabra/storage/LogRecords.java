@@ -90,18 +90,11 @@ public final class LogRecords implements Closeable {
      * @param disk and {@code name} are the file that this object reads
      */
     public void checkEnd(Disk disk, String name) throws IOException {
-        LogTail tail;
         try (TxnLogReader reader = new TxnLogReader(disk, name)) {
             reader.skipTo(next);
-            tail = reader.tail();
-        }
-        if (tail.kind() == LogTail.Kind.DAMAGED) {
-            // A running server may have finished the record meanwhile.
-            try (TxnLogReader again = new TxnLogReader(disk, name)) {
-                again.skipTo(next);
-                if (!again.next()) {
-                    throw broken(tail.reason());
-                }
+            LogTail tail = reader.liveTail();
+            if (tail.kind() == LogTail.Kind.DAMAGED) {
+                throw broken(tail.reason());
             }
         }
     }

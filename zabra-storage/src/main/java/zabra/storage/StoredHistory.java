@@ -62,7 +62,7 @@ public record StoredHistory(Disk snapshotDisk, Disk logDisk) {
 
     /** The transactions after this zxid. */
     public LogCursor after(long zxid) throws IOException {
-        return new LogCursor(this, LogHistory.after(logDisk, zxid, SnapshotZxids.of(snapshotDisk)));
+        return new LogCursor(LogHistory.after(logDisk, zxid, SnapshotZxids.of(snapshotDisk)));
     }
 
     /** The transactions after a bookmark; empty if the log no longer has its transaction. */

@@ -18,8 +18,6 @@ import java.util.TreeSet;
  * they are. One thread.
  */
 public final class TrialDisk extends DelegatingDisk implements Closeable {
-    private static final int FROZEN_PIECE = 1 << 20;
-
     private final Disk disk;
     private final long begun = System.currentTimeMillis();
 
@@ -31,6 +29,9 @@ public final class TrialDisk extends DelegatingDisk implements Closeable {
 
     private final List<DiskFile> opened = new ArrayList<>();
 
+    /** The real files at the time of {@link #freeze}; null before it. */
+    private List<String> frozen;
+
     public TrialDisk(Disk disk) {
         super(disk);
         this.disk = disk;
@@ -38,7 +39,7 @@ public final class TrialDisk extends DelegatingDisk implements Closeable {
 
     @Override
     public List<String> list() throws IOException {
-        Set<String> names = new TreeSet<>(disk.list());
+        Set<String> names = new TreeSet<>(frozen == null ? disk.list() : frozen);
         names.removeAll(gone);
         names.addAll(changed.keySet());
         return List.copyOf(names);
@@ -46,7 +47,11 @@ public final class TrialDisk extends DelegatingDisk implements Closeable {
 
     @Override
     public boolean exists(String name) throws IOException {
-        return changed.containsKey(name) || (!gone.contains(name) && disk.exists(name));
+        return changed.containsKey(name) || (!gone.contains(name) && isReal(name));
+    }
+
+    private boolean isReal(String name) throws IOException {
+        return frozen == null ? disk.exists(name) : frozen.contains(name);
     }
 
     @Override
@@ -97,31 +102,31 @@ public final class TrialDisk extends DelegatingDisk implements Closeable {
     public void syncDirectory() {}
 
     /**
-     * Keeps the newest log as it is now, in memory: a server that writes it would make it look
-     * damaged to who reads it in several steps.
+     * Hides what a running server writes from now on: new files, and new records in the newest log.
+     * A recovery would take them for damage or for a gap. Real damage stays visible. If the server
+     * deletes a file, reading it throws {@link NoSuchFileException}.
+     *
+     * <p>Freeze the snapshots before the logs, so that the logs reach the newest snapshot.
      */
-    public void freezeNewestLog() throws IOException {
-        List<StorageNames.Named> logs = StorageNames.logs(disk);
+    public void freeze() throws IOException {
+        if (frozen != null) {
+            return;
+        }
+        frozen = disk.list();
+        List<StorageNames.Named> logs = StorageNames.logs(this);
         if (logs.isEmpty()) {
             return;
         }
-        String name = logs.getLast().name();
-        TrialFile frozen = new TrialFile(null, 0);
-        try (DiskFile real = disk.openForRead(name)) {
-            byte[] piece = new byte[FROZEN_PIECE];
-            long at = 0;
-            int count = real.read(at, piece, 0, piece.length);
-            while (count > 0) {
-                // Most of what a log has allocated is zeros.
-                if (!LogFormat.isZero(piece, 0, count)) {
-                    frozen.write(at, piece, 0, count);
-                }
-                at += count;
-                count = real.read(at, piece, 0, piece.length);
+        String newest = logs.getLast().name();
+        try (TxnLogReader reader = new TxnLogReader(disk, newest)) {
+            while (reader.next()) {
+                // Only the end matters.
             }
-            frozen.truncate(at);
+            LogTail tail = reader.liveTail();
+            if (tail.kind() != LogTail.Kind.DAMAGED) {
+                open(newest).truncate(tail.end());
+            }
         }
-        changed.put(name, frozen);
     }
 
     /** The name, where the real file still counts. */

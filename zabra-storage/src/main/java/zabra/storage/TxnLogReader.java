@@ -182,6 +182,22 @@ public final class TxnLogReader implements Closeable {
                 : new LogTail(LogTail.Kind.TORN, 0, "its header was never finished");
     }
 
+    /**
+     * Like {@link #tail}, for a file that a server may be writing. Records that it has appended
+     * since the last {@link #next} look like damage, so this reads the record in question again.
+     * Recovery must not use it: it would cut those records off.
+     */
+    LogTail liveTail() throws IOException {
+        LogTail tail = tail();
+        if (tail.kind() != LogTail.Kind.DAMAGED) {
+            return tail;
+        }
+        try (TxnLogReader again = new TxnLogReader(disk, name)) {
+            again.skipTo(next);
+            return again.next() ? new LogTail(LogTail.Kind.CLEAN, next, "") : tail;
+        }
+    }
+
     long size() {
         return size;
     }

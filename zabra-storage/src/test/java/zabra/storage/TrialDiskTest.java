@@ -1,9 +1,11 @@
 package zabra.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -23,7 +25,7 @@ final class TrialDiskTest extends DiskContract {
     @AfterEach
     void end() throws IOException {
         trial.close();
-        assertThat(directory.toFile().list()).isSubsetOf("real", "other", "log.1", "log.5");
+        assertThat(directory.toFile().list()).isSubsetOf("real", "other", "later");
     }
 
     @Override
@@ -51,12 +53,13 @@ final class TrialDiskTest extends DiskContract {
     }
 
     @Test
-    void aFrozenLogStaysAsItWas() throws IOException {
-        Path log = Files.write(directory.resolve("log.5"), new byte[] {1, 2, 0, 0});
-        Files.write(directory.resolve("log.1"), new byte[] {7});
-        trial.freezeNewestLog();
-        Files.write(log, new byte[] {1, 2, 3, 4, 5});
-        assertThat(Histories.bytes(trial, "log.5")).containsExactly(1, 2, 0, 0);
-        assertThat(Histories.bytes(trial, "log.1")).containsExactly(7);
+    void aFrozenDirectoryKeepsItsNames() throws IOException {
+        Path real = Files.write(directory.resolve("real"), new byte[] {1});
+        trial.freeze();
+        Files.write(directory.resolve("later"), new byte[] {2});
+        Files.delete(real);
+        assertThat(trial.list()).containsExactly("real");
+        assertThat(trial.exists("later")).isFalse();
+        assertThatThrownBy(() -> trial.openForRead("real")).isInstanceOf(NoSuchFileException.class);
     }
 }

@@ -10,7 +10,14 @@ import java.util.TreeMap;
 
 /** Notes the calls to its files, and reads only a few bytes at a time if a test wants that. */
 final class WatchedDisk extends DelegatingDisk {
+    /** What another process does to the files. */
+    @FunctionalInterface
+    interface Step {
+        void run() throws IOException;
+    }
+
     int readBytesMax = Integer.MAX_VALUE;
+    Step afterRead = () -> {};
 
     private final Map<String, List<List<Object>>> calls = new TreeMap<>();
 
@@ -46,7 +53,11 @@ final class WatchedDisk extends DelegatingDisk {
                             calls(method.getName())
                                     .add(arguments == null ? List.of() : List.of(arguments));
                             try {
-                                return method.invoke(file, arguments);
+                                Object result = method.invoke(file, arguments);
+                                if (method.getName().equals("read")) {
+                                    afterRead.run();
+                                }
+                                return result;
                             } catch (InvocationTargetException e) {
                                 throw e.getCause();
                             }

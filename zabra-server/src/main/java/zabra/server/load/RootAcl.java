@@ -63,7 +63,8 @@ public final class RootAcl {
                         dirs.logFiles().equals(dirs.snapshotFiles())
                                 ? snapshots
                                 : new TrialDisk(new FileSystemDisk(dirs.logFiles(), false))) {
-            logs.freezeNewestLog();
+            snapshots.freeze();
+            logs.freeze();
             Search search = new Search();
             new Recovery(snapshots, logs, config.storage().recovery()).recover(search);
             return warning(config, search.root);

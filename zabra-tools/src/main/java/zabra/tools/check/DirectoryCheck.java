@@ -40,7 +40,7 @@ import zabra.tree.TreeOptions;
  */
 final class DirectoryCheck {
 
-    /** A file that a server is writing may look damaged for a moment. */
+    /** A running server may delete or cut a file while the check reads it. */
     private static final int ATTEMPTS = 3;
 
     private static final long CLOCK_MILLIS = 60_000;
@@ -48,8 +48,8 @@ final class DirectoryCheck {
 
     private final DataDirs dirs;
     private final Optional<ServerConfig> config;
-    private final Optional<OwnerProcess> occupant;
     private final CheckReport report;
+    private Optional<OwnerProcess> occupant;
 
     /**
      * @param config empty if the user gave only the directories
@@ -108,12 +108,7 @@ final class DirectoryCheck {
     }
 
     void check() {
-        occupant.ifPresent(server ->
-                report.warning(
-                        "data-in-use",
-                        server + " uses this directory now.",
-                        "Stop it before another server starts here."));
-
+        reportOccupant();
         for (int attempt = 1; ; attempt++) {
             try {
                 FileSystemDisk.checkReachable(dirs.snapshotFiles());
@@ -124,13 +119,12 @@ final class DirectoryCheck {
                 }
                 return;
             } catch (StorageException e) {
-                if (occupant.isEmpty() || attempt == ATTEMPTS) {
+                if (attempt == ATTEMPTS || !isInUse()) {
                     reportRefused(e);
                     return;
                 }
             } catch (NoSuchFileException e) {
-                // A running server purges its files.
-                if (occupant.isEmpty() || attempt == ATTEMPTS) {
+                if (attempt == ATTEMPTS || !isInUse()) {
                     report.blocker("data-missing", e.getMessage() + ".", "");
                     return;
                 }
@@ -146,6 +140,23 @@ final class DirectoryCheck {
                 return;
             }
         }
+    }
+
+    /** A server may have started during the check. */
+    private boolean isInUse() {
+        if (occupant.isEmpty()) {
+            occupant = OwnerProcess.of(dirs);
+            reportOccupant();
+        }
+        return occupant.isPresent();
+    }
+
+    private void reportOccupant() {
+        occupant.ifPresent(server ->
+                report.warning(
+                        "data-in-use",
+                        server + " uses this directory now.",
+                        "Stop it before another server starts here."));
     }
 
     private void reportRefused(StorageException failure) {
@@ -247,7 +258,8 @@ final class DirectoryCheck {
                                 : new TrialDisk(new FileSystemDisk(dirs.logFiles(), false))) {
 
             if (occupant.isPresent()) {
-                logs.freezeNewestLog();
+                snapshots.freeze();
+                logs.freeze();
             }
             UnfinishedCopy.discard(snapshots, logs, () -> {});
             Trial trial = new Trial(config.map(known -> known.tree().tree()).orElse(EVERYTHING));
