@@ -18,6 +18,9 @@ import java.util.concurrent.ConcurrentHashMap;
  * Locks a data directory against other processes, because two servers would destroy each other's
  * log. The operating system holds the lock, so it ends with the process. The file {@code
  * zabra.lock} stays, and means nothing by itself. ZooKeeper ignores it. Thread-safe.
+ *
+ * <p>Owners compete for the file's first byte. The winner writes its process number and then locks
+ * the rest, which is all that {@link #holder} tries. So a tool that asks cannot make a start fail.
  */
 public final class DirectoryLock implements Closeable {
     /** The name of the lock file. */
@@ -61,8 +64,7 @@ public final class DirectoryLock implements Closeable {
                             StandardOpenOption.CREATE,
                             StandardOpenOption.READ,
                             StandardOpenOption.WRITE);
-            FileLock lock = channel.tryLock();
-            if (lock == null) {
+            if (channel.tryLock(0, 1, false) == null) {
                 throw taken(directory, read(channel));
             }
             String process = Long.toString(ProcessHandle.current().pid());
@@ -70,6 +72,8 @@ public final class DirectoryLock implements Closeable {
                     channel,
                     0,
                     process + " ".repeat(FIRST_LINE_LENGTH - 1 - process.length()) + "\n");
+            // Only a call of holder can delay this.
+            channel.lock(1, Long.MAX_VALUE - 1, false);
             done = true;
             return new DirectoryLock(real, channel);
         } finally {
@@ -94,7 +98,7 @@ public final class DirectoryLock implements Closeable {
         }
         try (FileChannel channel =
                         FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
-                FileLock lock = channel.tryLock()) {
+                FileLock lock = channel.tryLock(1, Long.MAX_VALUE - 1, true)) {
             return lock == null
                     ? OptionalLong.of(Long.parseLong(read(channel)))
                     : OptionalLong.empty();

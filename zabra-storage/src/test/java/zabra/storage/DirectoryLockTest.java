@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,14 +40,34 @@ class DirectoryLockTest {
         }
     }
 
+    /** Another process: asks again and again who has the lock, as tools do. */
+    static final class Asker {
+        private Asker() {}
+
+        public static void main(String[] args) throws IOException {
+            Path directory = Path.of(args[0]);
+            DirectoryLock.holder(directory);
+            Holder.say("asking");
+            while (ProcessHandle.current().parent().orElseThrow().pid()
+                    == Long.parseLong(args[1])) {
+                DirectoryLock.holder(directory);
+            }
+        }
+    }
+
     private Process holder() throws IOException {
+        return start(Holder.class);
+    }
+
+    private Process start(Class<?> main) throws IOException {
         return new ProcessBuilder(
                         List.of(
                                 ProcessHandle.current().info().command().orElseThrow(),
                                 "-cp",
                                 System.getProperty("java.class.path"),
-                                Holder.class.getName(),
-                                directory.toString()))
+                                main.getName(),
+                                directory.toString(),
+                                Long.toString(ProcessHandle.current().pid())))
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
     }
@@ -94,6 +117,40 @@ class DirectoryLockTest {
                     .contains(directory.toString())
                     .contains("process " + ProcessHandle.current().pid());
             second.waitFor();
+        }
+    }
+
+    @Test
+    void aToolThatAsksForTheHolderIsNotTakenForAServer() throws Exception {
+        DirectoryLock.take(directory).close();
+        Process asker = start(Asker.class);
+        try {
+            assertThat(line(asker)).isEqualTo("asking");
+            for (int i = 0; i < 2000; i++) {
+                assertThat(DirectoryLock.holder(directory)).isEmpty();
+                DirectoryLock.take(directory).close();
+            }
+            assertThat(asker.isAlive()).isTrue();
+        } finally {
+            asker.destroyForcibly().waitFor();
+        }
+    }
+
+    /** Released servers lock the whole file. */
+    @Test
+    void aReleasedServerAndANewOneExcludeEachOther() throws Exception {
+        DirectoryLock.take(directory).close();
+        try (FileChannel file =
+                FileChannel.open(directory.resolve(DirectoryLock.NAME), StandardOpenOption.WRITE)) {
+            try (FileLock _ = file.lock()) {
+                Process refused = holder();
+                assertThat(line(refused)).contains("another server");
+                refused.waitFor();
+            }
+            Process server = holder();
+            assertThat(line(server)).isEqualTo("taken");
+            assertThat(file.tryLock()).isNull();
+            server.destroyForcibly().waitFor();
         }
     }
 
