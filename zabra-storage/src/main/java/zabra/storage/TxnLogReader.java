@@ -51,15 +51,18 @@ public final class TxnLogReader implements Closeable {
         try {
             size = file.size();
             int present = fill(0, LogFormat.HEADER_LENGTH);
-            boolean whole =
-                    present == LogFormat.HEADER_LENGTH
-                            && LogFormat.getInt(buffer, 0) == LogFormat.MAGIC;
+            boolean whole = isHeader(present);
             if (!whole && !isUnfinishedHeader(present)) {
-                throw new StorageException(
-                        disk.describe(name)
-                                + ": offset 0: this is not a transaction log (its first bytes are"
-                                + " damaged)"
-                                + StorageException.ADVICE);
+                // A server allocates a file first, and may have written the header meanwhile.
+                bufferLimit = 0;
+                whole = isHeader(fill(0, LogFormat.HEADER_LENGTH));
+                if (!whole) {
+                    throw new StorageException(
+                            disk.describe(name)
+                                    + ": offset 0: this is not a transaction log (its first bytes"
+                                    + " are damaged)"
+                                    + StorageException.ADVICE);
+                }
             }
             usable = whole;
             marked = whole && LogFormat.getLong(buffer, 8) == LogFormat.DBID;
@@ -69,6 +72,10 @@ public final class TxnLogReader implements Closeable {
                 file.close();
             }
         }
+    }
+
+    private boolean isHeader(int present) {
+        return present == LogFormat.HEADER_LENGTH && LogFormat.getInt(buffer, 0) == LogFormat.MAGIC;
     }
 
     /** A header that was only begun, with nothing after it. */

@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tools read a log while a server appends to it and begins new files. */
 final class LiveLogTest {
@@ -66,6 +67,44 @@ final class LiveLogTest {
                         Backup.write(live, live, true, OutputStream.nullOutputStream(), _ -> {}))
                 .hasMessageContaining("a damaged record");
         assertThat(LastWrite.in(live, live).orElseThrow().damaged()).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"trial", "backup", "last write"})
+    void aFileThatGetsItsHeaderMeanwhileIsNotDamaged(String tool) throws IOException {
+        startServer(0);
+        log.rest();
+        // The server allocates a new file before it writes the header.
+        String name = StorageNames.log(last + 1);
+        try (DiskFile file = disk.open(name)) {
+            file.truncate(4096);
+        }
+        WatchedDisk live = new WatchedDisk(disk);
+        live.afterRead =
+                () -> {
+                    if (live.calls("open").contains(List.of(name))) {
+                        write();
+                    }
+                };
+        switch (tool) {
+            case "trial" -> {
+                try (TrialDisk trial = new TrialDisk(live)) {
+                    trial.freeze();
+                    assertThat(Histories.recover(trial).zxids).contains((long) FIRST_WRITES);
+                }
+            }
+            case "backup" ->
+                    assertThat(
+                                    Backup.write(
+                                                    live,
+                                                    live,
+                                                    true,
+                                                    OutputStream.nullOutputStream(),
+                                                    _ -> {})
+                                            .lastZxid())
+                            .isGreaterThanOrEqualTo(FIRST_WRITES);
+            default -> assertThat(LastWrite.in(live, live).orElseThrow().damaged()).isFalse();
+        }
     }
 
     /** Returns the directory as a tool sees it: the server may write after each of its reads. */
