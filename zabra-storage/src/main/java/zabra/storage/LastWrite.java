@@ -21,18 +21,26 @@ public record LastWrite(long zxid, long timeMillis, boolean damaged) {
 
     /** Empty if the files have no transaction. */
     public static Optional<LastWrite> in(Disk snapshots, Disk logs) throws IOException {
+        List<StorageNames.Named> all = StorageNames.snapshots(snapshots);
+        long snapshotZxid = all.isEmpty() ? 0 : all.getFirst().zxid();
         LastWrite last = new LastWrite(0, 0);
+        boolean damaged = false;
+        boolean needed = true;
         for (StorageNames.Named log : StorageNames.logs(logs).reversed()) {
             last = ofLog(logs, log.name());
+            damaged |= needed && last.damaged;
             if (last.zxid > 0) {
                 break;
             }
+            // Damage in older files does not matter if the snapshot has all their transactions.
+            needed = log.zxid() > snapshotZxid + 1;
         }
-        List<StorageNames.Named> all = StorageNames.snapshots(snapshots);
-        if (!all.isEmpty() && all.getFirst().zxid() > last.zxid) {
+        if (snapshotZxid > last.zxid) {
             last = ofSnapshot(snapshots, all.getFirst());
         }
-        return last.zxid > 0 ? Optional.of(last) : Optional.empty();
+        return last.zxid > 0
+                ? Optional.of(new LastWrite(last.zxid, last.timeMillis, damaged))
+                : Optional.empty();
     }
 
     private static LastWrite ofLog(Disk logs, String name) {
