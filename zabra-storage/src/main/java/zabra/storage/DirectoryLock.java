@@ -32,7 +32,8 @@ public final class DirectoryLock implements Closeable {
     /**
      * Directories locked by this process, and what was noted of their logs. The system knows locks
      * of processes only, and forgets one when its process closes the file anywhere: it must not be
-     * opened here a second time.
+     * opened here a second time. The methods that open it are synchronized, so that none has it
+     * open while another takes the lock.
      */
     private static final Map<Path, String> HELD = new ConcurrentHashMap<>();
 
@@ -50,7 +51,7 @@ public final class DirectoryLock implements Closeable {
      * @throws StorageException where another server has it
      * @throws IOException where the file cannot be made, or the file system has no locks
      */
-    public static DirectoryLock take(Path directory) throws IOException {
+    public static synchronized DirectoryLock take(Path directory) throws IOException {
         Path real = directory.toRealPath();
         if (HELD.putIfAbsent(real, "") != null) {
             throw taken(directory, ProcessHandle.current().pid() + "");
@@ -87,7 +88,7 @@ public final class DirectoryLock implements Closeable {
     }
 
     /** The process that has the lock; empty where nobody has it. */
-    public static OptionalLong holder(Path directory) throws IOException {
+    public static synchronized OptionalLong holder(Path directory) throws IOException {
         Path real = directory.toRealPath();
         if (HELD.containsKey(real)) {
             return OptionalLong.of(ProcessHandle.current().pid());
@@ -121,7 +122,7 @@ public final class DirectoryLock implements Closeable {
      * Where the server that uses a directory, or used it last, keeps its transaction logs; empty
      * where nobody noted it.
      */
-    public static Optional<Path> logs(Path directory) throws IOException {
+    public static synchronized Optional<Path> logs(Path directory) throws IOException {
         Path real = directory.toRealPath();
         String line = HELD.get(real);
         if (line == null) {

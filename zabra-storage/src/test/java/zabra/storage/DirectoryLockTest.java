@@ -13,6 +13,8 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,6 +53,17 @@ class DirectoryLockTest {
             while (ProcessHandle.current().parent().orElseThrow().pid()
                     == Long.parseLong(args[1])) {
                 DirectoryLock.holder(directory);
+            }
+        }
+    }
+
+    /** Another process: says for each byte of its input whether somebody has the lock. */
+    static final class Witness {
+        private Witness() {}
+
+        public static void main(String[] args) throws IOException {
+            while (System.in.read() >= 0) {
+                Holder.say(DirectoryLock.holder(Path.of(args[0])).isPresent() ? "held" : "free");
             }
         }
     }
@@ -133,6 +146,35 @@ class DirectoryLockTest {
             assertThat(asker.isAlive()).isTrue();
         } finally {
             asker.destroyForcibly().waitFor();
+        }
+    }
+
+    /** A process loses its lock when any of its threads closes the file. */
+    @Test
+    void aThreadThatReadsTheFileDoesNotEndTheLock() throws Exception {
+        DirectoryLock.take(directory).close();
+        Process witness = start(Witness.class);
+        AtomicBoolean done = new AtomicBoolean();
+        FutureTask<Void> reader =
+                new FutureTask<>(() -> {
+                    while (!done.get()) {
+                        DirectoryLock.logs(directory);
+                    }
+                    return null;
+                });
+        Thread.ofPlatform().start(reader);
+        try {
+            for (int i = 0; i < 1000; i++) {
+                try (DirectoryLock _ = DirectoryLock.take(directory)) {
+                    witness.getOutputStream().write(0);
+                    witness.getOutputStream().flush();
+                    assertThat(line(witness)).isEqualTo("held");
+                }
+            }
+        } finally {
+            done.set(true);
+            witness.destroyForcibly().waitFor();
+            reader.get();
         }
     }
 
