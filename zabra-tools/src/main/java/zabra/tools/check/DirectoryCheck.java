@@ -113,18 +113,18 @@ final class DirectoryCheck {
             try {
                 FileSystemDisk.checkReachable(dirs.snapshotFiles());
                 if (Files.isDirectory(dirs.snapshotFiles())) {
-                    evaluate(open());
+                    evaluate(open(occupant.isPresent() || attempt > 1));
                 } else {
                     missing();
                 }
                 return;
             } catch (StorageException e) {
-                if (attempt == ATTEMPTS || !isInUse()) {
+                if (!triesAgain(attempt)) {
                     reportRefused(e);
                     return;
                 }
             } catch (NoSuchFileException e) {
-                if (attempt == ATTEMPTS || !isInUse()) {
+                if (!triesAgain(attempt)) {
                     report.blocker("data-missing", e.getMessage() + ".", "");
                     return;
                 }
@@ -140,6 +140,11 @@ final class DirectoryCheck {
                 return;
             }
         }
+    }
+
+    /** A server in another container, or of another user, may write here without being found. */
+    private boolean triesAgain(int attempt) {
+        return attempt < ATTEMPTS && (isInUse() || attempt == 1);
     }
 
     /** A server may have started during the check. */
@@ -249,7 +254,7 @@ final class DirectoryCheck {
         }
     }
 
-    private Trial open() throws IOException {
+    private Trial open(boolean mayBeInUse) throws IOException {
         boolean one = dirs.logFiles().equals(dirs.snapshotFiles());
         try (TrialDisk snapshots = new TrialDisk(new FileSystemDisk(dirs.snapshotFiles(), false));
                 TrialDisk logs =
@@ -257,7 +262,7 @@ final class DirectoryCheck {
                                 ? snapshots
                                 : new TrialDisk(new FileSystemDisk(dirs.logFiles(), false))) {
 
-            if (occupant.isPresent()) {
+            if (mayBeInUse) {
                 snapshots.freeze();
                 logs.freeze();
             }
