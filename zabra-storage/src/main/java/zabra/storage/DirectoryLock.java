@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Locks a data directory against other processes, because two servers would destroy each other's
@@ -20,7 +21,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * zabra.lock} stays, and means nothing by itself. ZooKeeper ignores it. Thread-safe.
  *
  * <p>Owners compete for the file's first byte. The winner writes its process number and then locks
- * the rest, which is all that {@link #holder} tries. So a tool that asks cannot make a start fail.
+ * the rest, which is all that {@link #holder} tries. So a tool that asks only delays a start.
  */
 public final class DirectoryLock implements Closeable {
     /** The name of the lock file. */
@@ -28,6 +29,9 @@ public final class DirectoryLock implements Closeable {
 
     /** The file's first line names the process, its second one where the logs are. */
     private static final int FIRST_LINE_LENGTH = 32;
+
+    /** How long an owner waits for a call of {@link #holder} in another process. */
+    private static final int TOOL_WAIT_MILLIS = 10_000;
 
     /**
      * Directories locked by this process, and what was noted of their logs. The system knows locks
@@ -51,7 +55,11 @@ public final class DirectoryLock implements Closeable {
      * @throws StorageException where another server has it
      * @throws IOException where the file cannot be made, or the file system has no locks
      */
-    public static synchronized DirectoryLock take(Path directory) throws IOException {
+    public static DirectoryLock take(Path directory) throws IOException {
+        return take(directory, TOOL_WAIT_MILLIS);
+    }
+
+    static synchronized DirectoryLock take(Path directory, int waitMillis) throws IOException {
         Path real = directory.toRealPath();
         if (HELD.putIfAbsent(real, "") != null) {
             throw taken(directory, ProcessHandle.current().pid() + "");
@@ -73,8 +81,7 @@ public final class DirectoryLock implements Closeable {
                     channel,
                     0,
                     process + " ".repeat(FIRST_LINE_LENGTH - 1 - process.length()) + "\n");
-            // Only a call of holder can delay this.
-            channel.lock(1, Long.MAX_VALUE - 1, false);
+            lockRest(channel, directory, waitMillis);
             done = true;
             return new DirectoryLock(real, channel);
         } finally {
@@ -84,6 +91,21 @@ public final class DirectoryLock implements Closeable {
                 }
                 HELD.remove(real);
             }
+        }
+    }
+
+    private static void lockRest(FileChannel channel, Path directory, int waitMillis)
+            throws IOException {
+        for (int waited = 0; channel.tryLock(1, Long.MAX_VALUE - 1, false) == null; waited++) {
+            if (waited == waitMillis) {
+                throw new StorageException(
+                        StorageException.Kind.MISPLACED,
+                        directory.resolve(NAME)
+                                + ": another process keeps a read lock on this file, probably a"
+                                + " suspended zabra command. Find it with lslocks, end it, and try"
+                                + " again");
+            }
+            LockSupport.parkNanos(1_000_000);
         }
     }
 

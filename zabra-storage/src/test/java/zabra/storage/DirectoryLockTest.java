@@ -68,6 +68,19 @@ class DirectoryLockTest {
         }
     }
 
+    /** Another process: a tool that was suspended while it asked who has the lock. */
+    static final class SuspendedAsker {
+        private SuspendedAsker() {}
+
+        public static void main(String[] args) throws IOException {
+            try (FileChannel file = FileChannel.open(Path.of(args[0], DirectoryLock.NAME));
+                    FileLock _ = file.lock(1, Long.MAX_VALUE - 1, true)) {
+                Holder.say("asking");
+                System.in.readAllBytes();
+            }
+        }
+    }
+
     private Process holder() throws IOException {
         return start(Holder.class);
     }
@@ -147,6 +160,21 @@ class DirectoryLockTest {
         } finally {
             asker.destroyForcibly().waitFor();
         }
+    }
+
+    @Test
+    void aSuspendedToolDoesNotMakeAStartHang() throws Exception {
+        DirectoryLock.take(directory).close();
+        Process asker = start(SuspendedAsker.class);
+        try {
+            assertThat(line(asker)).isEqualTo("asking");
+            assertThatThrownBy(() -> DirectoryLock.take(directory, 3))
+                    .hasMessageContaining(DirectoryLock.NAME)
+                    .hasMessageContaining("keeps a read lock");
+        } finally {
+            asker.destroyForcibly().waitFor();
+        }
+        DirectoryLock.take(directory).close();
     }
 
     /** A process loses its lock when any of its threads closes the file. */
