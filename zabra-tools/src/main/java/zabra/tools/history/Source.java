@@ -122,6 +122,9 @@ public final class Source implements Closeable {
             return;
         }
         byte[] head = FileKind.head(path);
+        if (head.length == 0) {
+            throw new IOException(place + " is empty. If it is a backup, the backup has failed");
+        }
         if (FileKind.of(head) == FileKind.SNAPSHOT && !keys.isEmpty()) {
             throw keys.notEncrypted(place);
         }

@@ -1,13 +1,16 @@
 package zabra.tools.history;
 
 import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -34,14 +37,46 @@ public record Verification(
         long transactions,
         int znodes,
         List<String> problems) {
+    private static final int ATTEMPTS = 5;
+
     /** Checks each history of a source. */
     public static List<Verification> of(Source source, Consumer<String> progress)
             throws IOException {
         List<Verification> results = new ArrayList<>();
         for (History history : source.histories()) {
-            results.add(check(source, history, progress));
+            results.add(checkDespitePurges(source, history, progress));
         }
         return results;
+    }
+
+    /** A running server may purge a file during the check, which then looks like a lost file. */
+    private static Verification checkDespitePurges(
+            Source source, History history, Consumer<String> progress) throws IOException {
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            Set<StoredHistory.DataFile> before = files(history);
+            try {
+                Verification result = check(source, history, progress);
+                if (result.isGood() || files(history).containsAll(before)) {
+                    return result;
+                }
+            } catch (NoSuchFileException e) {
+                if (files(history).containsAll(before)) {
+                    throw e;
+                }
+            }
+            progress.accept("Old files were purged meanwhile. Starting again");
+        }
+        throw new IOException(
+                history.name()
+                        + ": old files were purged during each of "
+                        + ATTEMPTS
+                        + " attempts. Write an archive with zabra backup, and verify that");
+    }
+
+    private static Set<StoredHistory.DataFile> files(History history) throws IOException {
+        Set<StoredHistory.DataFile> all = new HashSet<>(history.files().snapshots());
+        all.addAll(history.files().logs());
+        return all;
     }
 
     private static Verification check(Source source, History history, Consumer<String> progress)

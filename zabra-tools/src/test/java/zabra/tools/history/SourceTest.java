@@ -65,6 +65,41 @@ final class SourceTest {
         assertThat(ScriptedServer.verifies(data)).isFalse();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"snapshot.0", "log.1"})
+    void aPurgeDuringTheVerificationIsNoDamage(String firstPurged) throws IOException {
+        try (Source source = Source.open(data.toString(), null, null)) {
+            List<Verification> results =
+                    Verification.of(
+                            source,
+                            progress -> {
+                                if (progress.equals("Reading snapshot.0")) {
+                                    server.file(firstPurged).toFile().delete();
+                                } else if (progress.contains("Starting again")) {
+                                    for (String old : List.of("snapshot.0", "log.1")) {
+                                        server.file(old).toFile().delete();
+                                    }
+                                }
+                            });
+            assertThat(results).singleElement().matches(Verification::isGood);
+        }
+    }
+
+    @Test
+    void aFileThatIsLostDuringTheVerificationIsReported() throws IOException {
+        try (Source source = Source.open(data.toString(), null, null)) {
+            assertThat(Verification.of(source, _ -> server.file("log.4").toFile().delete()))
+                    .singleElement()
+                    .matches(result -> !result.isGood());
+        }
+    }
+
+    @Test
+    void anEmptyFileIsNotTakenForAConfiguration() throws IOException {
+        Path empty = Files.createFile(data.resolve("backup.zip"));
+        assertThatThrownBy(() -> treeAt(empty, "end")).hasMessageContaining("backup.zip is empty");
+    }
+
     @Test
     void aDamagedLogDoesNotPassForAShortOne() throws IOException {
         ScriptedServer.damage(server.file("log.7"), 150);
