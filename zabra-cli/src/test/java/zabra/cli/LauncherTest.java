@@ -122,6 +122,35 @@ final class LauncherTest {
                 .endsWith("zabra.cli.Main", "shell", "-server", "zk:1", "get", "/a b");
     }
 
+    /** Stands for a command whose data does not fit into the heap. */
+    static final class FillsTheHeap {
+        private FillsTheHeap() {}
+
+        public static void main(String[] args) {
+            System.out.println(new long[100_000_000].length);
+        }
+    }
+
+    @Test
+    void aFullHeapIsReportedWithAdviceAndAsJson() throws Exception {
+        environment.put("REAL_JAVA", ProcessHandle.current().info().command().orElseThrow());
+        environment.put("TEST_CLASSES", System.getProperty("java.class.path"));
+        environment.put("MAIN", FillsTheHeap.class.getName());
+        script(
+                home.resolve("jre/bin/java"),
+                """
+                for each; do shift; case $each in -XX:*) set -- "$@" "$each" ;; esac; done
+                exec "$REAL_JAVA" "$@" -Xmx16m -cp "$TEST_CLASSES" "$MAIN" 2>"$ERRORS"
+                """);
+        Path errors = directory.resolve("errors");
+        environment.put("ERRORS", errors.toString());
+
+        Outcome outcome = run("verify", "data", "--json");
+        assertThat(outcome.code()).isEqualTo(137);
+        assertThat(outcome.lines()).singleElement().asString().startsWith("{\"error\":\"FAILED\"");
+        assertThat(errors).content().contains("zabra: the heap is full", "CLIENT_JVMFLAGS=-Xmx");
+    }
+
     @Test
     void theSimulatorsCodeIsCompiledLikeTheServers() throws Exception {
         String limit = "-XX:FreqInlineSize=150";
