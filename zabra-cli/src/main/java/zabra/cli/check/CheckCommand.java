@@ -35,6 +35,7 @@ import zabra.tools.data.BackupTool;
             "",
             "It changes nothing. It checks a zoo.cfg with the files and servers that it names, or a"
                     + " data directory, a backup, or running servers. The servers may be running."
+                    + " It reads only the data files that a start needs; zabra verify reads all."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
