@@ -176,7 +176,16 @@ final class SharedOptionsTest {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"get /secret", "ls /secret", "set /secret x", "export /secret", "ensemble"})
+            strings = {
+                "get /secret",
+                "ls /secret",
+                "set /secret x",
+                "export /secret",
+                "ensemble",
+                "top",
+                "who /secret",
+                "limit"
+            })
     void aMissingLoginIsReportedWithAdvice(String line) throws IOException {
         Map<?, ?> failure = (Map<?, ?>) json(1, line + " -s SERVER");
         assertThat(failure.get("error")).isEqualTo("SESSIONCLOSEDREQUIRESASLAUTH");
@@ -184,6 +193,12 @@ final class SharedOptionsTest {
                 .containsOnlyOnce("requires a login")
                 .contains("--auth-file", "CLIENT_JVMFLAGS")
                 .doesNotContain("No server");
+    }
+
+    @Test
+    void checkWarnsThatItCouldNotLogIn() {
+        assertThat(run(0, "check --json -s SERVER").out()).contains("server-login");
+        assertThat(run(0, "check --json" + AS_BOB).out()).doesNotContain("server-login");
     }
 
     @Test

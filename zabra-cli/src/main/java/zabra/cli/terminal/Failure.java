@@ -49,8 +49,9 @@ public record Failure(String error, String path, String message) {
         }
         return switch (refusal.code()) {
             case SESSIONCLOSEDREQUIRESASLAUTH ->
-                    ". Log in with --auth-file, or by SASL with"
-                            + " CLIENT_JVMFLAGS=-Djava.security.auth.login.config=FILE";
+                    ". For SASL, set java.security.auth.login.config=JAAS_FILE in the file of"
+                            + " --client-configuration, or with -D in CLIENT_JVMFLAGS. If the"
+                            + " server accepts digest logins, use --auth-file";
             case SYSTEMERROR ->
                     ". The server may lack memory, or have reached a limit. See zabra top"
                             + " --view capacity and zabra limit list";

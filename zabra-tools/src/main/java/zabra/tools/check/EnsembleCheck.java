@@ -155,6 +155,14 @@ final class EnsembleCheck {
                                 .mapToObj(sid -> ", myid " + sid)
                                 .collect(Collectors.joining())
                         + ".");
+        if (!probe.loginError().isEmpty()) {
+            server.report.warning(
+                    "server-login",
+                    "The login failed, so its clock and its znodes were not checked: "
+                            + probe.loginError()
+                            + ".",
+                    "Give a valid login with --client-configuration or --auth-file.");
+        }
         if (!probe.refused().isEmpty()) {
             server.report.warning(
                     "server-words",

@@ -4,10 +4,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import zabra.client.ClientBuilder;
+import zabra.client.ClientException;
 import zabra.client.ConnectString;
 import zabra.client.Login;
 import zabra.client.Sockets;
 import zabra.client.ZabraClient;
+import zabra.protocol.ErrorCode;
 
 /**
  * Gives every session of a command the same TLS and SASL settings.
@@ -24,6 +26,12 @@ public record Connector(
     /** Without credentials. */
     public Connector(Sockets sockets, boolean usesTls, Optional<Login> login) {
         this(sockets, usesTls, login, List.of());
+    }
+
+    /** Whether a request has failed because the login was wrong or missing. */
+    public static boolean isLoginFailure(ClientException refusal) {
+        return refusal.code() == ErrorCode.AUTHFAILED
+                || refusal.code() == ErrorCode.SESSIONCLOSEDREQUIRESASLAUTH;
     }
 
     public Connector with(List<Credential> others) {

@@ -38,6 +38,7 @@ public final class ServerProbe {
     private final Sockets sockets;
     private final Set<String> refused = new LinkedHashSet<>();
     private String connectError = "";
+    private String loginError = "";
     private boolean serves = true;
     private boolean portClosed;
     private boolean wrongCertificate;
@@ -155,7 +156,15 @@ public final class ServerProbe {
             Thread.currentThread().interrupt();
         } catch (IOException | ClientException e) {
             // The server may require a login, or lack the znode. The values stay empty.
+            if (e instanceof ClientException refusal && Connector.isLoginFailure(refusal)) {
+                loginError = refusal.getMessage();
+            }
         }
+    }
+
+    /** Why the server has refused the session's login; empty if it has not. */
+    public String loginError() {
+        return loginError;
     }
 
     private static boolean exists(ZabraClient client, String path) throws InterruptedException {

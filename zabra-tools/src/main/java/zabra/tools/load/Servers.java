@@ -25,6 +25,7 @@ import zabra.protocol.ErrorCode;
 import zabra.server.reports.Answer;
 import zabra.server.reports.ReportSource;
 import zabra.server.reports.Row;
+import zabra.tools.connect.Connector;
 import zabra.tools.connect.Endpoints;
 import zabra.tools.connect.LocalTarget;
 import zabra.tools.connect.Members;
@@ -203,6 +204,10 @@ public final class Servers implements ReportSource, AutoCloseable {
             members.clear();
             Members.read(first.join()).ifPresent(this::add);
         } catch (ExecutionException e) {
+            if (e.getCause() instanceof ClientException refusal
+                    && Connector.isLoginFailure(refusal)) {
+                throw new IOException(explain(refusal), refusal);
+            }
             throw new IOException(
                     "no server answers, or there is no quorum (zabra ensemble shows each server): "
                             + explain(e.getCause()),
