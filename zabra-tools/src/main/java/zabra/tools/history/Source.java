@@ -18,6 +18,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import zabra.protocol.Zxid;
+import zabra.server.config.ConfigException;
 import zabra.storage.Backup;
 import zabra.storage.Disk;
 import zabra.storage.FileSystemDisk;
@@ -122,9 +123,6 @@ public final class Source implements Closeable {
             return;
         }
         byte[] head = FileKind.head(path);
-        if (head.length == 0) {
-            throw new IOException(place + " is empty. If it is a backup, the backup has failed");
-        }
         if (FileKind.of(head) == FileKind.SNAPSHOT && !keys.isEmpty()) {
             throw keys.notEncrypted(place);
         }
@@ -144,7 +142,18 @@ public final class Source implements Closeable {
                             : new StorageException(e.kind(), place + ": " + e.getMessage(), e);
                 }
             }
-            case OTHER -> addServer(new DataLocation(path, log));
+            case OTHER -> {
+                try {
+                    addServer(new DataLocation(path, log));
+                } catch (IOException e) {
+                    // An empty zoo.cfg is valid if environment variables give the settings.
+                    if (head.length == 0 && e.getCause() instanceof ConfigException) {
+                        throw new IOException(
+                                place + " is empty. If it is a backup, the backup has failed", e);
+                    }
+                    throw e;
+                }
+            }
         }
     }
 
