@@ -29,6 +29,7 @@ final class ScriptedDriver implements Driver {
     final List<Line> lines = new ArrayList<>();
     boolean backgroundHangs;
     long suspendedMillis;
+    long lookUpMillis;
     private final ArrayDeque<Runnable> tasks = new ArrayDeque<>();
     private final TreeMap<Long, List<Runnable>> timers = new TreeMap<>();
     private final RandomGenerator random;
@@ -181,13 +182,19 @@ final class ScriptedDriver implements Driver {
     /** The name "pair" has two addresses. */
     @Override
     public void resolve(Address server, Consumer<List<Address>> result) {
-        execute(() ->
-                result.accept(
-                        server.name().startsWith("pair:")
-                                ? List.of(
-                                        new Address("first", server.socket(), false),
-                                        new Address("second", server.socket(), false))
-                                : List.of(server)));
+        Runnable answer =
+                () ->
+                        result.accept(
+                                server.name().startsWith("pair:")
+                                        ? List.of(
+                                                new Address("first", server.socket(), false),
+                                                new Address("second", server.socket(), false))
+                                        : List.of(server));
+        if (lookUpMillis == 0) {
+            execute(answer);
+        } else {
+            schedule(lookUpMillis, answer);
+        }
     }
 
     @Override

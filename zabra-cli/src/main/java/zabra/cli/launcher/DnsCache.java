@@ -1,21 +1,58 @@
 package zabra.cli.launcher;
 
+import java.net.spi.InetAddressResolver;
+import java.net.spi.InetAddressResolverProvider;
 import java.security.Security;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /**
- * The JVM's cache of host names. By default it keeps an address for 30 seconds, and a failure for
- * 10. A server that returns with a new address would not be found during this time.
+ * How a server's JVM keeps host names. By default the JVM keeps an address for 30 seconds, and a
+ * failure for 10. A server that returns with a new address would not be found during this time. So
+ * a server asks DNS each time, and uses an earlier answer only while DNS is slow or down.
+ *
+ * <p>The JDK loads this class as a service. So the look-ups inside its Kerberos code are covered,
+ * too.
  */
-public final class DnsCache {
-    private DnsCache() {}
+public final class DnsCache extends InetAddressResolverProvider {
+    private static final String TTL = "networkaddress.cache.ttl";
+    private static final String NEGATIVE_TTL = "networkaddress.cache.negative.ttl";
 
-    /**
-     * Switches the cache off. Must be called before the first look-up, because the JVM reads this
-     * setting once.
-     */
-    public static void off() {
-        Security.setProperty("networkaddress.cache.ttl", "0");
-        Security.setProperty("networkaddress.cache.negative.ttl", "0");
-        Security.setProperty("networkaddress.cache.stale.ttl", "0");
+    /** The value in the file {@code java.security} that comes with the JDK. */
+    private static final String SHIPPED_NEGATIVE_TTL = "10";
+
+    private static volatile boolean forServer;
+
+    /** Must be called before the first look-up, because the JVM reads its settings once. */
+    public static void setUpForServer() {
+        settings(Security::getProperty, System::getProperty).forEach(Security::setProperty);
+        forServer = true;
+    }
+
+    /** The security properties that switch the JVM's cache off, unless the operator has set it. */
+    static Map<String, String> settings(
+            UnaryOperator<String> security, UnaryOperator<String> system) {
+        Map<String, String> settings = new HashMap<>();
+        if (security.apply(TTL) == null && system.apply("sun.net.inetaddr.ttl") == null) {
+            settings.put(TTL, "0");
+        }
+        String negative = security.apply(NEGATIVE_TTL);
+        if (negative == null || negative.equals(SHIPPED_NEGATIVE_TTL)) {
+            String flag = system.apply("sun.net.inetaddr.negative.ttl");
+            settings.put(NEGATIVE_TTL, flag == null ? "0" : flag);
+        }
+        return settings;
+    }
+
+    @Override
+    public InetAddressResolver get(Configuration configuration) {
+        InetAddressResolver system = configuration.builtinResolver();
+        return forServer ? new LastAnswers(system, LastAnswers.SLOW) : system;
+    }
+
+    @Override
+    public String name() {
+        return "zabra";
     }
 }

@@ -140,7 +140,7 @@ public final class ForegroundServer {
         PeerLimits.warnings(loaded.config(), Runtime.getRuntime().maxMemory()).forEach(log::warn);
         loaded.settings().forEach(log::info);
         ServerConfig config = loaded.withFile();
-        DnsCache.off();
+        DnsCache.setUpForServer();
         EventLoops.disableLeakDetection();
         try {
             config.dirs().create();

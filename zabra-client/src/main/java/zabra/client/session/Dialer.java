@@ -1,6 +1,8 @@
 package zabra.client.session;
 
+import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
@@ -15,6 +17,14 @@ final class Dialer {
     private final Consumer<Address> connect;
     private final Consumer<String> onRoundFailed;
     private final Set<String> problems = new LinkedHashSet<>();
+    private final Set<Address> lookingUp = new HashSet<>();
+
+    /** The names for which a look-up has ended, with or without addresses. */
+    private final Set<Address> answered = new HashSet<>();
+
+    /** Whether the dialer waits for a look-up, or for the next round. */
+    private boolean waiting;
+
     private long pauseMillis = PAUSE_MILLIS_MIN;
     private long connectedMillis;
     private String lastProblems = "";
@@ -22,7 +32,7 @@ final class Dialer {
     /** Whether this round has left a server before the full connect timeout. */
     private boolean hurried;
 
-    /** Counts the steps, so that a late look-up or timer does nothing. */
+    /** Counts the steps, so that a late timer does nothing. */
     private long step;
 
     Dialer(
@@ -54,6 +64,7 @@ final class Dialer {
     private void tryNext() {
         step++;
         Address address = servers.nextAddress();
+        waiting = address == null;
         if (address != null) {
             connect.accept(address);
             return;
@@ -63,7 +74,7 @@ final class Dialer {
             resolve(name);
             return;
         }
-        if (!hurried) {
+        if (!hurried && answered.containsAll(lookingUp)) {
             onRoundFailed.accept(problems());
         }
         pause();
@@ -71,23 +82,26 @@ final class Dialer {
 
     private void resolve(Address name) {
         long current = step;
-        later(
-                timeouts.connectMillis(),
-                () -> onTimeout("the look-up of " + name.name() + " takes too long"));
-        driver.resolve(
-                name,
-                found -> {
-                    if (step == current) {
-                        if (found.isEmpty()) {
-                            problems.add(
-                                    "unknown host "
-                                            + name.name()
-                                                    .substring(0, name.name().lastIndexOf(':')));
-                        }
-                        servers.onResolved(found);
-                        tryNext();
-                    }
-                });
+        String slow = "the DNS look-up of " + name.name() + " takes too long";
+        if (lookingUp.add(name)) {
+            later(timeouts.connectMillis(), () -> onTimeout(slow));
+            driver.resolve(name, found -> onResolved(name, found, current));
+        } else {
+            onFailed(slow);
+        }
+    }
+
+    /** A late answer is used, too: the next look-up would be just as slow. */
+    private void onResolved(Address name, List<Address> found, long askedStep) {
+        lookingUp.remove(name);
+        answered.add(name);
+        if (found.isEmpty()) {
+            problems.add("unknown host " + name.name().substring(0, name.name().lastIndexOf(':')));
+        }
+        servers.onResolved(found);
+        if (step == askedStep || (waiting && !found.isEmpty())) {
+            tryNext();
+        }
     }
 
     private void pause() {
@@ -135,6 +149,7 @@ final class Dialer {
     }
 
     void stop() {
+        waiting = false;
         step++;
     }
 }

@@ -75,6 +75,7 @@ final class NettyDialer implements Dialer {
         private final List<PeerAddress> addresses;
         private final Outcome outcome;
         private final Set<String> problems = new LinkedHashSet<>();
+        private final Set<String> lookingUp = new LinkedHashSet<>();
         private Loop.Timer deadline;
         private int pending;
         private boolean done;
@@ -91,9 +92,10 @@ final class NettyDialer implements Dialer {
             if (addresses.isEmpty()) {
                 deadline = loop.after(0, () -> fail("no address is known"));
             } else {
-                deadline = loop.after(timeoutMillis, () -> fail(NO_ANSWER));
+                deadline = loop.after(timeoutMillis, this::timeOut);
             }
             for (PeerAddress address : addresses) {
+                lookingUp.add(address.host());
                 resolver.resolve(address.host(), found -> connect(address, found));
             }
         }
@@ -102,8 +104,13 @@ final class NettyDialer implements Dialer {
             if (done) {
                 return;
             }
+            lookingUp.remove(address.host());
             if (found.length == 0) {
                 problems.add("host name " + address.host() + " cannot be resolved");
+            } else {
+                // The time of the look-up does not count against the server.
+                deadline.cancel();
+                deadline = loop.after(timeoutMillis, this::timeOut);
             }
             pending += found.length;
             for (InetAddress host : found) {
@@ -157,6 +164,13 @@ final class NettyDialer implements Dialer {
                 finish();
                 outcome.failed(String.join(", ", problems));
             }
+        }
+
+        private void timeOut() {
+            fail(
+                    lookingUp.isEmpty()
+                            ? NO_ANSWER
+                            : "DNS has not answered for " + String.join(", ", lookingUp));
         }
 
         private void fail(String problem) {

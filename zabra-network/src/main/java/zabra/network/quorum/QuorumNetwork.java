@@ -127,6 +127,7 @@ public final class QuorumNetwork {
     void start(EnsembleInbox inbox, List<PeerAddress> election, List<PeerAddress> quorum)
             throws QuorumBindException {
         connections.open(inbox);
+        loop.execute(() -> resolver.keepFresh(this::memberHosts));
         try {
             electionPort.open(election);
             quorumPort.open(quorum);
@@ -134,6 +135,13 @@ public final class QuorumNetwork {
             stop();
             throw e;
         }
+    }
+
+    private List<String> memberHosts() {
+        return membership.get().members().values().stream()
+                .flatMap(member -> member.endpoints().stream())
+                .map(Member.Endpoint::host)
+                .toList();
     }
 
     /** The bound port. */

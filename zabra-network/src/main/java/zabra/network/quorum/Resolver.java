@@ -3,6 +3,7 @@ package zabra.network.quorum;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,6 +24,8 @@ import org.slf4j.LoggerFactory;
  */
 final class Resolver {
     private static final Logger LOG = LoggerFactory.getLogger(Resolver.class);
+
+    private static final long REFRESH_MILLIS = 10_000;
 
     private final QuorumLoop loop;
     private final HostNames names;
@@ -51,6 +55,17 @@ final class Resolver {
         }
     }
 
+    /**
+     * Looks these names up now, and every few seconds. So a resolver that keeps its last answers
+     * has recent ones when DNS fails, and the log names a problem of DNS before an election.
+     */
+    void keepFresh(Supplier<Collection<String>> hosts) {
+        if (!threads.isShutdown()) {
+            hosts.get().forEach(host -> resolve(host, _ -> {}));
+            loop.after(REFRESH_MILLIS, () -> keepFresh(hosts));
+        }
+    }
+
     private void ask(String host) {
         InetAddress[] addresses;
         try {
@@ -72,7 +87,7 @@ final class Resolver {
         if (resolved && unresolved.remove(host)) {
             LOG.info("Host name {} can be resolved again", host);
         } else if (!resolved && unresolved.add(host)) {
-            LOG.warn("Host name {} cannot be resolved", host);
+            LOG.warn("Host name {} cannot be resolved; check the name, and DNS", host);
         }
     }
 

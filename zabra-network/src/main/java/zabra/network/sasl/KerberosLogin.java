@@ -6,6 +6,7 @@ import java.security.Principal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.security.auth.Subject;
 import javax.security.auth.kerberos.KerberosPrincipal;
 import javax.security.auth.kerberos.KerberosTicket;
@@ -27,7 +28,8 @@ final class KerberosLogin {
     private final JaasSection section;
 
     private final boolean verified;
-    private Subject subject;
+    private final AtomicBoolean renewing = new AtomicBoolean();
+    private volatile Subject subject;
 
     private KerberosLogin(JaasSection section, Subject subject, boolean verified) {
         this.verified = verified;
@@ -119,33 +121,47 @@ final class KerberosLogin {
 
     /** The principal of this server. */
     PrincipalName principal() throws SaslException {
-        Principal own = subject().getPrincipals().stream().findFirst().orElse(null);
+        Principal own = subject.getPrincipals().stream().findFirst().orElse(null);
         if (own == null) {
             throw new SaslException("this server's Kerberos login has no principal");
         }
         return PrincipalName.parse(own.getName());
     }
 
-    private synchronized Subject subject() {
-        return subject;
+    /**
+     * Sees to it that there is a valid ticket. Waits for the KDC only if there is none: while the
+     * KDC is down, the tickets that this server has still work.
+     */
+    void renew() throws SaslException {
+        KerberosTicket ticket = ticket();
+        if (ticket == null || !ticket.isCurrent()) {
+            replaceExpired();
+        } else if (Instant.now().isAfter(renewal(ticket)) && renewing.compareAndSet(false, true)) {
+            Thread.ofVirtual().name("zabra-sasl").start(() -> renewEarly(ticket));
+        }
     }
 
-    /** Sees to it that the ticket is good for a while. May wait for the network. */
-    synchronized void renew() throws SaslException {
+    private synchronized void replaceExpired() throws SaslException {
         KerberosTicket ticket = ticket();
-        if (ticket != null && Instant.now().isBefore(renewal(ticket))) {
-            return;
+        if (ticket == null || !ticket.isCurrent()) {
+            try {
+                subject = logIn(section);
+            } catch (LoginException e) {
+                throw new SaslException(refusal(section, e), e);
+            }
         }
+    }
+
+    private void renewEarly(KerberosTicket ticket) {
         try {
             subject = logIn(section);
         } catch (LoginException e) {
-            if (ticket == null || !ticket.isCurrent()) {
-                throw new SaslException(refusal(section, e), e);
-            }
             LOG.warn(
                     "Cannot renew the Kerberos ticket, which is valid until {}",
                     ticket.getEndTime(),
                     e);
+        } finally {
+            renewing.set(false);
         }
     }
 
@@ -169,7 +185,7 @@ final class KerberosLogin {
 
     <T> T as(Step<T> step) throws SaslException {
         try {
-            return Subject.callAs(subject(), step::run);
+            return Subject.callAs(subject, step::run);
         } catch (CompletionException e) {
             if (e.getCause() instanceof SaslException cause) {
                 throw cause;

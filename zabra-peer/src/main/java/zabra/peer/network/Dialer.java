@@ -13,7 +13,7 @@ public interface Dialer {
      * each time.
      *
      * @param outcome gets the result once, never before this call returns, and within the connect
-     *     timeout
+     *     timeout after the last answer of DNS
      */
     void dial(List<PeerAddress> addresses, Outcome outcome);
 
