@@ -24,9 +24,13 @@ if [ -z "${ZOOCFGDIR:-}" ]; then
 fi
 # These files were written for a shell without -e, -u and pipefail. Options that they set end with them.
 zabra_options=$SHELLOPTS
+zabra_unreadable=
 for zabra_file in environment zookeeper-env.sh java.env; do
     # zkServer.sh runs itself again as another user. A second reading would append each flag twice.
     [[ -f $ZOOCFGDIR/$zabra_file && -z ${ZABRA_ENV_READ:-} ]] || continue
+    # zkServer.sh starts no server then.
+    # shellcheck disable=SC2034
+    [ -r "$ZOOCFGDIR/$zabra_file" ] || zabra_unreadable=$ZOOCFGDIR/$zabra_file
     set +eu +o pipefail
     [ $zabra_file != environment ] || JAVA_OPTS=
     # shellcheck disable=SC1090

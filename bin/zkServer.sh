@@ -56,6 +56,10 @@ has_config() {
 # A server finds logback.xml, and the files that it includes, in the directory of the configuration.
 prepare() {
     has_config || return
+    if [ -n "$zabra_unreadable" ]; then
+        echo "User $(id -un) cannot read $zabra_unreadable, which may require logins. Make the file readable, or remove it." >&2
+        return 1
+    fi
     CLASSPATH=$ZOOCFGDIR${CLASSPATH:+:$CLASSPATH}
 }
 
@@ -75,7 +79,8 @@ address() {
         own=server\\.$(cat "$(setting dataDir)/myid" 2>/dev/null)
         line=$(setting "$own")
         [ -n "$line" ] || line=$(config=$(setting dynamicConfigFile) && setting "$own")
-        IFS=';' read -r _ plain secure <<<"$line"
+        [[ "$line;;" =~ ^[^\;]*\;([^\;]*)\;([^\;]*) ]]
+        plain=${BASH_REMATCH[1]} secure=${BASH_REMATCH[2]}
         if [ -z "$plain" ] && [ -n "$secure" ]; then
             host=$(setting secureClientPortAddress)
             ssl=true
@@ -94,16 +99,50 @@ address() {
     case $host in '' | 0.0.0.0) host=localhost ;; esac
 }
 
+# within SECONDS COMMAND...: runs the command, with that limit if the machine has the program timeout.
+within() {
+    if command -v timeout >/dev/null; then timeout "$@"; else "${@:2}"; fi
+}
+
 # is_open: whether something listens at this address.
 # shellcheck disable=SC2016
-is_open() { timeout 1 bash -c ': <"/dev/tcp/$0/$1"' "$host" "$port" 2>/dev/null; }
+is_open() { within 1 "$BASH" -c ': <"/dev/tcp/$0/$1"' "$host" "$port" 2>/dev/null; }
 
-# The number of the process that the file names, if it runs.
+# command_line PID: prints the arguments of the process, with a blank after each. Fails if they are hidden.
+command_line() {
+    local word
+    if [ -r "/proc/$1/cmdline" ]; then
+        while IFS= read -r -d '' word; do printf '%s ' "$word"; done <"/proc/$1/cmdline"
+    else
+        word=$(ps -ww -o args= -p "$1" 2>/dev/null) && printf '%s ' "$word"
+    fi
+}
+
+# is_this_server COMMAND-LINE: whether that is a server, Zabra or ZooKeeper, and not known to have another dataDir.
+is_this_server() {
+    local file=${1% } theirs ours
+    case $1 in *org.apache.zookeeper.server.* | *zabra.cli.Main* | *"/zabra server "*) ;; *) return 1 ;; esac
+    [ -z "${ZOOPIDFILE:-}" ] || return 0
+    file=${file##* }
+    [[ $file == /* && -f $file ]] || return 0
+    theirs=$(config=$file setting dataDir)
+    ours=$(setting dataDir)
+    [[ $theirs != /* || ! -d $theirs || $theirs -ef $ours ]]
+}
+
+# The number of the process that the file names, if that is the server. After a reboot any process may have the number.
 running() {
-    local pid said
-    pid=$(cat "$(pid_file)" 2>/dev/null) && [[ $pid =~ ^[[:space:]]*[1-9][0-9]*[[:space:]]*$ ]] || return
+    local pid said line
+    pid=$(cat "$(pid_file)" 2>/dev/null) && [[ $pid =~ ^[[:space:]]*([1-9][0-9]*)[[:space:]]*$ ]] || return
+    pid=${BASH_REMATCH[1]}
     # Another user's process runs, too.
     said=$(LC_ALL=C && kill -0 "$pid" 2>&1) || [[ $said == *"not permitted"* ]] || return
+    if line=$(command_line "$pid"); then
+        is_this_server "$line" || return
+    elif [[ -n $said && -O $(pid_file) ]]; then
+        # This user wrote the file, and the process is another user's.
+        return 1
+    fi
     echo "$pid"
 }
 
@@ -139,22 +178,27 @@ start() {
     ZOO_LOG_DIR=$ZOO_LOG_DIR ZABRA_CONSOLE_LEVEL=${ZABRA_CONSOLE_LEVEL:-WARN} \
         nohup "$ZOOBINDIR/zabra" server "$config" >>"$log" 2>&1 </dev/null &
     pid=$!
-    echo "$pid" >"$(pid_file)"
+    echo "$pid" 2>/dev/null >"$(pid_file)"
     # What is wrong with a configuration or a port shows at once.
     for ((; turns > 0; turns--)); do
         sleep 0.2
         kill -0 "$pid" 2>/dev/null || break
         [ -z "$free" ] || ! is_open || break
     done
-    if kill -0 "$pid" 2>/dev/null; then
-        echo STARTED
-    else
+    if ! kill -0 "$pid" 2>/dev/null; then
         echo "FAILED TO START"
         echo "The end of $log:" >&2
         tail -n 5 "$log" >&2
         rm -f "$(pid_file)"
         return 1
     fi
+    # If the disk was full, the server may have purged old files since.
+    if [ ! -s "$(pid_file)" ] && ! echo "$pid" >"$(pid_file)"; then
+        echo "FAILED TO WRITE PID"
+        echo "The server runs as process $pid. Make room, and write that number into $(pid_file)." >&2
+        return 1
+    fi
+    echo STARTED
 }
 
 stop() {
@@ -185,11 +229,12 @@ stop() {
 # What a server answers to srvr at HOST PORT.
 srvr() {
     # shellcheck disable=SC2016
-    timeout 10 bash -c 'exec 3<>"/dev/tcp/$0/$1" && printf srvr >&3 && cat <&3' "$1" "$2" 2>/dev/null
+    within 10 "$BASH" -c 'exec 3<>"/dev/tcp/$0/$1" && printf srvr >&3 && cat <&3' "$1" "$2" 2>/dev/null
 }
 
 status() {
     local port host ssl answer
+    has_config || return
     address
     if [ -z "$port" ]; then
         echo "Client port not found in $config." >&2
@@ -203,7 +248,7 @@ status() {
     else
         answer=$(srvr "$host" "$port")
     fi
-    if ! grep '^Mode: ' <<<"$answer"; then
+    if ! printf '%s\n' "$answer" | grep '^Mode: '; then
         echo "Error contacting service. It is probably not running."
         return 1
     fi
@@ -228,7 +273,7 @@ case $verb in
     status) status ;;
     version)
         said=$("$ZOOBINDIR/zabra" version) || exit
-        after() { sed -n "s/^$1//p" <<<"$said"; }
+        after() { printf '%s\n' "$said" | sed -n "s/^$1//p"; }
         # In the words that scripts look for.
         echo "Apache ZooKeeper, version $(after 'compatible with Apache ZooKeeper ')-zabra-$(after 'zabra ')" \
             "$(after 'revision .* of ')"

@@ -96,6 +96,7 @@ command_arguments() {
 -Xmx64m
 -XX:+UseSerialGC
 -XX:TieredStopAtLevel=1
+-XX:-UsePerfData
 -Djava.library.path=/app/native
 -Dorg.xerial.snappy.lib.path=/app/native
 --enable-native-access=ALL-UNNAMED

@@ -25,10 +25,12 @@ is_yes() {
 
 # words TEXT [SEPARATORS]: its words into the array `words`, also where they stand on several lines.
 words() {
-    words=()
     local text=$1
     [ -z "${2:-}" ] || text=${text//[$2]/ }
-    read -r -d '' -a words <<<"$text" || true
+    set -f
+    # shellcheck disable=SC2206
+    words=($text)
+    set +f
 }
 
 keys=()
@@ -52,10 +54,10 @@ write_config() {
     mv "$1.new" "$1"
 }
 
-# write_myid DIRECTORY NUMBER: a directory that has a number keeps it.
+# write_myid DIRECTORY NUMBER: a directory that has a number keeps it. A full disk leaves an empty file.
 write_myid() {
     mkdir -p "$1"
-    [ -e "$1/myid" ] || echo "$2" >"$1/myid"
+    [ -s "$1/myid" ] || echo "$2" >"$1/myid"
 }
 
 # log_level LEVEL: by the names that log4j has.

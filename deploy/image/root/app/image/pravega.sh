@@ -20,6 +20,12 @@ readonly STOPPING=/data/conf/stopping
 # server_line ROLE
 server_line() { echo "server.$myid=$pod.$DOMAIN:$QUORUM_PORT:$LEADER_PORT:$1;$CLIENT_PORT"; }
 
+# is_listed MEMBERS [ROLE]: whether these lines have one for this server, with that role.
+is_listed() {
+    local line=$'(^|\n)'"server\\.$myid="$'[^\n]*'${2:+:$2}
+    [[ $1 =~ $line ]]
+}
+
 # The file of members that zoo.cfg names.
 members_file() { [ ! -f $CONFIG ] || sed -n 's/^dynamicConfigFile=//p' $CONFIG | tail -n 1; }
 

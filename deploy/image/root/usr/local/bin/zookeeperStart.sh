@@ -17,12 +17,12 @@ is_only_pod() {
 join_ensemble() {
     local list
     list=$(client "$CLIENT_HOST" get /zookeeper/config)
-    if ! grep -q "^server\.$myid=" <<<"$list"; then
+    if ! is_listed "$list"; then
         list=$(client "$CLIENT_HOST" shell reconfig -add "$(server_line observer)")
     fi
     # The version in the name lets these members replace older ones on a volume that was kept.
-    members=$CONFIG.dynamic.$(sed -n 's/^version=//p' <<<"$list")
-    grep '^server\.' <<<"$list" | tee /data/zoo.cfg.dynamic >"$members"
+    members=$CONFIG.dynamic.$(printf '%s\n' "$list" | sed -n 's/^version=//p')
+    printf '%s\n' "$list" | grep '^server\.' | tee /data/zoo.cfg.dynamic >"$members"
 }
 
 [[ ! -s /data/myid || $(</data/myid) == "$myid" ]] ||
@@ -41,11 +41,12 @@ elif [ "$myid" = 1 ] && [ ! -s "$members" ] && is_only_pod; then
 else
     die "Server $myid cannot join: no server answers at $CLIENT_HOST:$CLIENT_PORT."
 fi
-echo "$myid" >/data/myid
+write_myid /data "$myid"
 
 # The server rewrites its zoo.cfg when the members change, and the ConfigMap is read-only.
 find -L /conf -maxdepth 1 -type f ! -name zoo.cfg -exec cp -f -t /data/conf {} +
-mapfile -t keys < <(grep -v '^dynamicConfigFile=' /conf/zoo.cfg)
+lines=$(grep -v '^dynamicConfigFile=' /conf/zoo.cfg)
+keys=("$lines")
 key dynamicConfigFile "$members"
 write_config $CONFIG
 

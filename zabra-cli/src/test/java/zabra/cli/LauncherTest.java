@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import zabra.cli.org.apache.zookeeper.server.quorum.QuorumPeerMain;
 import zabra.server.data.OwnerProcess;
 
 /** {@code bin/zabra}, with a {@code java} that only tells its arguments, one a line. */
@@ -78,7 +79,7 @@ final class LauncherTest {
     void needsNoHomeDirectoryAndMindsNoBlank() throws Exception {
         String jar = home.toRealPath() + "/lib/zabra-cli.jar";
         assertThat(server())
-                .endsWith("-cp", jar, "zabra.cli.Main", "server", "zoo.cfg")
+                .endsWith("-cp", jar, QuorumPeerMain.class.getName(), "server", "zoo.cfg")
                 .contains("-XX:+UseG1GC", "-XX:MaxNewSize=128m", OURS);
     }
 
@@ -96,9 +97,22 @@ final class LauncherTest {
     @Test
     void onlyAServerShowsZooKeepersClassInTheProcessList() throws Exception {
         String name = "org.apache.zookeeper.server.quorum.QuorumPeerMain";
-        assertThat(server()).contains(name);
+        assertThat(server()).contains(name, "zabra.cli.Main");
+        assertThat(QuorumPeerMain.class.getName()).endsWith("." + name);
         assertThat(run("server", "--check", "zoo.cfg").lines()).doesNotContain(name);
         assertThat(run("shell").lines()).doesNotContain(name);
+    }
+
+    @Test
+    void aCommandNeedsNoFileForJps() throws Exception {
+        assertThat(run("export").lines()).contains("-XX:+PerfDisableSharedMem");
+        assertThat(server()).doesNotContain("-XX:+PerfDisableSharedMem");
+    }
+
+    @Test
+    void aStarInTheFlagsIsNoPatternOfFiles() throws Exception {
+        environment.put("SERVER_JVMFLAGS", "-cp /*");
+        assertThat(server()).contains("/*");
     }
 
     @Test

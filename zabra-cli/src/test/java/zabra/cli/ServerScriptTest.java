@@ -16,6 +16,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import zabra.tools.dev.FreePorts;
 
 /** {@code bin/zkServer.sh}, with a {@code zabra} that only waits where it is told to serve. */
@@ -35,7 +37,7 @@ final class ServerScriptTest {
         for (String script : List.of("zkServer.sh", "zkEnv.sh")) {
             Files.copy(Path.of("../bin", script), home.resolve("bin").resolve(script));
         }
-        install("echo \"$SERVER_JVMFLAGS $*\"; exec sleep 300");
+        install("echo \"$SERVER_JVMFLAGS $*\"; exec bash -c 'exec -a zabra.cli.Main sleep 300'");
         configure();
     }
 
@@ -88,6 +90,26 @@ final class ServerScriptTest {
         assertThat(again.said()).startsWith("Stopping zookeeper ... no zookeeper to stop");
     }
 
+    /** Its program is no server, or is the server of another dataDir. */
+    @ParameterizedTest
+    @ValueSource(strings = {"editor", "zabra.cli.Main"})
+    void aPidFileFromBeforeARebootNamesAStranger(String program) throws Exception {
+        Path other = Files.writeString(directory.resolve("other.cfg"), "dataDir=" + home + "\n");
+        Process stranger =
+                new ProcessBuilder("sh", "-c", "read -r line", program, other.toString()).start();
+        try {
+            Path file = Files.createDirectory(data).resolve("zookeeper_server.pid");
+            Files.writeString(file, stranger.pid() + "\n");
+            assertThat(run("stop").code()).isZero();
+            assertThat(stranger.isAlive()).isTrue();
+
+            Files.writeString(file, stranger.pid() + "\n");
+            assertThat(run("start")).isEqualTo(new Outcome(0, "Starting zookeeper ... STARTED\n"));
+        } finally {
+            stranger.destroyForcibly().waitFor();
+        }
+    }
+
     @Test
     void whoeverComesAfterTheStartFindsTheServer() throws Exception {
         int port = FreePorts.find("127.0.0.1", 1, List.of()).getFirst();
@@ -99,7 +121,12 @@ final class ServerScriptTest {
                                 + port
                                 + ", 1, java.net.InetAddress.getLoopbackAddress());"
                                 + " Thread.currentThread().join(); }");
-        install("exec '" + ProcessHandle.current().info().command().orElseThrow() + "' " + server);
+        install(
+                "exec '"
+                        + ProcessHandle.current().info().command().orElseThrow()
+                        + "' "
+                        + server
+                        + " zabra.cli.Main");
         assertThat(run("start").code()).isZero();
         new Socket(InetAddress.getLoopbackAddress(), port).close();
     }

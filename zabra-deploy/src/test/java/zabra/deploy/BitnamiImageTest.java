@@ -173,6 +173,13 @@ final class BitnamiImageTest {
         Outcome started = image.with("ZOO_TICK_TIME_FILE", "/nowhere").run(SCRIPTS + "setup.sh");
         assertThat(started.code()).isEqualTo(1);
         assertThat(started.said()).contains("ZOO_TICK_TIME_FILE is /nowhere, which cannot be read");
+        // A mounted secret is a directory. An empty value would switch the login off.
+        assertThat(
+                        image.with("ZOO_TICK_TIME_FILE", "")
+                                .with("ZOO_ENABLE_AUTH_FILE", "/")
+                                .run(SCRIPTS + "setup.sh")
+                                .said())
+                .contains("ZOO_ENABLE_AUTH_FILE is /, which cannot be read");
     }
 
     @ParameterizedTest

@@ -16,7 +16,7 @@ for path in /zookeeper/quota /zookeeper /; do
     until said=$(zkCli.sh -server "localhost:$ZOO_PORT_NUMBER" setAcl "$path" "$acl" 2>&1); do
         # It has the ACL since an earlier start, and this client is not one of the users.
         [[ $said != *"Insufficient permission"* ]] || break
-        say "The ACL $acl cannot be set on $path yet: $(tail -n 1 <<<"$said")"
+        say "The ACL $acl cannot be set on $path yet: ${said##*$'\n'}"
         sleep 5
     done
 done

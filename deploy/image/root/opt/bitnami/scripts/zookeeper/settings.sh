@@ -32,10 +32,10 @@ for setting in "${settings[@]}"; do
     name=${setting%%=*}
     file=${name}_FILE
     if [ -n "${!file:-}" ]; then
-        [ -r "${!file}" ] || die "$file is ${!file}, which cannot be read."
-        printf -v "$name" %s "$(<"${!file}")"
+        value=$(cat "${!file}" 2>/dev/null) || die "$file is ${!file}, which cannot be read."
+        printf -v "$name" %s "$value"
     elif [ -z "${!name:-}" ]; then
         printf -v "$name" %s "${setting#*=}"
     fi
 done
-unset setting name file
+unset setting name file value
