@@ -5,7 +5,6 @@ import java.io.PrintWriter;
 import java.net.BindException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import zabra.cli.terminal.Failure;
@@ -63,9 +62,8 @@ public final class ForegroundServer {
             List<String> problems) {
         LoadedConfig loaded = read(ConfigReader.ofThisProcess(), file, overrides, err, problems);
         if (loaded == null) {
-            if (settleLog(file).isEmpty()) {
-                problems.forEach(LoggerFactory.getLogger(LogConfigurator.START_LOGGER)::error);
-            }
+            settleLog(file);
+            problems.forEach(LoggerFactory.getLogger(LogConfigurator.START_LOGGER)::error);
             return ServerExit.INVALID.number();
         }
         if (untilEof) {
@@ -77,13 +75,7 @@ public final class ForegroundServer {
         loaded.config()
                 .ensemble()
                 .ifPresent(member -> System.setProperty("zabra.myid", Long.toString(member.sid())));
-        Optional<String> trouble = settleLog(file);
-        if (trouble.isPresent()) {
-            // There is no log to report it in.
-            err.println("zabra: " + trouble.get());
-            problems.add(trouble.get());
-            return ServerExit.INVALID.number();
-        }
+        settleLog(file);
         return serve(running, loaded, err, problems);
     }
 
@@ -95,8 +87,11 @@ public final class ForegroundServer {
         System.getProperties().putIfAbsent("io.netty.jfr.enabled", "false");
     }
 
-    private static Optional<String> settleLog(Path file) {
-        return LogSettings.settle(file, System.getenv(LogConfigurator.DIRECTORY));
+    private static void settleLog(Path file) {
+        LogSettings.settle(file)
+                .ifPresent(problem ->
+                        LoggerFactory.getLogger(ForegroundServer.class)
+                                .warn("{}. Using the default log settings", problem));
     }
 
     /**

@@ -60,11 +60,20 @@ public final class LogConfigurator extends DefaultJoranConfigurator {
         context.getLogger("software.amazon").setLevel(Level.OFF);
         Logger start = context.getLogger(START_LOGGER);
         start.setAdditive(false);
-        root.addAppender(console(consoleOnly));
         String directory = setting(DIRECTORY, "");
-        if (!consoleOnly && !directory.isEmpty()) {
-            OutputStreamAppender<ILoggingEvent> file =
-                    file(directory + "/" + setting("ZOO_LOG_FILE", "zabra.log"));
+        String path = directory + "/" + setting("ZOO_LOG_FILE", "zabra.log");
+        OutputStreamAppender<ILoggingEvent> file =
+                consoleOnly || directory.isEmpty() ? null : file(path);
+        boolean failed = file != null && !file.isStarted();
+        // Where there are files of the log, the system's journal need not have all of it, too.
+        root.addAppender(console(consoleOnly, failed ? "" : setting("ZABRA_CONSOLE_LEVEL", "")));
+        if (failed) {
+            root.warn(
+                    "{} cannot be written, so the whole log goes to standard output. Let this user"
+                            + " write it, or change {}",
+                    path,
+                    DIRECTORY);
+        } else if (file != null) {
             root.addAppender(file);
             start.addAppender(file);
         }
@@ -72,14 +81,12 @@ public final class LogConfigurator extends DefaultJoranConfigurator {
         return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
     }
 
-    private ConsoleAppender<ILoggingEvent> console(boolean ofCheck) {
+    private ConsoleAppender<ILoggingEvent> console(boolean ofCheck, String least) {
         ConsoleAppender<ILoggingEvent> console = new ConsoleAppender<>();
         if (ofCheck) {
             // Standard output has the report, which may be JSON.
             console.setTarget("System.err");
         }
-        // Where there are files of the log, the system's journal need not have all of it, too.
-        String least = setting("ZABRA_CONSOLE_LEVEL", "");
         if (!least.isEmpty()) {
             ThresholdFilter filter = new ThresholdFilter();
             filter.setLevel(least);

@@ -1,6 +1,5 @@
 package zabra.cli.launcher;
 
-import java.io.IOException;
 import java.net.MalformedURLException;
 import java.net.URI;
 import java.net.URL;
@@ -11,8 +10,8 @@ import zabra.storage.FileSystemDisk;
 
 /**
  * Chooses the destination of the server's log, before anything is logged. Logback silently ignores
- * a configuration that does not exist, and a file that it cannot write. But a server must not run
- * without a log that somebody can find.
+ * a configuration that does not exist, and a file that it cannot write. The checks report both. A
+ * server warns, and logs to standard output.
  */
 public final class LogSettings {
     /** The system property that names logback's configuration: a file, resource or URL. */
@@ -26,13 +25,12 @@ public final class LogSettings {
      * LogConfigurator#DIRECTORY}, too.
      *
      * @param config the server's configuration file; null if there is none
-     * @param directory of log files; null or empty if none is wanted
      * @return what is wrong
      */
-    static Optional<String> settle(Path config, String directory) {
+    static Optional<String> settle(Path config) {
         String named = chosen(config);
         if (named == null) {
-            return isSet(directory) ? unwritable(Path.of(directory)) : Optional.empty();
+            return Optional.empty();
         }
         System.setProperty(CONFIGURATION, named);
         return find(named).isPresent() ? Optional.empty() : missing(named);
@@ -72,16 +70,6 @@ public final class LogSettings {
         } catch (MalformedURLException | IllegalArgumentException e) {
             return Optional.ofNullable(LogSettings.class.getClassLoader().getResource(named));
         }
-    }
-
-    private static Optional<String> unwritable(Path directory) {
-        try {
-            Files.createDirectories(directory);
-        } catch (IOException e) {
-            return Optional.of(
-                    LogConfigurator.DIRECTORY + "=" + directory + " cannot be made: " + e);
-        }
-        return denied(directory);
     }
 
     private static Optional<String> denied(Path directory) {

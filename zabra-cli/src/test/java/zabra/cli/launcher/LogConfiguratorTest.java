@@ -85,6 +85,22 @@ final class LogConfiguratorTest {
     }
 
     @Test
+    void withoutAWritableFileTheConsoleGetsTheWholeLog() throws IOException {
+        Path logs = Files.createFile(directory.resolve("file")).resolve("logs");
+        LoggerContext context =
+                configured(
+                        Map.of(
+                                LogConfigurator.DIRECTORY,
+                                logs.toString(),
+                                "ZABRA_CONSOLE_LEVEL",
+                                "OFF"));
+        assertThat(
+                        appender(context, Logger.ROOT_LOGGER_NAME, CONSOLE)
+                                .getCopyOfAttachedFiltersList())
+                .isEmpty();
+    }
+
+    @Test
     void filesHaveTheLogAndWhyAServerDidNotStart() throws IOException {
         LoggerContext context =
                 configured(

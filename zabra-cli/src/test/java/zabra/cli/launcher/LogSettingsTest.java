@@ -34,7 +34,7 @@ final class LogSettingsTest {
 
     private Optional<String> settleWith(String named) {
         System.setProperty(LogSettings.CONFIGURATION, named);
-        return LogSettings.settle(config, null);
+        return LogSettings.settle(config);
     }
 
     @Test
@@ -50,7 +50,7 @@ final class LogSettingsTest {
     @Test
     void theOneBesideTheServersIsTakenUnlessAnotherIsNamed() throws IOException {
         Path beside = Files.createFile(directory.resolve("logback.xml"));
-        assertThat(LogSettings.settle(config, null)).isEmpty();
+        assertThat(LogSettings.settle(config)).isEmpty();
         assertThat(System.getProperty(LogSettings.CONFIGURATION)).isEqualTo(beside.toString());
 
         Path named = Files.createFile(directory.resolve("mine.xml"));
@@ -59,17 +59,8 @@ final class LogSettingsTest {
     }
 
     @Test
-    void theDirectoryIsMadeOrTheReasonTold() {
-        Path logs = directory.resolve("var/log");
-        assertThat(LogSettings.settle(config, logs.toString())).isEmpty();
-        assertThat(logs).isDirectory();
-        assertThat(LogSettings.settle(null, config + "/logs").orElseThrow())
-                .contains("ZOO_LOG_DIR=" + config + "/logs");
-    }
-
-    @Test
     void withoutAnythingTheProgramsOwnIsTaken() {
-        assertThat(LogSettings.settle(config, "")).isEmpty();
+        assertThat(LogSettings.settle(config)).isEmpty();
         assertThat(System.getProperty(LogSettings.CONFIGURATION)).isNull();
     }
 }
