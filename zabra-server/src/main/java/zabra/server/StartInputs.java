@@ -5,6 +5,7 @@ import java.util.function.Consumer;
 import zabra.network.tls.Certificates;
 import zabra.network.tls.TlsException;
 import zabra.server.config.ServerConfig;
+import zabra.server.data.DataVolumes;
 import zabra.server.data.DirectoryIdentity;
 import zabra.server.data.DiskFactory;
 import zabra.server.ensemble.StoredMembership;
@@ -32,6 +33,7 @@ public record StartInputs(ServerConfig config, ServerLogins logins) {
             throws IOException {
 
         certificates(config).close();
+        DataVolumes.check(config.dirs(), warnings);
         StartInputs inputs = read(config, FileSystemDisk::new, warnings, warnings);
         if (inputs.config.ensemble().isPresent()) {
             SharedPorts.check(inputs.config.ensemble().get());

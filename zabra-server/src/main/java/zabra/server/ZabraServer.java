@@ -27,6 +27,7 @@ import zabra.server.console.MemberRequests;
 import zabra.server.console.ReportService;
 import zabra.server.console.TreeBrowser;
 import zabra.server.data.AdminSnapshots;
+import zabra.server.data.DataVolumes;
 import zabra.server.data.DirectoryIdentity;
 import zabra.server.data.DirectoryLocks;
 import zabra.server.data.ServerStorage;
@@ -216,7 +217,8 @@ public final class ZabraServer implements AutoCloseable {
 
     /** Locks the directories, reads the inputs, and marks new directories as this server's. */
     private StartInputs claimDirectories() throws IOException {
-        DirectoryLocks locks = DirectoryLocks.take(configured.dirs());
+        DataVolumes.makeRoom(configured, environment.disks());
+        DirectoryLocks locks = DirectoryLocks.take(configured.dirs(), LOG::warn);
         parts.push(() -> unlock(locks));
         StartInputs inputs =
                 StartInputs.read(configured, environment.disks(), LOG::info, LOG::warn);

@@ -4,6 +4,7 @@ import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
+import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryStream;
@@ -31,6 +32,9 @@ public final class DurableFiles {
     }
 
     private static final int LINKS_MAX = 40;
+
+    private static final Pattern UNSUPPORTED =
+            Pattern.compile("Invalid argument|[Nn]ot supported|not implemented");
 
     private DurableFiles() {}
 
@@ -81,10 +85,36 @@ public final class DurableFiles {
         sync(to.toAbsolutePath().getParent());
     }
 
-    /** Makes the bytes of a file, or the names in a directory, durable. */
-    public static void sync(Path path) throws IOException {
+    /**
+     * Makes the bytes of a file, or the names in a directory, durable.
+     *
+     * @return false for a directory on a file system that has no sync of directories
+     */
+    public static boolean sync(Path path) throws IOException {
         try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
             channel.force(true);
+            return true;
+        } catch (FileSystemException | ClosedChannelException e) {
+            throw e;
+        } catch (IOException e) {
+            if (Files.isDirectory(path) && isUnsupported(String.valueOf(e.getMessage()))) {
+                return false;
+            }
+            throw FileSystemDisk.named(path, e);
+        }
+    }
+
+    /** Java gives only the text of an error, in the language of the locale. */
+    private static boolean isUnsupported(String error) {
+        if (UNSUPPORTED.matcher(error).find()) {
+            return true;
+        }
+        // Linux answers this sync with EINVAL, as such a file system does.
+        try (FileChannel nothing = FileChannel.open(Path.of("/dev/null"))) {
+            nothing.force(true);
+            return false;
+        } catch (IOException e) {
+            return error.equals(e.getMessage());
         }
     }
 

@@ -105,7 +105,8 @@ public final class FileSystemDisk implements Disk {
         } catch (AccessDeniedException e) {
             throw denied(path.toString());
         }
-        if (parent != null) {
+        // A sync needs the right to read, and mkdir does not.
+        if (parent != null && Files.isReadable(parent)) {
             DurableFiles.sync(parent);
         }
     }
@@ -215,7 +216,7 @@ public final class FileSystemDisk implements Disk {
     }
 
     /** The operating system says what went wrong, not with which file. */
-    private static IOException named(Path path, IOException e) {
+    static IOException named(Path path, IOException e) {
         return new IOException(path + ": " + e.getMessage(), e);
     }
 

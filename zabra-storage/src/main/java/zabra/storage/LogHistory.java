@@ -4,6 +4,7 @@ import static zabra.storage.StorageException.ADVICE;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -330,7 +331,7 @@ final class LogHistory implements Closeable {
             if (torn || (end.isMarked() && !closed)) {
                 cut(disk, end.name(), end.end(), end.isMarked());
             } else {
-                try (DiskFile file = disk.open(end.name())) {
+                try (DiskFile file = openToSync(end.name())) {
                     file.sync();
                 }
             }
@@ -344,6 +345,15 @@ final class LogHistory implements Closeable {
             disk.delete(unfinished);
         }
         disk.syncDirectory();
+    }
+
+    /** A sync needs no right to write, and ZooKeeper needs none for its old logs. */
+    private DiskFile openToSync(String name) throws IOException {
+        try {
+            return disk.open(name);
+        } catch (AccessDeniedException e) {
+            return disk.openForRead(name);
+        }
     }
 
     /** It does not read all the zeros of a preallocated file. */

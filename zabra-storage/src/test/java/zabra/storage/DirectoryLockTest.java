@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.charset.StandardCharsets;
@@ -12,10 +13,13 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class DirectoryLockTest {
@@ -163,18 +167,82 @@ class DirectoryLockTest {
     }
 
     @Test
-    void aSuspendedToolDoesNotMakeAStartHang() throws Exception {
+    void aSuspendedToolDoesNotHoldUpAStart() throws Exception {
         DirectoryLock.take(directory).close();
         Process asker = start(SuspendedAsker.class);
         try {
             assertThat(line(asker)).isEqualTo("asking");
-            assertThatThrownBy(() -> DirectoryLock.take(directory, 3))
-                    .hasMessageContaining(DirectoryLock.NAME)
-                    .hasMessageContaining("keeps a read lock");
+            DirectoryLock.take(directory).close();
+            try (DirectoryLock _ = DirectoryLock.take(directory)) {
+                assertThat(line(holder())).contains("another server");
+                asker.destroyForcibly().waitFor();
+                Process witness = start(Witness.class);
+                try (OutputStream questions = witness.getOutputStream()) {
+                    String answer;
+                    do {
+                        questions.write(0);
+                        questions.flush();
+                        answer = line(witness);
+                    } while (answer.equals("free"));
+                    assertThat(answer).isEqualTo("held");
+                }
+            }
         } finally {
             asker.destroyForcibly().waitFor();
         }
         DirectoryLock.take(directory).close();
+    }
+
+    private DirectoryLock takeWithoutLocks(boolean server, List<String> warnings)
+            throws IOException {
+        return DirectoryLock.take(
+                directory,
+                server,
+                warnings::add,
+                _ -> {
+                    throw new IOException("No locks available");
+                });
+    }
+
+    @Test
+    void withoutLocksAServerWarnsAndARestoreRefuses() throws IOException {
+        List<String> warnings = new ArrayList<>();
+        takeWithoutLocks(true, warnings).close();
+        assertThat(warnings)
+                .singleElement()
+                .asString()
+                .contains(directory.toString(), "No locks available", "local_lock");
+        assertThatThrownBy(() -> takeWithoutLocks(false, warnings)).hasMessage(warnings.getFirst());
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void withoutLocksAServerOfThisMachineIsStillFound() throws Exception {
+        Process first = holder();
+        try {
+            assertThat(line(first)).isEqualTo("taken");
+            assertThatThrownBy(() -> takeWithoutLocks(true, new ArrayList<>()))
+                    .hasMessageContaining("another server, process " + first.pid());
+        } finally {
+            first.destroyForcibly().waitFor();
+        }
+        takeWithoutLocks(true, new ArrayList<>()).close();
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aFullDiskDoesNotKeepAServerFromItsLock() throws IOException {
+        List<String> warnings = new ArrayList<>();
+        // A write to this device fails with ENOSPC.
+        Path file =
+                Files.createSymbolicLink(
+                        directory.resolve(DirectoryLock.NAME), Path.of("/dev/full"));
+        try (DirectoryLock lock = DirectoryLock.takeForServer(directory, warnings::add)) {
+            lock.noteLogs(directory);
+        } finally {
+            Files.delete(file);
+        }
+        assertThat(warnings).singleElement().asString().contains(DirectoryLock.NAME, "Make room");
     }
 
     /** A process loses its lock when any of its threads closes the file. */

@@ -19,6 +19,8 @@ import jdk.jfr.Recording;
 import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordingFile;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -160,5 +162,14 @@ final class DurableFilesTest {
                             DurableFiles.rename(file, directory.resolve("moved"));
                         }))
                 .containsExactly("dir/.zoo.cfg.N.tmp", "dir", "dir/zoo.cfg", "dir");
+    }
+
+    /** The directories of procfs answer a sync with EINVAL. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void onlyADirectoryMayLackASync() throws IOException {
+        assertThat(DurableFiles.sync(Path.of("/proc"))).isFalse();
+        assertThatThrownBy(() -> DurableFiles.sync(Path.of("/proc/version")))
+                .hasMessageStartingWith("/proc/version: ");
     }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -58,6 +59,19 @@ class RecoveredLogTest {
                 .asString()
                 .contains("not written completely");
         assertClosedAt(END - RECORD_BYTES);
+    }
+
+    @Test
+    void anIntactLogNeedNotBeWritable() throws IOException {
+        Histories.write(disk, SMALL, 1, 3);
+        Disk readOnly =
+                new DelegatingDisk(disk) {
+                    @Override
+                    public DiskFile open(String name) throws IOException {
+                        throw new AccessDeniedException(name);
+                    }
+                };
+        assertThat(Histories.recover(readOnly).zxids).containsExactly(1L, 2L, 3L);
     }
 
     @Test

@@ -97,7 +97,7 @@ record Installation(DataDirs dirs, List<Integer> closedPorts) {
                         ServerEnvironment.system().clock(),
                         configured.monitor(),
                         MemoryLimits.ofHeap(64 << 20));
-        try (DirectoryLocks _ = DirectoryLocks.take(configured.dirs())) {
+        try (DirectoryLocks _ = DirectoryLocks.take(configured.dirs(), _ -> {})) {
             ServerConfig config = StartInputs.check(configured, _ -> {}).config();
             DirectoryIdentity.check(config.dirs(), config.identity());
             CrashPoints.require(config.ensemble().isPresent(), "the member runs alone");

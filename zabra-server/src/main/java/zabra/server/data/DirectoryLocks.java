@@ -4,10 +4,9 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Consumer;
 import zabra.server.config.DataDirs;
 import zabra.storage.DirectoryLock;
 import zabra.storage.DurableFiles;
@@ -23,9 +22,10 @@ public final class DirectoryLocks implements Closeable {
     /**
      * Locks the snapshot and log directories. Creates missing ones if that is allowed.
      *
+     * @param warnings gets what a file system lacks
      * @throws StorageException if another server has one
      */
-    public static DirectoryLocks take(DataDirs dirs) throws IOException {
+    public static DirectoryLocks take(DataDirs dirs, Consumer<String> warnings) throws IOException {
         Optional<OwnerProcess> zooKeeper = OwnerProcess.zooKeeper(dirs);
         if (zooKeeper.isPresent()) {
             throw new StorageException(
@@ -37,17 +37,16 @@ public final class DirectoryLocks implements Closeable {
                             + " other's log");
         }
         DirectoryLocks taken = new DirectoryLocks();
-        Set<Path> directories = new LinkedHashSet<>();
-        directories.add(dirs.snapshotFiles());
-        directories.add(dirs.logFiles());
         boolean done = false;
         try {
-            for (Path directory : directories) {
+            for (Path directory : DataVolumes.directories(dirs)) {
                 taken.locks.add(
-                        DirectoryLock.take(
-                                new FileSystemDisk(directory, dirs.autocreate()).directory()));
+                        DirectoryLock.takeForServer(
+                                new FileSystemDisk(directory, dirs.autocreate()).directory(),
+                                warnings));
                 // A synced log is lost if a power cut takes the name of its directory.
                 DurableFiles.syncWithParents(directory);
+                DataVolumes.probeSync(directory, warnings);
             }
             taken.locks.getFirst().noteLogs(dirs.logFiles());
             done = true;

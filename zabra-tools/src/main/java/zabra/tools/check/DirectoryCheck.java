@@ -214,8 +214,8 @@ final class DirectoryCheck {
     /** A server opens these files for writing. */
     private void permissions() throws IOException {
         for (Path directory : new LinkedHashSet<>(List.of(dirs.snapshotFiles(), dirs.logFiles()))) {
-            try (DirectoryStream<Path> files =
-                    Files.newDirectoryStream(directory, "{log.*," + DirectoryLock.NAME + "}")) {
+            DirectoryLock.checkReadable(directory);
+            try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "log.*")) {
                 for (Path file : files) {
                     if (!Files.isWritable(file) && Files.exists(file)) {
                         report.blocker(

@@ -1,0 +1,109 @@
+package zabra.server.data;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import zabra.server.config.DataDirs;
+import zabra.server.config.ServerConfig;
+import zabra.storage.DirectoryLock;
+import zabra.storage.Disk;
+import zabra.storage.DurableFiles;
+import zabra.storage.FailureText;
+import zabra.storage.Snapshots;
+import zabra.storage.StorageException;
+
+/** What a start needs of the file systems of its data: room, locks, and a sync of directories. */
+public final class DataVolumes {
+    private static final Logger LOG = LoggerFactory.getLogger(DataVolumes.class);
+
+    private DataVolumes() {}
+
+    static List<Path> directories(DataDirs dirs) {
+        return Stream.of(dirs.snapshotFiles(), dirs.logFiles()).distinct().toList();
+    }
+
+    /** Warns and fails as {@link DirectoryLocks#take} would, but changes no file. */
+    public static void check(DataDirs dirs, Consumer<String> warnings) throws IOException {
+        for (Path directory : directories(dirs)) {
+            DirectoryLock.checkReadable(directory);
+            Path existing = directory.toAbsolutePath();
+            while (!Files.exists(existing)) {
+                existing = existing.getParent();
+            }
+            if (Files.isReadable(existing) && Files.isWritable(existing)) {
+                DirectoryLock.probe(existing, warnings);
+                probeSync(existing, warnings);
+                if (existing.toFile().getUsableSpace() == 0) {
+                    warnings.accept(
+                            existing
+                                    + ": the volume is full. Make room, or set"
+                                    + " autopurge.purgeInterval=1 to delete old snapshots and logs"
+                                    + " at the start");
+                }
+            }
+        }
+    }
+
+    static void probeSync(Path directory, Consumer<String> warnings) throws IOException {
+        if (!DurableFiles.sync(directory)) {
+            warnings.accept(
+                    directory
+                            + ": the file system cannot sync directories. A server runs without"
+                            + " that, as ZooKeeper does, but a power cut may lose its newest files."
+                            + " Keep important data on another file system");
+        }
+    }
+
+    /**
+     * Does the first automatic purge before the server writes anything, if a volume lacks the room
+     * for a snapshot and a log. Otherwise that purge runs in the background, because it reads
+     * snapshots. Like {@code zabra purge}, it needs no lock: the lock file needs room, too.
+     */
+    public static void makeRoom(ServerConfig config, DiskFactory disks) {
+        DataDirs dirs = config.dirs();
+        if (config.purge().interval().isZero()
+                || !directories(dirs).stream().allMatch(Files::isDirectory)) {
+            return;
+        }
+        try {
+            Disk snapshots = disks.open(dirs.snapshotFiles(), false);
+            Disk logs =
+                    directories(dirs).size() == 1 ? snapshots : disks.open(dirs.logFiles(), false);
+            long needed =
+                    2 * largestSnapshot(snapshots) + config.storage().log().preallocateBytes();
+            if (Math.min(snapshots.freeBytes(), logs.freeBytes()) >= needed
+                    || OwnerProcess.of(dirs).isPresent()) {
+                return;
+            }
+            DirectoryIdentity.verify(dirs, config.identity());
+            int deleted =
+                    new Snapshots(
+                                    snapshots,
+                                    logs,
+                                    config.storage().compression(),
+                                    config.tree().tree().digest())
+                            .purge(config.purge().retain());
+            LOG.warn(
+                    "The server of {} has little room. Purged {} old files before the start",
+                    dirs.data(),
+                    deleted);
+        } catch (IOException | StorageException e) {
+            LOG.warn("Old files cannot be purged before the start: {}", FailureText.of(e));
+        }
+    }
+
+    private static long largestSnapshot(Disk snapshots) throws IOException {
+        long largest = 0;
+        for (String name : snapshots.list()) {
+            if (name.startsWith("snapshot.")) {
+                largest = Math.max(largest, snapshots.size(name));
+            }
+        }
+        return largest;
+    }
+}
