@@ -48,6 +48,11 @@ jobs:
           npm install --prefix target/tools/chdb chdb@3.4.0
           export NODE_PATH="$PWD/target/tools/chdb/node_modules" PATH="$PATH:$PWD/target/tools/bin"
           mvn -B --no-transfer-progress --fail-at-end --threads 1 verify -Psoak
+      # The run above skips this test, which needs root.
+      - if: github.event_name == 'schedule' || inputs.soak
+        run: |
+          sudo --preserve-env env "PATH=$PATH" "MAVEN_OPTS=-Dmaven.repo.local=$HOME/.m2/repository" bench/bad-days --again
+          sudo find . ~ -xdev -user root -exec chown --no-dereference "$(id -u):$(id -g)" {} +
       - if: inputs.coverage
         run: bin/coverage -B -Dtest.groups.excluded=soak
       - if: always()

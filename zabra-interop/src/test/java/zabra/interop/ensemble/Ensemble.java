@@ -21,9 +21,9 @@ import zabra.interop.server.ServerOptions;
  * Server processes that form an ensemble, on free ports of the loopback interface, with files below
  * one directory and all their connections through one {@link Network}. Owned by one thread.
  */
-final class Ensemble implements AutoCloseable {
+public final class Ensemble implements AutoCloseable {
     /** How long any server or quorum may take to come back on a busy machine. */
-    static final Duration PATIENCE = Duration.ofSeconds(90);
+    public static final Duration PATIENCE = Duration.ofSeconds(90);
 
     private final Network network;
     private final List<Member> members = new ArrayList<>();
@@ -132,7 +132,8 @@ final class Ensemble implements AutoCloseable {
         return ensemble;
     }
 
-    private static Ensemble prepare(
+    /** Writes the files of servers on this network, and starts none. */
+    public static Ensemble prepare(
             Path directory,
             List<ServerKind> kinds,
             IntFunction<ServerOptions> options,
@@ -169,15 +170,15 @@ final class Ensemble implements AutoCloseable {
     }
 
     /** {@code size} servers of one kind. */
-    static List<ServerKind> all(ServerKind kind, int size) {
+    public static List<ServerKind> all(ServerKind kind, int size) {
         return Collections.nCopies(size, kind);
     }
 
-    List<Member> members() {
+    public List<Member> members() {
         return List.copyOf(members);
     }
 
-    Member member(int id) {
+    public Member member(int id) {
         return members.get(id - 1);
     }
 
@@ -216,7 +217,7 @@ final class Ensemble implements AutoCloseable {
     }
 
     /** Starts this member's process, and does not wait for it. */
-    void start(Member member) {
+    public void start(Member member) {
         member.start(options.get(member));
     }
 
@@ -233,7 +234,7 @@ final class Ensemble implements AutoCloseable {
     }
 
     /** The member that says it leads; waits for one. */
-    Member leader() {
+    public Member leader() {
         Member[] found = new Member[1];
         Await.until(
                 "one leads: " + modes(),
@@ -273,7 +274,7 @@ final class Ensemble implements AutoCloseable {
     }
 
     /** For messages. */
-    String modes() {
+    public String modes() {
         return members.stream()
                 .map(member -> member.id() + " " + member.kind() + " " + member.mode())
                 .collect(Collectors.joining(", "));
@@ -290,7 +291,7 @@ final class Ensemble implements AutoCloseable {
     }
 
     /** Waits until every member serves. */
-    void awaitAll() {
+    public void awaitAll() {
         members.forEach(member -> member.awaitServing(PATIENCE));
     }
 

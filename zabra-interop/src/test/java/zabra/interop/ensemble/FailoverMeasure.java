@@ -1,6 +1,5 @@
 package zabra.interop.ensemble;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import zabra.interop.server.Await;
@@ -20,8 +18,8 @@ import zabra.interop.server.ServerOptions;
 
 /**
  * The measurement of {@code bench/failover}: what clients see when one of three servers fails.
- * Zabra and the reference run in turns, {@code -Dinterop.rounds} times. {@code -Dinterop.preload}
- * names the library that delays syncs. The outcomes go to {@code -Dinterop.results} as JSON.
+ * Zabra and the reference run in turns, {@code -Dinterop.rounds} times. The outcomes go to {@code
+ * -Dinterop.results} as JSON.
  */
 final class FailoverMeasure {
     private static final int WRITES_BEFORE = 250;
@@ -32,20 +30,10 @@ final class FailoverMeasure {
     private final List<String> outcomes = new ArrayList<>();
 
     private enum Failure {
-        LEADER_STOPPED(0),
-        LEADER_KILLED(0),
-        LEADER_SILENT(0),
-        LEADER_DISK_HANGS(6),
-        LEADER_DISK_SLOW(8),
-        FOLLOWER_DISK_HANGS(12),
-        FOLLOWER_KILLED(0);
-
-        /** How long to watch at least, because servers react to a disk only after a while. */
-        private final int seconds;
-
-        Failure(int seconds) {
-            this.seconds = seconds;
-        }
+        LEADER_STOPPED,
+        LEADER_KILLED,
+        LEADER_SILENT,
+        FOLLOWER_KILLED
     }
 
     @Test
@@ -70,16 +58,7 @@ final class FailoverMeasure {
                         .with("tickTime", "2000")
                         .with("initLimit", "10")
                         .with("syncLimit", "5");
-        Ensemble ensemble =
-                Ensemble.startDirect(
-                        directory.resolve(kind.name()), Ensemble.all(kind, 3), options);
-        ensemble.members().forEach(Member::kill);
-        for (Member member : ensemble.members()) {
-            member.startBy(List.of("env", "LD_PRELOAD=" + System.getProperty("interop.preload")));
-            ensemble.start(member);
-        }
-        ensemble.awaitAll();
-        return ensemble;
+        return Ensemble.startDirect(directory.resolve(kind.name()), Ensemble.all(kind, 3), options);
     }
 
     private void measure(Ensemble ensemble, Failure failure) throws Exception {
@@ -97,36 +76,26 @@ final class FailoverMeasure {
                 awaitWrites(writers.values(), WRITES_BEFORE);
                 writers.values().forEach(TimedWriter::reset);
                 strike(victim, failure);
-                long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(failure.seconds);
-                do {
-                    awaitWrites(writers.values(), WRITES_AFTER);
-                } while (System.nanoTime() < end);
+                awaitWrites(writers.values(), WRITES_AFTER);
                 writers.forEach(
                         (member, writer) -> record(member, failure, member != victim, writer));
             } finally {
                 writers.values().forEach(TimedWriter::stop);
             }
         }
-        if (!Files.deleteIfExists(syncDelay(victim))) {
-            victim.kill();
-            ensemble.start(victim);
-        }
+
+        victim.kill();
+        ensemble.start(victim);
+
         ensemble.awaitAll();
     }
 
-    private static void strike(Member victim, Failure failure) throws IOException {
+    private static void strike(Member victim, Failure failure) {
         switch (failure) {
             case LEADER_STOPPED -> victim.stop();
             case LEADER_KILLED, FOLLOWER_KILLED -> victim.kill();
             case LEADER_SILENT -> victim.freeze();
-            case LEADER_DISK_HANGS, FOLLOWER_DISK_HANGS ->
-                    Files.write(syncDelay(victim), new byte[600_000]);
-            case LEADER_DISK_SLOW -> Files.write(syncDelay(victim), new byte[500]);
         }
-    }
-
-    private static Path syncDelay(Member member) {
-        return member.directory().resolve("sync-delay");
     }
 
     private static void awaitWrites(Collection<TimedWriter> writers, int count) {

@@ -26,7 +26,7 @@ import zabra.interop.server.ServerOptions;
  * One server of an {@link Ensemble}: a process that comes and goes, a directory that stays. Owned
  * by one thread; {@link #port} and {@link #mode} may be asked by any.
  */
-final class Member {
+public final class Member {
     private static final int END_SECONDS = 60;
 
     private final int id;
@@ -35,6 +35,7 @@ final class Member {
     private final String address;
     private ServerKind kind;
     private ProcessHandle process;
+    private boolean hasOwnHosts = true;
 
     /** What its command line begins with. */
     private List<String> prefix = List.of();
@@ -74,7 +75,9 @@ final class Member {
             throw new IllegalStateException(this + " runs");
         }
         Map<String, String> properties = new TreeMap<>(options.properties());
-        properties.put("jdk.net.hosts.file", directory.resolve("hosts").toString());
+        if (hasOwnHosts) {
+            properties.put("jdk.net.hosts.file", directory.resolve("hosts").toString());
+        }
         List<String> command = new ArrayList<>(prefix);
         String config = directory.resolve("zoo.cfg").toString();
         command.addAll(JavaCommand.of(kind, options, properties, config));
@@ -94,16 +97,21 @@ final class Member {
     /**
      * Its next processes are started by this command, which must become them: their number is its.
      */
-    void startBy(List<String> words) {
+    public void startBy(List<String> words) {
         prefix = List.copyOf(words);
     }
 
-    int id() {
+    /** Its next processes look up names through the C library, and not in a file of their own. */
+    public void useSystemResolver() {
+        hasOwnHosts = false;
+    }
+
+    public int id() {
         return id;
     }
 
     /** Where clients connect. */
-    int port() {
+    public int port() {
         return port;
     }
 
@@ -112,7 +120,7 @@ final class Member {
     }
 
     /** Whose server the next {@link #start} runs. */
-    void become(ServerKind other) {
+    public void become(ServerKind other) {
         kind = other;
     }
 
@@ -122,20 +130,20 @@ final class Member {
         process = ProcessHandle.of(pid).orElseThrow();
     }
 
-    long pid() {
+    public long pid() {
         return process.pid();
     }
 
-    boolean isAlive() {
+    public boolean isAlive() {
         return process != null && process.isAlive();
     }
 
-    Path directory() {
+    public Path directory() {
         return directory;
     }
 
     /** Its dataDir. */
-    Path data() {
+    public Path data() {
         return directory.resolve("data");
     }
 
@@ -156,7 +164,7 @@ final class Member {
      * {@code leader}, {@code follower} or {@code observer}; anything else says that it does not
      * serve.
      */
-    String mode() {
+    public String mode() {
         try {
             return FourLetterWord.ask(port, "srvr")
                     .lines()
@@ -169,7 +177,7 @@ final class Member {
         }
     }
 
-    boolean serves() {
+    public boolean serves() {
         return switch (mode()) {
             case "leader", "follower", "observer" -> true;
             default -> false;
@@ -177,13 +185,13 @@ final class Member {
     }
 
     /** SIGKILL, and waits for the end. */
-    void kill() {
+    public void kill() {
         process.destroyForcibly();
         awaitEnd();
     }
 
     /** SIGTERM, and waits for the end. */
-    void stop() {
+    public void stop() {
         process.destroy();
         awaitEnd();
     }
@@ -204,12 +212,12 @@ final class Member {
     }
 
     /** SIGSTOP: it neither runs nor closes a connection. */
-    void freeze() {
+    public void freeze() {
         command("kill", "-STOP", Long.toString(pid()));
     }
 
     /** SIGCONT. */
-    void thaw() {
+    public void thaw() {
         command("kill", "-CONT", Long.toString(pid()));
     }
 
@@ -250,7 +258,7 @@ final class Member {
     }
 
     /** Waits until it serves clients; fails at once if its process ends instead. */
-    void awaitServing(Duration patience) {
+    public void awaitServing(Duration patience) {
         Await.until(
                 this + " serves",
                 patience,

@@ -69,7 +69,8 @@ public final class NamespaceNetwork implements Network {
         }
     }
 
-    private static String port(int server) {
+    /** The switch's device for that server. The server's own is {@code quorum}. */
+    public static String port(int server) {
         return "port" + server;
     }
 
@@ -78,7 +79,8 @@ public final class NamespaceNetwork implements Network {
         return "10.0.0." + server;
     }
 
-    private static String name(int server) {
+    /** The host name in the line of that server. */
+    public static String name(int server) {
         return "zabra-" + server;
     }
 
@@ -117,6 +119,16 @@ public final class NamespaceNetwork implements Network {
     /** The address at which this process reaches that server. */
     public String inside(int server) {
         return namespaces.inside(server);
+    }
+
+    /** The address at which that server reaches this process. */
+    public String outside(int server) {
+        return namespaces.outside(server);
+    }
+
+    /** The words in front of a command that runs at the switch. */
+    public List<String> switchCommand() {
+        return List.of("ip", "netns", "exec", namespaces.name("switch"));
     }
 
     /** Lets that server reach a loopback port of this process. Returns the host to connect to. */

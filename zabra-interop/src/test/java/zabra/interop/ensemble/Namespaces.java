@@ -21,7 +21,7 @@ import java.util.stream.Stream;
  * when this process ends, or, where it was killed, when the next one makes some: with them go the
  * processes inside, which nobody else would end.
  */
-final class Namespaces implements AutoCloseable {
+public final class Namespaces implements AutoCloseable {
     private static final Path NAMED = Path.of("/run/netns");
     private static final Pattern NAME = Pattern.compile("zabra-(\\d+)-\\d+-.*");
     private static final AtomicInteger SERIAL = new AtomicInteger();
@@ -139,7 +139,8 @@ final class Namespaces implements AutoCloseable {
         }
     }
 
-    private static String run(List<String> command) throws IOException {
+    /** Runs a command that must succeed, and returns its output. */
+    public static String run(List<String> command) throws IOException {
         Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
         try {
             String said =

@@ -8,7 +8,7 @@ import java.util.List;
  * What is between the servers of an ensemble, numbered from 1, and can be cut: their links to one
  * another, never those to clients. Owned by one thread; {@link #close} ends all.
  */
-interface Network extends AutoCloseable {
+public interface Network extends AutoCloseable {
     /**
      * A network of servers {@code 1..size}, by {@code -Dinterop.network}: {@code namespaces} of the
      * operating system, which takes its privileges, a {@code relay} for each link (the default), or

@@ -19,7 +19,7 @@ import java.util.concurrent.locks.ReentrantLock;
  * Cut, it moves nothing; what was under way arrives after it is healed, as with TCP over a broken
  * cable. Methods may be called by any thread.
  */
-final class Relay implements AutoCloseable {
+public final class Relay implements AutoCloseable {
     private static final int BACKLOG = 64;
     private static final int DIAL_MILLIS = 5_000;
     private static final int BUFFER = 1 << 16;
@@ -35,7 +35,7 @@ final class Relay implements AutoCloseable {
     private boolean closed;
 
     /** Listens at once; {@code target} is dialed for each connection that comes. */
-    Relay(InetAddress address, int port, InetSocketAddress target) throws IOException {
+    public Relay(InetAddress address, int port, InetSocketAddress target) throws IOException {
         this(address, port, target, Duration.ZERO);
     }
 

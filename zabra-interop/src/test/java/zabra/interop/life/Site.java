@@ -135,10 +135,7 @@ final class Site implements AutoCloseable {
         Files.writeString(
                 home(id).resolve("krb5.conf"),
                 Files.readString(kdc.config()).replace("127.0.0.1", kdcHost));
-        String principal = "zookeeper/" + host(id);
-        String entry =
-                " { com.sun.security.auth.module.Krb5LoginModule required useKeyTab=true storeKey=true keyTab=\"%s\" principal=\"%s@%s\"; };\n"
-                        .formatted(kdc.keytab(principal), principal, Kdc.REALM);
+        String entry = kdc.jaasEntry("zookeeper/" + host(id));
         return String.join(entry, "Server", "Client", "QuorumServer", "QuorumLearner", "");
     }
 

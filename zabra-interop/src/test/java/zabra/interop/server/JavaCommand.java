@@ -42,12 +42,25 @@ public final class JavaCommand {
         return of(kind, options, options.properties(), configFile);
     }
 
-    /** The same with other properties than the options'. */
+    /**
+     * The same with other properties than the options'. {@code -Dinterop.zabra} names the home
+     * directory of another build of Zabra.
+     */
     public static List<String> of(
             ServerKind kind,
             ServerOptions options,
             Map<String, String> properties,
             String configFile) {
+        String home = System.getProperty("interop.zabra", "");
+        if (kind == ServerKind.ZABRA && !home.isEmpty()) {
+            return of(
+                    kind.mainClass(),
+                    properties,
+                    options.heapMib(),
+                    options.flags(),
+                    Path.of(home, "lib", "*").toString(),
+                    kind.arguments(configFile));
+        }
         boolean old = kind == ServerKind.REFERENCE && !options.version().isEmpty();
         return of(
                 kind.mainClass(),

@@ -71,6 +71,12 @@ public final class Kdc implements AutoCloseable {
         return keytab;
     }
 
+    /** The body of a JAAS section that logs in as a new principal. */
+    public String jaasEntry(String principal) throws KrbException {
+        return " { com.sun.security.auth.module.Krb5LoginModule required useKeyTab=true storeKey=true keyTab=\"%s\" principal=\"%s@%s\"; };\n"
+                .formatted(keytab(principal), principal, REALM);
+    }
+
     /** Gives a principal a new key, and writes it over the old keytab. */
     public void renewKey(String principal, Path keytab) throws IOException, KrbException {
         server.getKadmin().changePassword(principal, "new key of " + principal);

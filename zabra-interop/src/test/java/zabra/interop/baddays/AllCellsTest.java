@@ -1,0 +1,57 @@
+package zabra.interop.baddays;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import zabra.interop.ensemble.NamespaceNetwork;
+
+/**
+ * The whole table. {@code bench/bad-days} describes the options, which arrive as {@code
+ * -Dbaddays.NAME}.
+ */
+@Tag("soak")
+final class AllCellsTest {
+    @Test
+    void zooKeeperDoesNotDoBetterTwice() throws Exception {
+        assumeTrue(NamespaceNetwork.isPossible(), "needs root");
+        Pattern chosen = Pattern.compile(option("cells", ""));
+        List<Cell> cells =
+                Cells.all().stream().filter(cell -> chosen.matcher(cell.name()).find()).toList();
+        assertThat(cells).as("the cells that match " + chosen).isNotEmpty();
+        // The servers' logs stay, also those of cells that pass.
+        Path directory =
+                Files.createTempDirectory(
+                        Files.createDirectories(Path.of("target", "bad-days").toAbsolutePath()),
+                        "run-");
+        Results results =
+                new Results(
+                        Path.of(option("results", directory.resolve("results.json").toString())));
+
+        new Runner(
+                        results,
+                        option("build", "unnamed"),
+                        Boolean.parseBoolean(option("again", "false")))
+                .run(cells, Integer.parseInt(option("lanes", "1")), directory);
+
+        System.out.println(Table.of(results));
+        if (Boolean.parseBoolean(option("page", "false"))) {
+            Table.write(Supplies.PROJECT.resolve("docs/bad-days.md"), results);
+        }
+        assertThat(
+                        cells.stream()
+                                .map(cell -> results.of(cell).orElseThrow())
+                                .filter(row -> !row.passes(Explanation.ALL))
+                                .map(Table::line))
+                .isEmpty();
+    }
+
+    private static String option(String name, String otherwise) {
+        return System.getProperty("baddays." + name, otherwise);
+    }
+}

@@ -1,0 +1,33 @@
+package zabra.interop.baddays;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/** The outcomes of both products in one run of a cell. */
+record Attempt(Outcome zookeeper, Outcome zabra) {
+    boolean ran() {
+        return zookeeper.ran() && zabra.ran();
+    }
+
+    /**
+     * Where Zabra did worse: {@code recovery}, {@code refused sessions}, or words such as {@code
+     * harmed reads} and {@code other latches}.
+     */
+    List<String> losses() {
+        List<String> losses = new ArrayList<>();
+        if (!zabra.recovered()) {
+            losses.add("recovery");
+        }
+        if (zabra.refusedSessions() > zookeeper.refusedSessions()) {
+            losses.add("refused sessions");
+        }
+        for (boolean harmed : List.of(true, false)) {
+            for (Measure measure : Measure.values()) {
+                if (measure.isWorse(measure.of(zabra, harmed), measure.of(zookeeper, harmed))) {
+                    losses.add((harmed ? "harmed " : "other ") + Cell.word(measure));
+                }
+            }
+        }
+        return losses;
+    }
+}

@@ -1,0 +1,26 @@
+package zabra.interop.baddays;
+
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * A case in which ZooKeeper may do better, and why.
+ *
+ * @param cells a regular expression for the beginning of a cell's name
+ * @param losses a regular expression for the {@link Attempt#losses} that the reason explains
+ */
+record Explanation(String cells, String losses, String reason) {
+    /** The accepted cases. The manual prints the reason beside each cell that needs one. */
+    static final List<Explanation> ALL =
+            List.of(
+                    new Explanation(
+                            "cut/.*short",
+                            "harmed reads",
+                            "Without a quorum, Zabra [stops answering](failover.md#locks) before a"
+                                    + " session can expire. ZooKeeper answers with old data until"
+                                    + " `syncLimit`."));
+
+    boolean covers(String cell, String loss) {
+        return Pattern.compile(cells).matcher(cell).lookingAt() && loss.matches(losses);
+    }
+}

@@ -1,0 +1,84 @@
+package zabra.interop.baddays;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Writes the results as the table of {@code docs/bad-days.md}. */
+final class Table {
+    private static final String BEGIN = "<!-- table: written by bench/bad-days -->\n";
+    private static final String END = "<!-- end of table -->\n";
+    private static final String HEAD =
+            """
+            | harm | to | states | harmed server: Zabra | ZooKeeper | other servers: Zabra | ZooKeeper | Zabra is |
+            | --- | --- | --- | --- | --- | --- | --- | --- |
+            """;
+
+    private Table() {}
+
+    /** Replaces the page's table. */
+    static void write(Path page, Results results) throws IOException {
+        String text = Files.readString(page);
+        String before = text.substring(0, text.indexOf(BEGIN));
+        Files.writeString(page, before + BEGIN + of(results) + text.substring(text.indexOf(END)));
+    }
+
+    static String of(Results results) {
+        List<Cell> cells = Cells.all();
+        List<Row> rows = cells.stream().flatMap(cell -> results.of(cell).stream()).toList();
+        return "%d of %d cells, measured on %s with build %s, on %d cores and Linux %s.\n\n%s%s\n"
+                .formatted(
+                        rows.size(),
+                        cells.size(),
+                        distinct(rows.stream().map(Row::date)),
+                        distinct(rows.stream().map(Row::build)),
+                        Runtime.getRuntime().availableProcessors(),
+                        System.getProperty("os.version"),
+                        HEAD,
+                        rows.stream().map(Table::line).collect(Collectors.joining("\n")));
+    }
+
+    private static String distinct(Stream<String> words) {
+        return words.distinct().sorted().collect(Collectors.joining(" and "));
+    }
+
+    static String line(Row row) {
+        List<String> columns =
+                new ArrayList<>(List.of(row.cell().replace(",", ", ").split("/", -1)));
+        for (boolean harmed : List.of(true, false)) {
+            columns.add(figures(row.last().zabra(), harmed));
+            columns.add(figures(row.last().zookeeper(), harmed));
+        }
+        columns.add(row.verdict(Explanation.ALL));
+        return "| " + String.join(" | ", columns) + " |";
+    }
+
+    private static String figures(Outcome outcome, boolean harmed) {
+        if (!outcome.ran()) {
+            return "no result";
+        }
+        String gaps =
+                String.format(
+                        Locale.ROOT,
+                        "%.1f / %.1f",
+                        Measure.READS.of(outcome, harmed) / 1000.0,
+                        Measure.WRITES.of(outcome, harmed) / 1000.0);
+        List<Long> counts =
+                Stream.of(Measure.values())
+                        .filter(measure -> !measure.isGap())
+                        .map(measure -> measure.of(outcome, harmed))
+                        .toList();
+        String events =
+                counts.stream().map(String::valueOf).collect(Collectors.joining(", ", " (", ")"));
+        String figures = counts.stream().anyMatch(count -> count > 0) ? gaps + events : gaps;
+        if (harmed && outcome.refusedSessions() > 0) {
+            figures += ", " + outcome.refusedSessions() + " refused";
+        }
+        return harmed && !outcome.recovered() ? figures + ", no recovery" : figures;
+    }
+}
