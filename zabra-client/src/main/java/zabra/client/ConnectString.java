@@ -16,6 +16,8 @@ public record ConnectString(List<InetSocketAddress> servers, String chroot) {
     public static final int DEFAULT_PORT = 2181;
 
     private static final int PORT_MAX = 65_535;
+    private static final int UNPRIVILEGED_PORT_MIN = 1_024;
+    private static final int IPV6_GROUPS = 8;
 
     public ConnectString {
         servers = List.copyOf(servers);
@@ -36,8 +38,8 @@ public record ConnectString(List<InetSocketAddress> servers, String chroot) {
     }
 
     /**
-     * Reads servers, separated by commas, and a chroot. An IPv6 address stands in brackets where a
-     * port follows.
+     * Reads servers, separated by commas, and a chroot. As with ZooKeeper's client, an IPv6 address
+     * needs no brackets, an empty host is this machine, and an empty port is the default.
      *
      * @throws IllegalArgumentException says what is wrong
      */
@@ -60,16 +62,31 @@ public record ConnectString(List<InetSocketAddress> servers, String chroot) {
     private static InetSocketAddress server(String text) {
         int colon = text.lastIndexOf(':');
         boolean bare =
-                colon < 0 || text.endsWith("]") || (text.indexOf(':') != colon && !bracketed(text));
-        String host = bare ? text : text.substring(0, colon);
+                colon < 0
+                        || text.endsWith("]")
+                        || (text.indexOf(':') != colon && !bracketed(text) && !endsWithPort(text));
+        String host = bare ? text : colon == 0 ? "localhost" : text.substring(0, colon);
         if (bracketed(host)) {
             host = host.substring(1, host.length() - 1);
         }
-        int port = bare ? DEFAULT_PORT : port(text.substring(colon + 1));
+        int port =
+                bare || colon == text.length() - 1 ? DEFAULT_PORT : port(text.substring(colon + 1));
         if (host.isEmpty() || port < 1 || port > PORT_MAX) {
             throw new IllegalArgumentException("'" + text + "' is no HOST:PORT");
         }
         return InetSocketAddress.createUnresolved(host, port);
+    }
+
+    /**
+     * Whether IPv6 text without brackets is an address and a port. Text such as {@code fd00::1:5}
+     * can be both. There a number below 1024 counts as a part of the address.
+     */
+    private static boolean endsWithPort(String text) {
+        int colon = text.lastIndexOf(':');
+        String host = text.substring(0, colon);
+        return host.contains("::")
+                ? port(text.substring(colon + 1)) >= UNPRIVILEGED_PORT_MIN
+                : host.split(":", -1).length == IPV6_GROUPS;
     }
 
     private static boolean bracketed(String text) {
