@@ -1,20 +1,20 @@
 package zabra.cli;
 
+import java.io.BufferedWriter;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import picocli.CommandLine;
 import zabra.cli.history.MomentConverter;
 import zabra.cli.launcher.ForegroundServer;
 import zabra.cli.terminal.StandardOutput;
 import zabra.cli.terminal.TerminalWriter;
+import zabra.cli.terminal.TextEncoding;
 
 /** Where the process begins. */
 public final class Main {
-    /** The JVM puts this character in the place of bytes that it cannot decode. */
-    private static final int UNDECODED = 0xFFFD;
-
     private Main() {}
 
     /**
@@ -22,9 +22,12 @@ public final class Main {
      * lost.
      */
     public static void main(String[] args) {
-        PrintWriter err = new PrintWriter(System.err, true, System.err.charset());
-        StandardOutput bytes = new StandardOutput(problem -> err.println("zabra: " + problem));
-        PrintWriter out = new PrintWriter(bytes, true, System.out.charset());
+        TextEncoding encoding = TextEncoding.ofProcess();
+        PrintWriter err = new PrintWriter(System.err, true, encoding.charset());
+        Consumer<String> warning = problem -> err.println("zabra: " + problem);
+        StandardOutput bytes = new StandardOutput(warning);
+        PrintWriter out =
+                new PrintWriter(new BufferedWriter(encoding.writer(bytes, warning)), true);
         int code = execute(out, err, TerminalWriter.isTerminal(1), args);
         out.flush();
         System.exit(code == ExitCode.OK && bytes.isLost() ? ExitCode.FAILED : code);
@@ -42,13 +45,10 @@ public final class Main {
      */
     static int execute(PrintWriter out, PrintWriter err, boolean terminal, String... args) {
         for (int i = 0; i < args.length; i++) {
-            if (args[i].indexOf(UNDECODED) >= 0) {
+            if (args[i].indexOf(TextEncoding.UNDECODED) >= 0) {
                 String message =
-                        "argument "
-                                + (i + 1)
-                                + " is not valid "
-                                + System.getProperty("native.encoding")
-                                + ", the encoding of the locale. For UTF-8, set LC_ALL=C.UTF-8.";
+                        TextEncoding.invalid(
+                                "argument " + (i + 1), System.getProperty("native.encoding"));
                 err.println("zabra: " + message);
                 CommandLine root = ZabraCommand.line(args).setOut(out).setErr(err);
                 ZabraCommand.printJsonIfAsked(

@@ -1,6 +1,7 @@
 package zabra.cli.shell;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Path;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -13,6 +14,7 @@ import org.jline.reader.impl.LineReaderImpl;
 import org.jline.terminal.Size;
 import org.jline.terminal.Terminal;
 import org.jline.terminal.TerminalBuilder;
+import zabra.cli.terminal.TextEncoding;
 
 /**
  * Asks somebody at a terminal for commands, with history and completion. Ctrl-C gives up a line or
@@ -39,7 +41,14 @@ final class Prompt {
 
     /** At the terminal of this process. */
     void run() throws IOException {
-        try (Terminal terminal = TerminalBuilder.builder().system(true).build()) {
+        Charset charset = TextEncoding.ofProcess().charset();
+        try (Terminal terminal =
+                TerminalBuilder.builder()
+                        .system(true)
+                        .encoding(charset)
+                        .stdinEncoding(charset)
+                        .stdoutEncoding(charset)
+                        .build()) {
             run(terminal);
         }
     }
@@ -70,7 +79,11 @@ final class Prompt {
             } finally {
                 output.typing(null);
             }
-            run(line);
+            if (line.indexOf(TextEncoding.UNDECODED) >= 0) {
+                output.note(TextEncoding.invalid("this line", terminal.encoding().name()));
+            } else {
+                run(line);
+            }
         }
     }
 

@@ -1,13 +1,18 @@
 package zabra.cli.shell;
 
-import java.io.BufferedReader;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.LineNumberReader;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import zabra.cli.terminal.Failure;
+import zabra.cli.terminal.TextEncoding;
 import zabra.client.ClientException;
 
 /** Runs commands, one after the other, and remembers them. */
@@ -51,11 +56,18 @@ final class Shell {
         return commands;
     }
 
-    /** Runs each line of the input until its end or {@code quit}; the last command's exit code. */
-    int run(BufferedReader input) throws IOException, InterruptedException {
+    /**
+     * Runs each line of the input until its end or {@code quit}; the last command's exit code.
+     *
+     * @throws IOException at the first line that cannot be decoded
+     */
+    int run(InputStream input, TextEncoding encoding) throws IOException, InterruptedException {
+        // Latin-1 keeps each byte, so that each line can be decoded by itself.
+        LineNumberReader raw = new LineNumberReader(new InputStreamReader(input, ISO_8859_1));
         String line;
-        while (!over && (line = input.readLine()) != null) {
-            run(line);
+        while (!over && (line = raw.readLine()) != null) {
+            String place = "line " + raw.getLineNumber() + " of the input";
+            run(encoding.decode(line.getBytes(ISO_8859_1), place));
         }
         return exitCode;
     }

@@ -1,10 +1,7 @@
 package zabra.cli.shell;
 
-import java.io.BufferedReader;
 import java.io.Console;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -15,6 +12,7 @@ import picocli.CommandLine.Parameters;
 import zabra.cli.client.ConnectionOptions;
 import zabra.cli.terminal.Durations;
 import zabra.cli.terminal.Subcommand;
+import zabra.cli.terminal.TextEncoding;
 import zabra.tools.connect.LocalTarget;
 
 /** The shell, with the options of {@code zkCli.sh}. */
@@ -125,7 +123,6 @@ public final class ShellCommand extends Subcommand {
             return 0;
         }
         output.line("Welcome to ZooKeeper!\nJLine support is disabled");
-        return shell.run(
-                new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)));
+        return shell.run(System.in, TextEncoding.ofProcess());
     }
 }
