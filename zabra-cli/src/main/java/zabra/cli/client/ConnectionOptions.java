@@ -207,7 +207,9 @@ public final class ConnectionOptions {
 
     /** The TLS and SASL settings, from the options and from the JVM's flags. */
     public ClientSettings settings() throws IOException {
-        return ClientSettings.read(tls, properties);
+        return ClientSettings.read(tls, properties)
+                .withOptionalLogin(
+                        warning -> command.commandLine().getErr().println("zabra: " + warning));
     }
 
     public List<Credential> credentials() throws IOException {

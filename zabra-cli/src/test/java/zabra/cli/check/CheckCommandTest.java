@@ -246,6 +246,8 @@ class CheckCommandTest {
         "authProvider.1=example.Token, config-auth-provider",
         "observerMasterPort=2191, config-observer-masters",
         "oraclePath=/oracle, config-oracle",
+        "audit.impl.class=example.Sink, config-audit-class",
+        "kinit=/usr/bin/kinit, config-kinit",
         "sessionRequireClientSASLAuth=ture, config-misspelt-protection"
     })
     void whatMayLockOthersOutIsUnknownUntilItIsAccepted(String line, String id) throws IOException {

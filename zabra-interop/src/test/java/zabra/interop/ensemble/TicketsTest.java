@@ -59,6 +59,11 @@ final class TicketsTest {
 
     /** A server that is of this host, and connects as this principal. */
     private static QuorumLogins logins(String learner, Path keytab) throws IOException {
+        return logins(learner, keytab, "localhost", false);
+    }
+
+    private static QuorumLogins logins(
+            String learner, Path keytab, String member, boolean canonical) throws IOException {
         Path jaas =
                 Files.writeString(
                         Files.createTempFile(directory, "jaas", ".conf"),
@@ -66,8 +71,15 @@ final class TicketsTest {
                                 + section("QuorumLearner", learner, keytab));
         return QuorumLogins.start(
                 new QuorumSaslOptions(
-                        jaas, "QuorumServer", "QuorumLearner", "zkquorum/_HOST", true, true, true),
-                () -> Set.of("localhost"));
+                        jaas,
+                        "QuorumServer",
+                        "QuorumLearner",
+                        "zkquorum/_HOST",
+                        canonical,
+                        true,
+                        true,
+                        true),
+                () -> Set.of(member));
     }
 
     private static void meet(QuorumExchange proving, QuorumExchange asking) throws SaslException {
@@ -133,6 +145,19 @@ final class TicketsTest {
         assertThatThrownBy(() -> meet(logins.connect("nowhere"), logins.accept()))
                 .isInstanceOf(SaslException.class)
                 .hasMessageContaining("does not know the requested service");
+    }
+
+    /** The configuration has 127.0.0.1, and the principals have its real name, localhost. */
+    @Test
+    void canonicalNamesAreUsedForTheTicketAndForTheAcceptedHosts() throws Exception {
+        QuorumLogins canonical = logins("zkquorum/localhost", service, "127.0.0.1", true);
+        meet(canonical.connect("127.0.0.1"), canonical.accept());
+
+        QuorumLogins literal = logins("zkquorum/localhost", service, "127.0.0.1", false);
+        assertThatThrownBy(() -> meet(literal.connect("127.0.0.1"), canonical.accept()))
+                .hasMessageContaining("zkquorum/127.0.0.1: the KDC does not know");
+        assertThatThrownBy(() -> meet(canonical.connect("127.0.0.1"), literal.accept()))
+                .hasMessageContaining("kerberos.canonicalizeHostNames=true");
     }
 
     @Test

@@ -39,7 +39,7 @@ import zabra.interop.server.OwnPorts;
 import zabra.interop.server.ServerKind;
 import zabra.interop.server.ServerOptions;
 import zabra.interop.server.ServerProcess;
-import zabra.network.sasl.SaslLogin;
+import zabra.tools.connect.ClientSettings;
 
 /** Clients that log in by Kerberos. */
 final class KerberosClientTest {
@@ -189,9 +189,13 @@ final class KerberosClientTest {
                 };
                 """
                         .formatted(MODULE, kdc.keytab("eve"), Kdc.REALM));
-        SaslLogin login = SaslLogin.ofClient(file, "Client").orElseThrow();
-        try (ZabraClient eve =
-                ZabraClient.to(server.connectString()).login(_ -> login.begin(SERVICE)).connect()) {
+        Path properties =
+                Files.writeString(
+                        directory.resolve("eve.properties"),
+                        "java.security.auth.login.config=" + file);
+        // The connect string has 127.0.0.1, and the server's principal has its real name.
+        Login login = ClientSettings.read(null, properties).login().orElseThrow();
+        try (ZabraClient eve = ZabraClient.to(server.connectString()).login(login).connect()) {
             assertThat(eve.whoAmI().await()).contains(new Identity("sasl", "eve@EXAMPLE.COM"));
         }
     }

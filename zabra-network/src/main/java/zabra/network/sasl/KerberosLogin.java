@@ -61,6 +61,20 @@ final class KerberosLogin {
         }
     }
 
+    /**
+     * Logs a client in. A client can do nothing without a ticket, so it does not try again later.
+     *
+     * @throws IOException where it gets no ticket
+     */
+    static KerberosLogin ofClient(JaasSection section) throws IOException {
+        checkKeytab(section);
+        try {
+            return new KerberosLogin(section, logIn(section), true);
+        } catch (LoginException e) {
+            throw new IOException(problem(section, e), e);
+        }
+    }
+
     private static Subject logIn(JaasSection section) throws LoginException {
         Subject subject = new Subject();
         new LoginContext(section.name(), subject, null, section.file()).login();
@@ -103,10 +117,13 @@ final class KerberosLogin {
     }
 
     private static String refusal(JaasSection section, LoginException refused) {
-        return "Kerberos refuses this server; "
-                + place(section)
-                + section.option("principal")
-                + ": "
+        return "Kerberos refuses this server; " + problem(section, refused);
+    }
+
+    private static String problem(JaasSection section, LoginException refused) {
+        String principal = section.option("principal");
+        return place(section)
+                + (principal.isEmpty() ? "" : principal + ": ")
                 + LoginProblem.ofOwnLogin(refused);
     }
 
@@ -147,7 +164,7 @@ final class KerberosLogin {
             try {
                 subject = logIn(section);
             } catch (LoginException e) {
-                throw new SaslException(refusal(section, e), e);
+                throw new SaslException("no Kerberos ticket; " + problem(section, e), e);
             }
         }
     }

@@ -9,6 +9,7 @@ import zabra.protocol.Printable;
 final class LoginProblem {
     private static final int CAUSES_MAX = 20;
     private static final int TEXT_MAX = 400;
+    private static final String UNKNOWN_SERVICE = "Server not found in Kerberos database";
 
     /** Of the key with which a ticket or a reply was encrypted: whose it is depends. */
     private static final List<String> OTHER_KEY =
@@ -24,12 +25,15 @@ final class LoginProblem {
                     new Meaning(
                             "Clock skew too great",
                             "the clocks of the two machines differ; synchronize them"),
+                    new Meaning(
+                            "No CallbackHandler available",
+                            "there is no valid ticket or key; run kinit, or name a keytab"),
                     new Meaning("Ticket expired", "its ticket has expired; renew it"),
                     new Meaning(
                             "Client not found in Kerberos database",
                             "the KDC does not know this principal; add it there"),
                     new Meaning(
-                            "Server not found in Kerberos database",
+                            UNKNOWN_SERVICE,
                             "the KDC does not know the requested service; add it there, or use"
                                     + " another principal"),
                     new Meaning(
@@ -44,7 +48,12 @@ final class LoginProblem {
     /** What the JDK says, in part, and what an operator makes of it. */
     private record Meaning(String said, String text) {}
 
-    /** Why this server could not log in. */
+    /** Whether the KDC has said that it does not know the requested service. */
+    static boolean isUnknownService(Throwable failure) {
+        return explain(failure, "").contains(UNKNOWN_SERVICE);
+    }
+
+    /** Why this server or client could not log in. */
     static String ofOwnLogin(Throwable failure) {
         return of(
                 failure,

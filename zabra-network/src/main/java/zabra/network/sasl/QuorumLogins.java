@@ -1,6 +1,7 @@
 package zabra.network.sasl;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -71,7 +72,11 @@ public final class QuorumLogins {
                             + " password=\"PASSWORD\"");
         }
         return new QuorumLogins(
-                options, hosts, acceptor, SaslLogin.of(learner, DIGEST), mismatch(learner, server));
+                options,
+                hosts,
+                acceptor,
+                SaslLogin.ofServer(learner, DIGEST),
+                mismatch(learner, server));
     }
 
     private static Optional<String> mismatch(JaasSection learner, JaasSection server)
@@ -163,7 +168,22 @@ public final class QuorumLogins {
      * @param host of the other one, as the config names it
      */
     public QuorumExchange connect(String host) throws SaslException {
-        return new Proving(learner.begin(options.servicePrincipal().replace(ANY_HOST, host)));
+        String service = options.servicePrincipal();
+        return new Proving(
+                options.canonicalNames() && service.contains(ANY_HOST)
+                        ? learner.beginByCanonicalName(
+                                name -> service.replace(ANY_HOST, name),
+                                InetSocketAddress.createUnresolved(host, 0))
+                        : learner.begin(service.replace(ANY_HOST, host)));
+    }
+
+    private boolean isMember(String host) {
+        Set<String> members = hosts.get();
+        return members.contains(host.toLowerCase(Locale.ROOT))
+                || (options.canonicalNames()
+                        && members.stream()
+                                .map(CanonicalName::of)
+                                .anyMatch(host::equalsIgnoreCase));
     }
 
     private final class Asking implements QuorumExchange {
@@ -190,13 +210,14 @@ public final class QuorumLogins {
         /** A realm has many services; only those on the ensemble's machines are its servers. */
         private void checkHost(String proved) throws SaslException {
             String host = PrincipalName.parse(proved).host();
-            if (host == null || !hosts.get().contains(host.toLowerCase(Locale.ROOT))) {
+            if (host == null || !isMember(host)) {
                 throw new SaslException(
                         "it is "
                                 + proved
                                 + ", and the configuration has no server on that host; use a"
-                                + " principal NAME/HOST@REALM whose HOST is in the server list. Add"
-                                + " a new server with zabra ensemble add --observer-first");
+                                + " principal NAME/HOST@REALM whose HOST is in the server list. If"
+                                + " the list has aliases, set kerberos.canonicalizeHostNames=true."
+                                + " Add a new server with zabra ensemble add --observer-first");
             }
         }
 
@@ -226,11 +247,7 @@ public final class QuorumLogins {
             if (silent) {
                 return EMPTY;
             }
-            try {
-                return client.evaluateChallenge(token);
-            } catch (SaslException e) {
-                throw new SaslException(LoginProblem.ofOwnLogin(e), e);
-            }
+            return client.evaluateChallenge(token);
         }
 
         @Override

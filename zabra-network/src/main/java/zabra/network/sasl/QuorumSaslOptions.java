@@ -10,6 +10,8 @@ import java.nio.file.Path;
  * @param learnerSection its section about this server, where it connects
  * @param servicePrincipal whom this server asks Kerberos for a ticket to; {@code _HOST} is the
  *     other server's host
+ * @param canonicalNames whether a server's principal has the real name of its host, and not the
+ *     alias in the configuration
  * @param proves whether this server proves who it is where it connects
  * @param demands whether it refuses those who do not
  * @param passwordsAllowed whether they may do so by DIGEST-MD5 ({@code fips-mode} forbids it)
@@ -19,6 +21,7 @@ public record QuorumSaslOptions(
         String serverSection,
         String learnerSection,
         String servicePrincipal,
+        boolean canonicalNames,
         boolean proves,
         boolean demands,
         boolean passwordsAllowed) {}

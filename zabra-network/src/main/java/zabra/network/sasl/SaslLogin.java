@@ -1,8 +1,10 @@
 package zabra.network.sasl;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import javax.security.auth.callback.Callback;
 import javax.security.auth.callback.NameCallback;
 import javax.security.auth.callback.PasswordCallback;
@@ -35,7 +37,7 @@ public final class SaslLogin {
      * @param digest what those with a password are asked by
      * @throws IOException where Kerberos refuses it
      */
-    static SaslLogin of(JaasSection section, Acceptor.Digest digest) throws IOException {
+    static SaslLogin ofServer(JaasSection section, Acceptor.Digest digest) throws IOException {
         return new SaslLogin(
                 section, digest, section.isKerberos() ? KerberosLogin.of(section) : null);
     }
@@ -48,7 +50,40 @@ public final class SaslLogin {
      */
     public static Optional<SaslLogin> ofClient(Path jaasFile, String section) throws IOException {
         JaasSection found = JaasSection.read(jaasFile, section);
-        return found == null ? Optional.empty() : Optional.of(of(found, SaslServers.DIGEST));
+        if (found == null) {
+            return Optional.empty();
+        }
+        KerberosLogin kerberos = found.isKerberos() ? KerberosLogin.ofClient(found) : null;
+        return Optional.of(new SaslLogin(found, SaslServers.DIGEST, kerberos));
+    }
+
+    /**
+     * Begins to log in to the principal with the server's real name. If the KDC does not know that
+     * principal, the given host name is used. May wait for the network.
+     *
+     * @param service gives the principal for a host name
+     */
+    public SaslClient beginByCanonicalName(UnaryOperator<String> service, InetSocketAddress server)
+            throws SaslException {
+        String given = service.apply(server.getHostString());
+        String real = kerberos == null ? given : service.apply(CanonicalName.of(server));
+        return begin(real.equals(given) || isKnown(real) ? real : given);
+    }
+
+    /** Asks for the ticket. The JDK keeps it for the login that follows. */
+    private boolean isKnown(String service) throws SaslException {
+        SaslClient trial = begin(service);
+        try {
+            trial.evaluateChallenge(new byte[0]);
+            return true;
+        } catch (SaslException e) {
+            if (LoginProblem.isUnknownService(e)) {
+                return false;
+            }
+            throw e;
+        } finally {
+            trial.dispose();
+        }
     }
 
     /**
@@ -64,6 +99,7 @@ public final class SaslLogin {
         PrincipalName asked = PrincipalName.service(service);
         String own = kerberos.principal().toString();
         return new TicketClient(
+                service,
                 kerberos,
                 kerberos.as(() ->
                         Sasl.createSaslClient(
@@ -108,10 +144,17 @@ public final class SaslLogin {
     }
 
     /** Answers with the ticket of a login. */
-    private record TicketClient(KerberosLogin login, SaslClient client) implements SaslClient {
+    private record TicketClient(String service, KerberosLogin login, SaslClient client)
+            implements SaslClient {
         @Override
         public byte[] evaluateChallenge(byte[] challenge) throws SaslException {
-            return login.as(() -> client.evaluateChallenge(challenge));
+            try {
+                return login.as(() -> client.evaluateChallenge(challenge));
+            } catch (SaslException e) {
+                // The JDK's own message is only "GSS initiate failed".
+                throw new SaslException(
+                        "cannot log in to " + service + ": " + LoginProblem.ofOwnLogin(e), e);
+            }
         }
 
         @Override

@@ -17,6 +17,7 @@ class ContactsTest {
 
     @AfterEach
     void stop() {
+        ensemble.names.slowAnswers.complete(null);
         ensemble.close();
     }
 
@@ -49,6 +50,20 @@ class ContactsTest {
         assertThat(three.inbox().next(Reachable.class)).isEqualTo(new Reachable(2, false));
         assertThat(three.network().contacts().get(1).connected()).isFalse();
         assertThat(three.network().contacts().get(1).problem()).isNotEmpty();
+    }
+
+    @Test
+    void membersAreLookedUpInAdvanceAndASlowLookUpIsBlamedOnDns() throws Exception {
+        ensemble.named(Member.parse(1, "slow:2888:3888"));
+        Server two =
+                ensemble.start(
+                        2, new QuorumOptions(false, 1, 1, 1, TestEnsemble.OPTIONS.connections()));
+        ensemble.names.slowAsked.get();
+
+        two.network().port().dialVoters();
+        assertThat(two.inbox().next()).isEqualTo(new Reachable(1, false));
+        assertThat(two.network().contacts().getFirst().problem())
+                .isEqualTo("DNS has not answered for slow");
     }
 
     private String address(long sid) {

@@ -3,6 +3,7 @@ package zabra.network.quorum;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
@@ -10,6 +11,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class FakeHostNames implements HostNames {
     private final Map<String, InetAddress> known = new ConcurrentHashMap<>();
     private final Map<String, AtomicInteger> questionsLeft = new ConcurrentHashMap<>();
+
+    /** The look-up of the name "slow" begins, and ends. */
+    final CompletableFuture<Void> slowAsked = new CompletableFuture<>();
+
+    final CompletableFuture<Void> slowAnswers = new CompletableFuture<>();
 
     /** From now on that is the address of {@code host}. */
     void put(String host, String literal) {
@@ -26,6 +32,10 @@ final class FakeHostNames implements HostNames {
 
     @Override
     public InetAddress[] addresses(String host) throws UnknownHostException {
+        if (host.equals("slow")) {
+            slowAsked.complete(null);
+            slowAnswers.join();
+        }
         InetAddress address = known.get(host);
         AtomicInteger left = questionsLeft.get(host);
         if (address != null && (left == null || left.decrementAndGet() <= 0)) {

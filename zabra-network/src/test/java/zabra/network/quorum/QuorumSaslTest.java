@@ -44,7 +44,8 @@ final class QuorumSaslTest {
                                 .formatted(MODULE, password));
         return QuorumSasl.of(
                 QuorumLogins.start(
-                        new QuorumSaslOptions(jaas, "S", "L", "", proves, demands, true), Set::of),
+                        new QuorumSaslOptions(jaas, "S", "L", "", false, proves, demands, true),
+                        Set::of),
                 10_000);
     }
 

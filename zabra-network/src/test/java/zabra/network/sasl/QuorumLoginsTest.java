@@ -27,6 +27,7 @@ final class QuorumLoginsTest {
                         "QuorumServer",
                         "QuorumLearner",
                         "zkquorum/localhost",
+                        false,
                         true,
                         true,
                         passwordsAllowed),

@@ -30,14 +30,13 @@ final class IgnoredKeys {
                 watcherCleanIntervalInSeconds maxInProcessingDeadWatchers
                 request_throttle_stall_time request_throttle_drop_stale request_stale_latency_check
                 request_stale_connection_check request_throttler.shutdownTimeout
-                netty.advancedFlowControl.enabled clientTcpKeepAlive
-                netty.server.earlyDropSecureConnectionHandshakes
+                netty.advancedFlowControl.enabled
                 quorum.cnxn.threads.size learner.asyncSending learner.closeSocketAsync
-                leader.closeSocketAsync leader.ackLoggingFrequency enableEagerACLCheck
+                leader.closeSocketAsync leader.ackLoggingFrequency
                 forward_learner_requests_to_commit_processor_disabled
                 follower.skipLearnerRequestToNextProcessor
-                serializeLastProcessedZxid.enabled jmx.log4j.disable jmx.log4j.mbean
-                metricsProvider.exportJvmInfo metricsProvider.numWorkerThreads
+                jmx.log4j.disable jmx.log4j.mbean
+                metricsProvider.numWorkerThreads
                 metricsProvider.maxQueueSize metricsProvider.workerShutdownTimeoutMs
                 metricsProvider.prometheusMetricsSummaryRotateIntervalSeconds
                 """);
@@ -50,8 +49,13 @@ final class IgnoredKeys {
                 leader.maxTimeToWaitForEpoch multiAddress.reachabilityCheckEnabled
                 multiAddress.reachabilityCheckTimeoutMs ssl.handshakeDetectionTimeoutMillis
                 ssl.quorum.handshakeDetectionTimeoutMillis
+                netty.server.earlyDropSecureConnectionHandshakes
                 """);
         add("TCP keep-alive is always on between servers", "tcpKeepAlive=true");
+        add("TCP keep-alive is always on for clients", "clientTcpKeepAlive=true");
+        add("the leader checks the ACL of every write", "enableEagerACLCheck=false");
+        add("snapshots always have their last zxid", "serializeLastProcessedZxid.enabled=true");
+        add("the metrics of the JVM are always exported", "metricsProvider.exportJvmInfo=true");
         add(
                 "observers always write the log and snapshots",
                 "syncEnabled=true observer.syncEnabled=true");
@@ -85,11 +89,10 @@ final class IgnoredKeys {
                 "this class is not supported; configure key and trust stores",
                 "ssl.context.supplier.class ssl.quorum.context.supplier.class");
         add(
-                "a server needs no ticket to accept logins",
-                """
-                kerberos.canonicalizeHostNames kerberos.minReLoginTimeMs requireKerberosConfig kinit
-                server.realm kerberos.shutdownTimeoutMs
-                """);
+                "a server gets a new ticket from its keytab or ticket cache when it needs one, and"
+                        + " never runs kinit",
+                "kerberos.minReLoginTimeMs kerberos.shutdownTimeoutMs kinit");
+        add("only a section with Kerberos needs krb5.conf", "requireKerberosConfig=false");
         add(
                 Names::raw,
                 "servers never delay what they send to each other",
@@ -100,7 +103,7 @@ final class IgnoredKeys {
                 request.timeout disableAutoWatchReset clientCnxnSocket client.secure
                 ssl.client.enable
                 sasl.client sasl.clientconfig sasl.client.username
-                sasl.client.canonicalize.hostname server.principal
+                sasl.client.canonicalize.hostname server.principal server.realm
                 sasl.client.allowReverseDnsLookup shuffleDnsResponse
                 hostProvider.dnsSrvRefreshIntervalSeconds
                 ssl.client.keyStore.location ssl.client.keyStore.password
@@ -145,6 +148,8 @@ final class IgnoredKeys {
                     case "oraclePath" -> ConfigRisk.ORACLE;
                     case "ssl.context.supplier.class", "ssl.quorum.context.supplier.class" ->
                             ConfigRisk.TLS_SUPPLIER;
+                    case "audit.impl.class" -> ConfigRisk.AUDIT_CLASS;
+                    case "kinit" -> ConfigRisk.KINIT;
                     default -> null;
                 });
     }

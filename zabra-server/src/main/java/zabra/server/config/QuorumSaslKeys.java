@@ -26,6 +26,16 @@ final class QuorumSaslKeys {
             key("quorum.auth.server.saslLoginContext", Values.text(), "QuorumServer");
     static final Applied<String> SERVICE_PRINCIPAL =
             key("quorum.auth.kerberos.servicePrincipal", Values.text(), "zkquorum/localhost");
+    static final Applied<Boolean> CANONICAL_NAMES =
+            new Applied<>(
+                    Names.prefixed("kerberos.canonicalizeHostNames"),
+                    Values.onlyTrue(),
+                    false,
+                    false);
+
+    static {
+        ALL.add(CANONICAL_NAMES);
+    }
 
     /** All keys declared here. */
     static List<Applied<?>> all() {
@@ -58,6 +68,7 @@ final class QuorumSaslKeys {
                                 settings.get(SERVER_SECTION),
                                 settings.get(LEARNER_SECTION),
                                 settings.get(SERVICE_PRINCIPAL),
+                                settings.get(CANONICAL_NAMES),
                                 proves,
                                 demands,
                                 !settings.get(TlsKeys.FIPS_MODE)))

@@ -59,6 +59,7 @@ final class QuorumSaslKeysTest {
                                 "zkquorum/localhost",
                                 false,
                                 false,
+                                false,
                                 true));
         ReadConfig last =
                 reading(
@@ -68,12 +69,13 @@ final class QuorumSaslKeysTest {
                                 "quorum.auth.server.saslLoginContext=S",
                                 "quorum.auth.learner.saslLoginContext=L",
                                 "quorum.auth.kerberos.servicePrincipal=zk/_HOST",
+                                "kerberos.canonicalizeHostNames=true",
                                 "fips-mode=true")
                         .property("java.security.auth.login.config", "/jaas");
         assertThat(options(last))
                 .isEqualTo(
                         new QuorumSaslOptions(
-                                Path.of("/jaas"), "S", "L", "zk/_HOST", true, true, false));
+                                Path.of("/jaas"), "S", "L", "zk/_HOST", true, true, true, false));
     }
 
     @ParameterizedTest

@@ -151,6 +151,18 @@ final class ConfigCheck {
                             text,
                             "Make sure that the stores have the certificates that this class"
                                     + " supplied, then remove the line.");
+            case AUDIT_CLASS ->
+                    report.unknown(
+                            "config-audit-class",
+                            text,
+                            "This class gets no records. Send the audit log to its destination with"
+                                    + " an appender in logback.xml, then remove the line.");
+            case KINIT ->
+                    report.unknown(
+                            "config-kinit",
+                            text,
+                            "Make sure that the JAAS file names a keytab, or that another program"
+                                    + " renews the ticket cache. Then remove the line.");
             case MISSPELT_PROTECTION ->
                     report.unknown(
                             "config-misspelt-protection",

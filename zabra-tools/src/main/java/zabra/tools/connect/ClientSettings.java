@@ -1,8 +1,10 @@
 package zabra.tools.connect;
 
 import java.io.IOException;
-import java.io.Reader;
+import java.io.StringReader;
 import java.net.Socket;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -11,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLContext;
 import zabra.client.Login;
@@ -38,7 +41,11 @@ public final class ClientSettings {
     private final Properties values;
     private final Path tlsDirectory;
 
-    private ClientSettings(Properties values, Path tlsDirectory) {
+    /** Null if a login that cannot begin is an error. */
+    private final Consumer<String> loginWarnings;
+
+    private ClientSettings(Properties values, Path tlsDirectory, Consumer<String> loginWarnings) {
+        this.loginWarnings = loginWarnings;
         this.tlsDirectory = tlsDirectory;
         this.values = values;
     }
@@ -52,11 +59,26 @@ public final class ClientSettings {
         Properties values = new Properties();
         values.putAll(System.getProperties());
         if (file != null) {
-            try (Reader reader = Files.newBufferedReader(file)) {
-                values.load(reader);
-            }
+            values.load(new StringReader(content(file)));
         }
-        return new ClientSettings(values, tlsDirectory);
+        return new ClientSettings(values, tlsDirectory, null);
+    }
+
+    /** UTF-8, or else Latin-1, the encoding of Java's properties files. */
+    private static String content(Path file) throws IOException {
+        try {
+            return Files.readString(file);
+        } catch (CharacterCodingException _) {
+            return Files.readString(file, StandardCharsets.ISO_8859_1);
+        }
+    }
+
+    /**
+     * Goes on without a login if there is no ticket, or if the JAAS file cannot be used, as
+     * ZooKeeper's client does.
+     */
+    public ClientSettings withOptionalLogin(Consumer<String> warnings) {
+        return new ClientSettings(values, tlsDirectory, warnings);
     }
 
     /** For {@code zabra check}, whose JVM has a server's flags. Replaces them by a client's. */
@@ -65,7 +87,7 @@ public final class ClientSettings {
         forEachFlag(environment.get("SERVER_JVMFLAGS"), client::remove);
         forEachFlag(environment.get("JVMFLAGS"), client::setProperty);
         forEachFlag(environment.get("CLIENT_JVMFLAGS"), client::setProperty);
-        return new ClientSettings(client, tlsDirectory);
+        return new ClientSettings(client, tlsDirectory, loginWarnings);
     }
 
     private static void forEachFlag(String flags, BiConsumer<String, String> action) {
@@ -186,19 +208,34 @@ public final class ClientSettings {
 
     /** The SASL login from the JAAS file's {@code Client} section; empty if there is none. */
     public Optional<Login> login() throws IOException {
-        String file = values.getProperty("java.security.auth.login.config", "");
+        String file = text("java.security.auth.login.config", "");
         if (file.isEmpty() || !isSet("zookeeper.sasl.client", true)) {
             return Optional.empty();
         }
-        String section = values.getProperty("zookeeper.sasl.clientconfig", "Client");
-        String service = values.getProperty("zookeeper.sasl.client.username", "zookeeper");
-        Optional<String> principal =
-                Optional.ofNullable(values.getProperty("zookeeper.server.principal"));
+        String section = text("zookeeper.sasl.clientconfig", "Client");
+        try {
+            return SaslLogin.ofClient(JaasPath.parse(file), section).map(this::toServers);
+        } catch (IOException e) {
+            if (loginWarnings == null) {
+                throw e;
+            }
+            loginWarnings.accept("going on without a login: " + e.getMessage());
+            return Optional.empty();
+        }
+    }
 
-        return SaslLogin.ofClient(JaasPath.parse(file), section)
-                .map(login ->
-                        server ->
-                                login.begin(
-                                        principal.orElse(service + "/" + server.getHostString())));
+    private Login toServers(SaslLogin login) {
+        String principal = text("zookeeper.server.principal", "");
+        if (!principal.isEmpty()) {
+            return _ -> login.begin(principal);
+        }
+        String service = text("zookeeper.sasl.client.username", "zookeeper") + "/";
+        return isSet("zookeeper.sasl.client.canonicalize.hostname", true)
+                ? server -> login.beginByCanonicalName(service::concat, server)
+                : server -> login.begin(service + server.getHostString());
+    }
+
+    private String text(String key, String otherwise) {
+        return values.getProperty(key, otherwise).strip();
     }
 }

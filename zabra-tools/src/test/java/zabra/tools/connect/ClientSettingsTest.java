@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -96,6 +97,23 @@ final class ClientSettingsTest {
                                         null, file(config, section, "zookeeper.sasl.client=false"))
                                 .login())
                 .isEmpty();
+    }
+
+    @Test
+    void withoutATicketOrAJaasFileACommandWarnsAndGoesOn() throws IOException {
+        Path jaas =
+                Files.writeString(
+                        home.resolve("jaas.conf"),
+                        "Client { com.sun.security.auth.module.Krb5LoginModule required useTicketCache=true ticketCache=\"%s\"; };"
+                                .formatted(home.resolve("no-tickets")));
+        List<String> warnings = new ArrayList<>();
+        for (Path each : List.of(jaas, home.resolve("missing"))) {
+            ClientSettings settings =
+                    ClientSettings.read(null, file("java.security.auth.login.config=" + each));
+            assertThat(settings.withOptionalLogin(warnings::add).login()).isEmpty();
+        }
+        assertThat(warnings).hasSize(2).allMatch(each -> each.contains("without a login"));
+        assertThat(warnings.getFirst()).contains("run kinit").doesNotContain("server");
     }
 
     @Test
