@@ -254,8 +254,8 @@ public final class SimulatedFiles extends FileSystemProvider {
     }
 
     @Override
-    public FileStore getFileStore(Path path) {
-        throw new UnsupportedOperationException("this call is not simulated");
+    public FileStore getFileStore(Path path) throws IOException {
+        throw new IOException("Mount point not found");
     }
 
     @Override

@@ -38,7 +38,7 @@ public final class DataVolumes {
             if (Files.isReadable(existing) && Files.isWritable(existing)) {
                 DirectoryLock.probe(existing, warnings);
                 probeSync(existing, warnings);
-                if (existing.toFile().getUsableSpace() == 0) {
+                if (isFull(existing)) {
                     warnings.accept(
                             existing
                                     + ": the volume is full. Make room, or set"
@@ -46,6 +46,15 @@ public final class DataVolumes {
                                     + " at the start");
                 }
             }
+        }
+    }
+
+    private static boolean isFull(Path directory) {
+        try {
+            return Files.getFileStore(directory).getUsableSpace() == 0;
+        } catch (IOException e) {
+            // Java finds no mount point in some chroots, and a start does not need one.
+            return false;
         }
     }
 
