@@ -23,6 +23,7 @@ import zabra.peer.exchange.Extensions;
 import zabra.protocol.ConnectRequest;
 import zabra.protocol.ConnectResponse;
 import zabra.protocol.JuteWriter;
+import zabra.protocol.quorum.LeaseMessage;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.QuorumCodec;
 import zabra.protocol.quorum.QuorumDecoder;
@@ -296,6 +297,9 @@ final class Members {
                 }
             });
         }
+
+        @Override
+        public void sendLease(long to, LeaseMessage message) {}
 
         @Override
         public void dialVoters() {}

@@ -18,6 +18,7 @@ import zabra.protocol.JuteWriter;
 import zabra.protocol.OpCode;
 import zabra.protocol.Zxid;
 import zabra.protocol.quorum.LearnerInfo;
+import zabra.protocol.quorum.LeaseMessage;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.PeerState;
 import zabra.protocol.quorum.QuorumMessage;
@@ -227,6 +228,9 @@ final class ScriptedLeader implements EnsemblePort {
     public void sendVote(long sid, Notification notification) {
         asked.add(notification.state() + " to " + sid);
     }
+
+    @Override
+    public void sendLease(long to, LeaseMessage message) {}
 
     @Override
     public void dialVoters() {

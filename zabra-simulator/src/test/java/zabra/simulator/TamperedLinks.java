@@ -6,6 +6,7 @@ import java.util.function.Predicate;
 import zabra.peer.ensemble.EnsembleInbox;
 import zabra.peer.ensemble.EnsemblePort;
 import zabra.peer.ensemble.PeerLink;
+import zabra.protocol.quorum.LeaseMessage;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.quorum.QuorumMessage.Ack;
@@ -125,6 +126,11 @@ abstract class TamperedLinks implements Tampering {
             }
 
             @Override
+            public void sendLease(long to, LeaseMessage message) {
+                port.sendLease(to, message);
+            }
+
+            @Override
             public void dialVoters() {
                 port.dialVoters();
             }
@@ -156,6 +162,11 @@ abstract class TamperedLinks implements Tampering {
             @Override
             public void vote(long from, Notification notification) {
                 inbox.vote(from, notification);
+            }
+
+            @Override
+            public void leaseMessage(long from, LeaseMessage message) {
+                inbox.leaseMessage(from, message);
             }
 
             @Override

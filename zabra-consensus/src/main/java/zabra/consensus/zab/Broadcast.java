@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import zabra.consensus.quorum.Roster;
 import zabra.protocol.Zxid;
+import zabra.protocol.quorum.LeaseMessage;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.quorum.QuorumMessage.Ack;
 import zabra.protocol.quorum.QuorumMessage.Commit;
@@ -48,7 +49,7 @@ final class Broadcast {
         history = member.history();
         roster = member.roster();
         membership = roster.count();
-        leases = new Leases(member);
+        leases = new Leases(member, epoch);
         nextPing = member.now();
         proposed = Zxid.of(epoch, 0);
         committed = proposed;
@@ -274,6 +275,7 @@ final class Broadcast {
             interval = member.failover().isOn() ? member.failover().intervalMillis() : interval;
         }
         ping();
+        leases.pingDelayed(learners, round);
         nextPing = member.now() + interval;
     }
 
@@ -286,7 +288,7 @@ final class Broadcast {
                 learner.link().send(ping);
                 // Before UPTODATE a learner must hear from its leader, but does not answer.
                 if (learner.stage() == LearnerState.Stage.SERVING) {
-                    learner.pinged(round, proposed);
+                    learner.pinged(round, proposed, member.now());
                 }
             }
         }
@@ -307,6 +309,20 @@ final class Broadcast {
             throw new Breach(
                     "it answered a ping that was not sent, of " + Zxid.toString(reply.zxid()));
         }
+        countAnswer(learner);
+    }
+
+    /** A serving learner has answered a ping on the election connection. */
+    void answered(LearnerState learner, LeaseMessage.Reply reply) {
+        member.effects().touched(learner.sid(), reply.touches());
+        if (reply.round() > LeaseMessage.Reply.MORE_FOLLOWS && reply.round() <= round) {
+            learner.answeredRound(reply.round());
+            countAnswer(learner);
+            leases.grant(learner, reply.round());
+        }
+    }
+
+    private void countAnswer(LearnerState learner) {
         if (learner.isVoter()) {
             answers.reach(learner.sid(), learner.answeredRound());
             leases.answered(answers.quorum());

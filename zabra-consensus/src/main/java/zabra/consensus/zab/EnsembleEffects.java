@@ -4,6 +4,7 @@ import java.util.List;
 import zabra.consensus.Effects;
 import zabra.consensus.quorum.Memberships;
 import zabra.consensus.zab.handover.HandoverEffects;
+import zabra.protocol.quorum.LeaseMessage;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.quorum.SessionTouch;
@@ -26,6 +27,9 @@ public interface EnsembleEffects extends Effects, HandoverEffects {
 
     /** Sends a vote. It replaces an earlier one to the same server that has not left yet. */
     void vote(long sid, Notification notification);
+
+    /** Sends a ping, a reply or a lease on the election connection. The message may be lost. */
+    void sendLease(long sid, LeaseMessage message);
 
     /** Tries again to reach the voters without an election connection. */
     void dialVoters();

@@ -4,6 +4,7 @@ import zabra.consensus.zab.handover.DiskLag;
 import zabra.consensus.zab.handover.LeaderChange;
 import zabra.protocol.Slice;
 import zabra.protocol.Zxid;
+import zabra.protocol.quorum.LeaseMessage;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.quorum.QuorumMessage.Ack;
@@ -167,6 +168,13 @@ final class Following implements Phase {
     }
 
     @Override
+    public void leaseMessage(long from, LeaseMessage message) {
+        if (from == leader && message.epoch() == epoch) {
+            watch.leaseMessage(message);
+        }
+    }
+
+    @Override
     public void toLeader(QuorumMessage message) {
         link.send(message);
     }
@@ -188,10 +196,7 @@ final class Following implements Phase {
                 proposals.inform(new Inform(zxid, txn));
                 activated(next);
             }
-            case Ping(long zxid) -> {
-                watch.replied();
-                link.send(new PingReply(zxid, member.effects().takeTouches()));
-            }
+            case Ping(long zxid) -> link.send(new PingReply(zxid, watch.reply()));
             case Lease m -> watch.leased(m);
             case Heartbeats m -> watch.configure(m);
             case Sync _, Revalidated _ -> member.effects().fromLeader(message);

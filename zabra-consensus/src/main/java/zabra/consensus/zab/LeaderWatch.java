@@ -1,14 +1,17 @@
 package zabra.consensus.zab;
 
-import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import zabra.protocol.quorum.LeaseMessage;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.PeerState;
 import zabra.protocol.quorum.QuorumMessage.Heartbeats;
 import zabra.protocol.quorum.QuorumMessage.Lease;
+import zabra.protocol.quorum.SessionTouch;
 
 /**
  * Finds out whether the leader of a serving learner is gone. A learner that suspects its leader
@@ -28,8 +31,7 @@ final class LeaderWatch {
     private final long leader;
     private final long epoch;
 
-    /** When this server sent the ping replies that the leader has not answered with a lease. */
-    private final ArrayDeque<Long> replies = new ArrayDeque<>();
+    private final PingReplies replies = new PingReplies();
 
     /** When each voter last said that it has lost this leader. */
     private final Map<Long, Long> reports = new TreeMap<>();
@@ -77,7 +79,7 @@ final class LeaderWatch {
         return failover.isOn() && announced.intervalMillis() == failover.intervalMillis();
     }
 
-    /** The leader is alive, but its replica sends nothing. It may also hang. */
+    /** The leader is alive, but nothing from its replica comes on the link. It may also hang. */
     void busy() {
         busyAt = pace.running();
     }
@@ -87,19 +89,38 @@ final class LeaderWatch {
         confirmedAt = pace.running();
     }
 
-    void replied() {
-        if (expectsLeases) {
-            replies.add(member.now());
-        }
+    /** This server answers a ping on the link. Returns the sessions for the reply. */
+    List<SessionTouch> reply() {
+        List<SessionTouch> active = member.effects().takeTouches();
+        return expectsLeases ? replies.sendOnLink(active, member.now()) : active;
     }
 
     void leased(Lease lease) throws Breach {
-        Long repliedAt = replies.poll();
-        if (repliedAt == null) {
+        OptionalLong repliedAt = replies.leasedOnLink();
+        if (repliedAt.isEmpty()) {
             throw Breach.unexpected(lease, LearningStage.SERVING);
         }
-        failover.confirm(repliedAt - lease.ageMillis());
-        if (lease.ageMillis() < 2 * failover.timeoutMillis()) {
+        renew(repliedAt.getAsLong(), lease.ageMillis());
+    }
+
+    /** The leader sent this on the election connection, because data delays the link. */
+    void leaseMessage(LeaseMessage message) {
+        if (!expectsLeases) {
+            return;
+        }
+        busy();
+        if (message instanceof LeaseMessage.Ping(_, long round)) {
+            List<SessionTouch> touches =
+                    replies.sendOnElection(member.effects().takeTouches(), round, member.now());
+            member.effects().sendLease(leader, new LeaseMessage.Reply(epoch, round, touches));
+        } else if (message instanceof LeaseMessage.Lease(_, long round, int ageMillis)) {
+            replies.leasedOnElection(round).ifPresent(repliedAt -> renew(repliedAt, ageMillis));
+        }
+    }
+
+    private void renew(long repliedAt, int ageMillis) {
+        failover.confirm(repliedAt - ageMillis);
+        if (ageMillis < 2 * failover.timeoutMillis()) {
             confirmed();
         }
     }

@@ -10,6 +10,7 @@ import zabra.consensus.zab.handover.DiskLag;
 import zabra.consensus.zab.handover.Leader;
 import zabra.consensus.zab.handover.StepDown;
 import zabra.protocol.Zxid;
+import zabra.protocol.quorum.LeaseMessage;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.quorum.QuorumMessage.AckEpoch;
@@ -189,6 +190,17 @@ final class Leading implements Phase, Leader {
         }
     }
 
+    @Override
+    public void leaseMessage(long from, LeaseMessage message) {
+        LearnerState learner = learners.introducedAs(from);
+        if (learner != null
+                && learner.isServing()
+                && message.epoch() == epoch
+                && message instanceof LeaseMessage.Reply reply) {
+            broadcast.answered(learner, reply);
+        }
+    }
+
     // ---- discovery
 
     /** A learner has said which epoch it has accepted. */
@@ -267,6 +279,8 @@ final class Leading implements Phase, Leader {
             if (stage == LeadingStage.SYNCHRONIZING && learner.isVoter()) {
                 stageSince = member.now();
             }
+        } else if (learner != null && learner.isServing()) {
+            learner.heard(member.now());
         }
     }
 

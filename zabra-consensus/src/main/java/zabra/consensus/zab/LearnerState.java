@@ -42,7 +42,7 @@ final class LearnerState implements Leader.Learner {
     private long overdue;
     private long overdueSince;
 
-    private record SentPing(long round, long zxid) {}
+    private record SentPing(long round, long zxid, long sentMillis) {}
 
     private final ArrayDeque<SentPing> pings = new ArrayDeque<>();
     private long answeredRound;
@@ -226,8 +226,15 @@ final class LearnerState implements Leader.Learner {
                 : Long.MAX_VALUE;
     }
 
-    void pinged(long round, long zxid) {
-        pings.add(new SentPing(round, zxid));
+    void pinged(long round, long zxid, long now) {
+        pings.add(new SentPing(round, zxid, now));
+    }
+
+    /**
+     * When the oldest ping without a reply on the link was sent; {@link Long#MAX_VALUE} for none.
+     */
+    long unansweredSince() {
+        return pings.isEmpty() ? Long.MAX_VALUE : pings.element().sentMillis;
     }
 
     /**
@@ -241,8 +248,13 @@ final class LearnerState implements Leader.Learner {
         if (ping == null || ping.zxid != zxid) {
             return false;
         }
-        answeredRound = ping.round;
+        answeredRound(ping.round);
         return true;
+    }
+
+    /** It answered the ping of that round, on either connection. */
+    void answeredRound(long round) {
+        answeredRound = Math.max(answeredRound, round);
     }
 
     /** The newest round of pings that it has answered; 0 before the first. */

@@ -2,6 +2,7 @@ package zabra.consensus.zab;
 
 import java.util.ArrayDeque;
 import java.util.List;
+import zabra.protocol.quorum.LeaseMessage;
 import zabra.protocol.quorum.QuorumMessage.Heartbeats;
 import zabra.protocol.quorum.QuorumMessage.Lease;
 
@@ -15,6 +16,7 @@ final class Leases {
 
     private final PhaseContext member;
     private final Failover failover;
+    private final long epoch;
 
     /** The rounds of pings that no quorum has answered yet. */
     private final ArrayDeque<Round> rounds = new ArrayDeque<>();
@@ -22,8 +24,9 @@ final class Leases {
     /** No NEWLEADER was sent before this time. */
     private final long startMillis;
 
-    Leases(PhaseContext member) {
+    Leases(PhaseContext member, long epoch) {
         this.member = member;
+        this.epoch = epoch;
         failover = member.failover();
         startMillis = member.now();
     }
@@ -73,11 +76,35 @@ final class Leases {
         }
     }
 
-    /** Answers a learner's reply to a ping. */
+    /**
+     * Repeats the ping of this round on the election connection, for each learner that has left a
+     * ping on its link unanswered for a heartbeat. Data may fill that link in either direction.
+     */
+    void pingDelayed(List<LearnerState> learners, long round) {
+        if (!failover.isOn()) {
+            return;
+        }
+        for (LearnerState learner : learners) {
+            if (learner.unansweredSince() <= member.now() - failover.intervalMillis()) {
+                member.effects().sendLease(learner.sid(), new LeaseMessage.Ping(epoch, round));
+            }
+        }
+    }
+
+    /** Answers a learner's reply on its link. */
     void grant(LearnerState learner) {
         if (learner.hasHeartbeats()) {
-            long age = member.now() - failover.confirmedMillis();
-            learner.link().send(new Lease(Math.clamp(age, 0, Integer.MAX_VALUE)));
+            learner.link().send(new Lease(ageMillis()));
         }
+    }
+
+    /** Answers a learner's reply on the election connection. */
+    void grant(LearnerState learner, long round) {
+        member.effects()
+                .sendLease(learner.sid(), new LeaseMessage.Lease(epoch, round, ageMillis()));
+    }
+
+    private int ageMillis() {
+        return Math.clamp(member.now() - failover.confirmedMillis(), 0, Integer.MAX_VALUE);
     }
 }

@@ -2,6 +2,7 @@ package zabra.consensus.zab;
 
 import java.util.Optional;
 import zabra.consensus.quorum.Membership;
+import zabra.protocol.quorum.LeaseMessage;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.QuorumMessage;
 
@@ -92,4 +93,7 @@ sealed interface Phase permits Looking, Leading, JoiningLeader, Following, Stopp
     default Census census() {
         return Census.NONE;
     }
+
+    /** A ping, a reply or a lease came from that server on the election connection. */
+    default void leaseMessage(long from, LeaseMessage message) {}
 }

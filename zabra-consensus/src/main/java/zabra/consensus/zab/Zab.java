@@ -6,6 +6,7 @@ import zabra.consensus.election.Election;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.quorum.MembershipRequest;
 import zabra.consensus.quorum.Memberships;
+import zabra.protocol.quorum.LeaseMessage;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.quorum.QuorumMessage.Proposal;
@@ -103,6 +104,11 @@ public final class Zab implements Consensus {
         roles.takeDecision();
     }
 
+    /** A ping, a reply or a lease came from that server. */
+    public void onLeaseMessage(long from, LeaseMessage message) {
+        roles.phase().leaseMessage(from, message);
+    }
+
     /**
      * Whether there is an election connection with that server, or another one has just replaced
      * it. Unknown servers count as reachable.
@@ -155,7 +161,7 @@ public final class Zab implements Consensus {
     }
 
     /**
-     * A history or a state on the link, in either direction, makes progress. Time limits apply to
+     * A history, a state or a long message on the link makes progress. Time limits apply to
      * silence, not to the whole transfer. Call this a few times in a tick, at most.
      */
     public void onProgress(Link link) {

@@ -16,6 +16,7 @@ import zabra.consensus.zab.Zab;
 import zabra.consensus.zab.ZabOptions;
 import zabra.consensus.zab.ZabState;
 import zabra.protocol.Zxid;
+import zabra.protocol.quorum.LeaseMessage;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.quorum.SessionTouch;
@@ -251,6 +252,9 @@ final class ModelServer implements EnsembleEffects, ModelDisk.Reports {
         simulation.each(invariant -> invariant.votes(this, notification));
         simulation.elections.send(sid, to, notification);
     }
+
+    @Override
+    public void sendLease(long to, LeaseMessage message) {}
 
     @Override
     public void dialVoters() {

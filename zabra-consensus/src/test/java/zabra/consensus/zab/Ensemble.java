@@ -19,6 +19,7 @@ import zabra.consensus.quorum.Memberships;
 import zabra.protocol.JuteWriter;
 import zabra.protocol.OpCode;
 import zabra.protocol.Slice;
+import zabra.protocol.quorum.LeaseMessage;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.quorum.SessionTouch;
@@ -349,6 +350,9 @@ final class Ensemble {
                 }
             });
         }
+
+        @Override
+        public void sendLease(long to, LeaseMessage message) {}
 
         @Override
         public void dialVoters() {}

@@ -14,6 +14,7 @@ import zabra.protocol.OpCode;
 import zabra.protocol.Slice;
 import zabra.protocol.Zxid;
 import zabra.protocol.quorum.LearnerInfo;
+import zabra.protocol.quorum.LeaseMessage;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.PeerState;
 import zabra.protocol.quorum.QuorumMessage;
@@ -57,6 +58,9 @@ final class Recorder implements EnsembleEffects {
     String newLeaderConfig;
 
     Notification lastVote;
+
+    /** What was sent on election connections instead of links, each after its receiver. */
+    final List<String> leaseMessages = new ArrayList<>();
 
     private List<String> asked = new ArrayList<>();
     private List<String> told = new ArrayList<>();
@@ -351,6 +355,11 @@ final class Recorder implements EnsembleEffects {
     public void vote(long to, Notification vote) {
         lastVote = vote;
         votes.add(vote.query() ? "query " + to : to + " " + vote.state() + " " + vote.leader());
+    }
+
+    @Override
+    public void sendLease(long to, LeaseMessage message) {
+        leaseMessages.add(to + " " + message);
     }
 
     @Override

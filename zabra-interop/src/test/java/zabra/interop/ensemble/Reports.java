@@ -7,6 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import zabra.peer.ensemble.EnsembleInbox;
 import zabra.peer.ensemble.PeerLink;
+import zabra.protocol.quorum.LeaseMessage;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.tree.DataTree;
@@ -54,6 +55,9 @@ final class Reports implements EnsembleInbox {
     public void vote(long from, Notification notification) {
         reports.add(new Vote(from, notification));
     }
+
+    @Override
+    public void leaseMessage(long from, LeaseMessage message) {}
 
     @Override
     public void reachable(long sid, boolean reachable) {

@@ -10,6 +10,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
 import zabra.peer.ensemble.EnsembleInbox;
 import zabra.peer.ensemble.PeerLink;
+import zabra.protocol.quorum.LeaseMessage;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.tree.DataTree;
@@ -125,6 +126,9 @@ final class RecordingInbox implements EnsembleInbox {
     public void vote(long from, Notification notification) {
         add(new Vote(from, notification));
     }
+
+    @Override
+    public void leaseMessage(long from, LeaseMessage message) {}
 
     @Override
     public void reachable(long sid, boolean reachable) {

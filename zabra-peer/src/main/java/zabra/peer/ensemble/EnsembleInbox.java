@@ -1,6 +1,7 @@
 package zabra.peer.ensemble;
 
 import java.util.List;
+import zabra.protocol.quorum.LeaseMessage;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.tree.DataTree;
@@ -12,6 +13,9 @@ import zabra.tree.DataTree;
 public interface EnsembleInbox {
     /** A vote came from that server. */
     void vote(long from, Notification notification);
+
+    /** A ping, a reply or a lease came from that server on the election connection. */
+    void leaseMessage(long from, LeaseMessage message);
 
     /** See {@link zabra.consensus.zab.Zab#onReachable}. */
     void reachable(long sid, boolean reachable);

@@ -3,6 +3,7 @@ package zabra.peer.ensemble;
 import java.util.Optional;
 import java.util.function.Consumer;
 import zabra.consensus.quorum.Member;
+import zabra.protocol.quorum.LeaseMessage;
 import zabra.protocol.quorum.Notification;
 
 /**
@@ -15,6 +16,9 @@ public interface EnsemblePort {
 
     /** Sends a vote. It replaces an earlier one to the same server that has not left yet. */
     void sendVote(long sid, Notification notification);
+
+    /** Sends a ping, a reply or a lease on the election connection. The message may be lost. */
+    void sendLease(long sid, LeaseMessage message);
 
     /** Tries again to connect to the voters without an election connection. */
     void dialVoters();

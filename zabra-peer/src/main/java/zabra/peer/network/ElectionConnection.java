@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import zabra.protocol.JuteWriter;
+import zabra.protocol.quorum.LeaseMessage;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.PeerAddress;
 import zabra.protocol.quorum.PeerState;
@@ -111,6 +112,17 @@ final class ElectionConnection {
         }
     }
 
+    /** Sends the message now or never, because the next heartbeat brings a newer one. */
+    void send(LeaseMessage message) {
+        if (open == null) {
+            dial();
+        } else if (open.isWritable()) {
+            JuteWriter out = new JuteWriter();
+            message.write(out);
+            open.send(out.array(), out.position(), () -> {});
+        }
+    }
+
     /**
      * Whether our questions get no answer. A server that looks for a leader sends questions.
      * Another server answers if it has a leader, and sends its own questions if it looks for one,
@@ -195,6 +207,12 @@ final class ElectionConnection {
             redialMillis = port.options().redialMinMillis();
             noteVersion(notification);
             port.vote(sid, notification);
+        }
+    }
+
+    void received(Wire wire, LeaseMessage message) {
+        if (wire.equals(open) && !port.isStopped()) {
+            port.leaseMessage(sid, message);
         }
     }
 

@@ -2,11 +2,13 @@ package zabra.peer.network;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import zabra.consensus.quorum.Member;
 import zabra.peer.ensemble.Contact;
 import zabra.peer.ensemble.Contacts;
 import zabra.protocol.quorum.InitialMessage;
+import zabra.protocol.quorum.LeaseMessage;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.PeerAddress;
 
@@ -55,13 +57,17 @@ final class ElectionPort {
      * Sends a vote, and connects first if necessary. The vote is lost if that server is not known.
      */
     void send(long to, Notification notification) {
-        if (stopped) {
-            return;
-        }
-        ElectionConnection connection = isMember(to) ? connection(to) : bySid.get(to);
-        if (connection != null) {
-            connection.send(notification);
-        }
+        known(to).ifPresent(connection -> connection.send(notification));
+    }
+
+    void send(long to, LeaseMessage message) {
+        known(to).ifPresent(connection -> connection.send(message));
+    }
+
+    private Optional<ElectionConnection> known(long other) {
+        return stopped
+                ? Optional.empty()
+                : Optional.ofNullable(isMember(other) ? connection(other) : bySid.get(other));
     }
 
     /** Connects to the voters without a connection. */
@@ -152,6 +158,10 @@ final class ElectionPort {
 
     void vote(long from, Notification notification) {
         connections.inbox().vote(from, notification);
+    }
+
+    void leaseMessage(long from, LeaseMessage message) {
+        connections.inbox().leaseMessage(from, message);
     }
 
     void reachable(long of) {

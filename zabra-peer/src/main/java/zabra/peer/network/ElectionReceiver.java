@@ -1,10 +1,11 @@
 package zabra.peer.network;
 
 import zabra.protocol.MarshallingException;
+import zabra.protocol.quorum.ElectionMessageDecoder;
 import zabra.protocol.quorum.InitialMessage;
 import zabra.protocol.quorum.InitialMessageDecoder;
+import zabra.protocol.quorum.LeaseMessage;
 import zabra.protocol.quorum.Notification;
-import zabra.protocol.quorum.NotificationDecoder;
 import zabra.protocol.quorum.StreamDecoder;
 
 /**
@@ -18,7 +19,7 @@ final class ElectionReceiver implements Receiver {
     private final ElectionPort port;
     private final Wire wire;
     private final InitialMessageDecoder initial = new InitialMessageDecoder();
-    private final NotificationDecoder notifications = new NotificationDecoder();
+    private final ElectionMessageDecoder notifications = new ElectionMessageDecoder();
 
     /** The connection to the other server; null until that server has introduced itself. */
     private ElectionConnection connection;
@@ -43,7 +44,14 @@ final class ElectionReceiver implements Receiver {
                 offset += decoder.feed(bytes, offset, length - offset);
                 switch (decoder.take()) {
                     case InitialMessage first -> connection = port.introduced(wire, first);
-                    case Notification notification -> received(notification);
+                    case Notification notification -> {
+                        connection.received(wire, notification);
+                        countMessage();
+                    }
+                    case LeaseMessage message -> {
+                        connection.received(wire, message);
+                        countMessage();
+                    }
                     case null -> {
                         // Incomplete, or an invalid notification, which is ignored.
                     }
@@ -56,8 +64,7 @@ final class ElectionReceiver implements Receiver {
         }
     }
 
-    private void received(Notification notification) {
-        connection.received(wire, notification);
+    private void countMessage() {
         if (burst == 0) {
             port.loop().after(BURST_MILLIS, this::endBurst);
         }

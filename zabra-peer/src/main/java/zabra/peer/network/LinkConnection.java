@@ -195,8 +195,8 @@ final class LinkConnection implements Receiver, SyncThreads.StateReceiver {
 
     @Override
     public void endOfRead() {
-        if (dialed && messages.isEmpty() && messageBytes > LONG_MESSAGE_BYTES) {
-            // A leader that sends a long message over a slow link is not silent.
+        if (announced && messages.isEmpty() && messageBytes > LONG_MESSAGE_BYTES) {
+            // A server that sends a long message over a slow link is not silent.
             receivedPart();
         }
         deliver();

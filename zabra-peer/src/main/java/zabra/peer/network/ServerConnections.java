@@ -15,6 +15,7 @@ import zabra.peer.ensemble.Contact;
 import zabra.peer.ensemble.EnsembleInbox;
 import zabra.peer.ensemble.EnsemblePort;
 import zabra.peer.ensemble.PeerLink;
+import zabra.protocol.quorum.LeaseMessage;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.PeerAddress;
 
@@ -141,6 +142,11 @@ public final class ServerConnections implements EnsemblePort, MemberCalls {
     @Override
     public void sendVote(long to, Notification notification) {
         votes.put(to, notification);
+    }
+
+    @Override
+    public void sendLease(long to, LeaseMessage message) {
+        loop.execute(() -> electionPort.send(to, message));
     }
 
     @Override

@@ -19,6 +19,7 @@ import zabra.peer.port.Clock;
 import zabra.peer.port.PeerEvents;
 import zabra.peer.port.PeerPorts;
 import zabra.peer.port.SnapshotPort;
+import zabra.protocol.quorum.LeaseMessage;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.snapshot.StateImage;
 import zabra.tree.ChunkLayout;
@@ -121,6 +122,11 @@ final class MemoryServer implements EnsemblePort {
                 other.inbox().vote(sid, notification);
             }
         });
+    }
+
+    @Override
+    public void sendLease(long to, LeaseMessage message) {
+        // Links in memory delay nothing.
     }
 
     @Override

@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import zabra.peer.exchange.ClientHandle;
 import zabra.peer.exchange.OpenStep;
 import zabra.peer.exchange.OutputBatch;
@@ -58,6 +59,19 @@ final class PendingSessions {
 
     boolean isOpening(long sessionId) {
         return opening.containsKey(sessionId);
+    }
+
+    /** Visits the connected clients that wait for the creation or the move of their sessions. */
+    void forEachWaiting(BiConsumer<Long, ReplicaMessage.OpenSession> visitor) {
+        BiConsumer<Long, ReplicaMessage.OpenSession> ifConnected =
+                (sessionId, open) -> {
+                    if (!open.connection().isGone() && !open.connection().isAborted()) {
+                        visitor.accept(sessionId, open);
+                    }
+                };
+        opening.forEach(ifConnected);
+        revalidating.forEach(open -> ifConnected.accept(open.sessionId(), open));
+        moving.forEach(open -> ifConnected.accept(open.sessionId(), open));
     }
 
     /** A createSession was asked for. */

@@ -15,6 +15,7 @@ import zabra.tree.session.SessionTracker;
 final class SessionReports {
     private final SessionTracker tracker;
     private final LongMap<ClientHandle> connections;
+    private final PendingSessions pending;
     private final Clock clock;
 
     /** Sessions whose clients have just left, or have returned and are logging in. */
@@ -25,7 +26,12 @@ final class SessionReports {
     /**
      * @param connections of this server by their sessions; only read here
      */
-    SessionReports(SessionTracker tracker, LongMap<ClientHandle> connections, Clock clock) {
+    SessionReports(
+            SessionTracker tracker,
+            LongMap<ClientHandle> connections,
+            PendingSessions pending,
+            Clock clock) {
+        this.pending = pending;
         this.tracker = tracker;
         this.connections = connections;
         this.clock = clock;
@@ -60,6 +66,9 @@ final class SessionReports {
                 touches.add(new SessionTouch(sessionId, tracker.get(sessionId).timeoutMillis()));
             }
         }
+        // Their timeouts run at the leader already, while its answers may wait behind data.
+        pending.forEachWaiting((sessionId, open) ->
+                touches.add(new SessionTouch(sessionId, open.timeoutMillis())));
         unattached.forEach(touches::add);
         unattached.clear();
         reportAll = false;

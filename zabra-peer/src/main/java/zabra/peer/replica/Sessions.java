@@ -67,7 +67,7 @@ public final class Sessions implements SessionCheck {
         this.ids = new SessionIds(serverId, clock.wallMillis());
         this.pending = new PendingSessions(events);
         this.leader = new LeaderSessions(global, tree, ports);
-        this.reports = new SessionReports(global, connections, clock);
+        this.reports = new SessionReports(global, connections, pending, clock);
         // After a start every session has its full timeout.
         matchTree();
     }

@@ -20,6 +20,7 @@ import zabra.peer.ensemble.PeerLink;
 import zabra.peer.ensemble.RareBranch;
 import zabra.peer.exchange.ClientLease;
 import zabra.peer.port.PeerEvents;
+import zabra.protocol.quorum.LeaseMessage;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.quorum.SessionTouch;
@@ -263,6 +264,11 @@ public final class ZabAdapter implements EnsembleEffects {
     @Override
     public void vote(long to, Notification notification) {
         port.sendVote(to, keeper.announce(notification));
+    }
+
+    @Override
+    public void sendLease(long to, LeaseMessage message) {
+        port.sendLease(to, message);
     }
 
     @Override

@@ -7,6 +7,7 @@ import zabra.peer.ensemble.EnsembleInbox;
 import zabra.peer.ensemble.PeerLink;
 import zabra.peer.exchange.ReplicaMessage;
 import zabra.peer.port.PeerEvents;
+import zabra.protocol.quorum.LeaseMessage;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.tree.DataTree;
@@ -27,6 +28,11 @@ record ZabInbox(
             keeper.voted(from, notification);
             zab.onVote(from, notification);
         });
+    }
+
+    @Override
+    public void leaseMessage(long from, LeaseMessage message) {
+        replica.execute(() -> zab.onLeaseMessage(from, message));
     }
 
     @Override

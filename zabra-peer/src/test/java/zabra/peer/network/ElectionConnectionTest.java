@@ -11,6 +11,7 @@ import zabra.consensus.quorum.Membership;
 import zabra.peer.ensemble.EnsembleInbox;
 import zabra.peer.ensemble.PeerLink;
 import zabra.protocol.quorum.InitialMessage;
+import zabra.protocol.quorum.LeaseMessage;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.PeerState;
 import zabra.protocol.quorum.QuorumMessage;
@@ -107,6 +108,9 @@ class ElectionConnectionTest {
     private static final class Votes implements EnsembleInbox {
         @Override
         public void vote(long from, Notification notification) {}
+
+        @Override
+        public void leaseMessage(long from, LeaseMessage message) {}
 
         @Override
         public void reachable(long sid, boolean reachable) {}

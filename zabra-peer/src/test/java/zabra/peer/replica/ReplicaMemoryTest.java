@@ -20,6 +20,7 @@ import zabra.peer.limits.Wait;
 import zabra.protocol.Acl;
 import zabra.protocol.OpCode;
 import zabra.protocol.Slice;
+import zabra.protocol.quorum.LeaseMessage;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.QuorumMessage.Proposal;
 import zabra.protocol.txn.Txn;
@@ -352,6 +353,9 @@ final class ReplicaMemoryTest {
 
         @Override
         public void sendVote(long sid, Notification notification) {}
+
+        @Override
+        public void sendLease(long to, LeaseMessage message) {}
 
         @Override
         public void dialVoters() {}

@@ -5,7 +5,7 @@ import zabra.protocol.JuteReader;
 
 /**
  * Finds the {@link InitialMessage} at the start of a connection that was accepted on the election
- * port. What follows it belongs to a {@link NotificationDecoder}.
+ * port. What follows it belongs to a {@link ElectionMessageDecoder}.
  */
 public final class InitialMessageDecoder extends StreamDecoder<InitialMessage> {
     private static final int FIRST = 8;

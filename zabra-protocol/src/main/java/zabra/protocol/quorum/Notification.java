@@ -47,7 +47,8 @@ public record Notification(
         String config,
         String proposed,
         boolean query,
-        boolean keeper) {
+        boolean keeper)
+        implements ElectionMessage {
     /** The longest body. A longer one, or an empty one, costs its sender the connection. */
     public static final int FRAME_LENGTH_MAX = 524_288;
 

@@ -31,7 +31,7 @@ public abstract sealed class StreamDecoder<M>
         permits AuthPacketDecoder,
                 CallPacketDecoder,
                 InitialMessageDecoder,
-                NotificationDecoder,
+                ElectionMessageDecoder,
                 QuorumDecoder {
     private static final byte[] EMPTY = new byte[0];
 

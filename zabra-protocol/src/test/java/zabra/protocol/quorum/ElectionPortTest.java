@@ -150,7 +150,7 @@ class ElectionPortTest {
         for (byte[] frame : captured("FRAME")) {
             for (int piece : new int[] {1, 4, 47, 1000}) {
                 Notification notification =
-                        feed(new NotificationDecoder(), frame, piece).getFirst();
+                        (Notification) feed(new ElectionMessageDecoder(), frame, piece).getFirst();
                 assertThat(notification.version()).isEqualTo(2);
                 assertThat(notification.config()).startsWith("server.1=");
                 assertThat(written(notification::write)).isEqualTo(frame);
@@ -158,7 +158,9 @@ class ElectionPortTest {
         }
         Notification observer =
                 captured("FRAME").stream()
-                        .map(frame -> feed(new NotificationDecoder(), frame, 1000).getFirst())
+                        .map(frame ->
+                                (Notification)
+                                        feed(new ElectionMessageDecoder(), frame, 1000).getFirst())
                         .filter(n -> n.leader() == Long.MIN_VALUE)
                         .findFirst()
                         .orElseThrow();
@@ -168,7 +170,9 @@ class ElectionPortTest {
         assertThat(observer.peerEpoch()).isEqualTo(Long.MIN_VALUE);
         Notification leading =
                 captured("FRAME").stream()
-                        .map(frame -> feed(new NotificationDecoder(), frame, 1000).getFirst())
+                        .map(frame ->
+                                (Notification)
+                                        feed(new ElectionMessageDecoder(), frame, 1000).getFirst())
                         .filter(n -> n.state() == PeerState.LEADING)
                         .findFirst()
                         .orElseThrow();
@@ -195,7 +199,7 @@ class ElectionPortTest {
         Notification plain = Notification.of(PeerState.LOOKING, 1, 2, 3, 4, "a");
         Notification changing = plain.withProposed("bc");
         byte[] frame = written(changing::write);
-        assertThat(feed(new NotificationDecoder(), frame, 1)).containsExactly(changing);
+        assertThat(feed(new ElectionMessageDecoder(), frame, 1)).containsExactly(changing);
         assertThat(Arrays.copyOfRange(frame, 4, 49))
                 .as("what ZooKeeper reads is the same")
                 .isEqualTo(Arrays.copyOfRange(written(plain::write), 4, 49));
@@ -223,8 +227,8 @@ class ElectionPortTest {
                         BODY_28.replace("00000002 ", "ffffffff "));
         for (String body : bad) {
             String both = frame(body) + frame(good);
-            assertThat(feed(new NotificationDecoder(), hex(both), 1000)).as(body).hasSize(1);
-            assertThat(feed(new NotificationDecoder(), hex(both), 1)).as(body).hasSize(1);
+            assertThat(feed(new ElectionMessageDecoder(), hex(both), 1000)).as(body).hasSize(1);
+            assertThat(feed(new ElectionMessageDecoder(), hex(both), 1)).as(body).hasSize(1);
         }
     }
 
@@ -235,11 +239,11 @@ class ElectionPortTest {
     @Test
     void framesHaveTheirLimits() {
         for (String length : List.of("00000000", "ffffffff", "00080001", "7fffffff")) {
-            assertThatThrownBy(() -> feed(new NotificationDecoder(), hex(length), 1))
+            assertThatThrownBy(() -> feed(new ElectionMessageDecoder(), hex(length), 1))
                     .isInstanceOf(MarshallingException.class);
         }
         byte[] largest = hex("00080000");
-        NotificationDecoder decoder = new NotificationDecoder();
+        ElectionMessageDecoder decoder = new ElectionMessageDecoder();
         assertThat(decoder.feed(largest, 0, 4)).isEqualTo(4);
         assertThatThrownBy(() ->
                         written(
@@ -256,7 +260,7 @@ class ElectionPortTest {
                 written(
                         Notification.of(PeerState.LOOKING, 1, 1, 1, 1, "x".repeat(524_288 - 44))
                                 ::write);
-        assertThat(feed(new NotificationDecoder(), frame, 4096)).hasSize(1);
+        assertThat(feed(new ElectionMessageDecoder(), frame, 4096)).hasSize(1);
     }
 
     @ParameterizedTest
@@ -270,7 +274,7 @@ class ElectionPortTest {
                 bytes[random.nextInt(Math.min(bytes.length, 60))] = (byte) random.nextInt(256);
             }
             try {
-                found += feed(new NotificationDecoder(), bytes, 1 + random.nextInt(100)).size();
+                found += feed(new ElectionMessageDecoder(), bytes, 1 + random.nextInt(100)).size();
             } catch (MarshallingException e) {
                 assertThat(e).hasMessageContaining("frame of");
             }

@@ -22,7 +22,7 @@ public final class QuorumPacketsFuzzTest {
             List.of(
                     () -> new QuorumDecoder(QuorumDecoder.LENGTH_MAX_DEFAULT),
                     InitialMessageDecoder::new,
-                    NotificationDecoder::new,
+                    ElectionMessageDecoder::new,
                     AuthPacketDecoder::new);
     private static final String REFUSED = "refused";
 

@@ -5,14 +5,14 @@ import zabra.protocol.JuteReader;
 import zabra.protocol.MarshallingException;
 
 /**
- * Finds notifications in the frames of an election connection. A frame with a forbidden length is
- * refused. An invalid notification is silently ignored, so that a newer or broken server does not
- * lose its connection because of it.
+ * Finds the messages in the frames of an election connection. A frame with a forbidden length is
+ * refused. An invalid message is silently ignored, so that a newer or broken server does not lose
+ * its connection because of it.
  */
-public final class NotificationDecoder extends StreamDecoder<Notification> {
+public final class ElectionMessageDecoder extends StreamDecoder<ElectionMessage> {
     private static final int HEAD = 4;
 
-    public NotificationDecoder() {
+    public ElectionMessageDecoder() {
         super(HEAD);
     }
 
@@ -27,10 +27,12 @@ public final class NotificationDecoder extends StreamDecoder<Notification> {
     }
 
     @Override
-    Notification decode(JuteReader in) {
+    ElectionMessage decode(JuteReader in) {
         in.skip(HEAD);
         try {
-            return Notification.read(in);
+            return LeaseMessage.isKind(in.peekInt())
+                    ? LeaseMessage.read(in)
+                    : Notification.read(in);
         } catch (MarshallingException malformed) {
             return null;
         }
