@@ -3,6 +3,7 @@ package zabra.storage;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import zabra.protocol.snapshot.EmptyVisitor;
 
 /**
@@ -42,6 +43,30 @@ public final class LogTruncation {
         if (cut == null) {
             return false;
         }
+        remove(zxid, tooNew, cut, before);
+        return true;
+    }
+
+    /**
+     * The same for transactions that were never applied. No snapshot has them, so this reads no
+     * snapshot, and only the end of the log.
+     *
+     * @param log the writer of these logs, at rest
+     */
+    boolean truncateUnapplied(long zxid, TxnLog log, BeforeRemoval before) throws IOException {
+        Optional<RecordPositions.Position> start = log.positionBefore(zxid);
+        boolean namedLater =
+                StorageNames.snapshots(snapshots).stream().anyMatch(each -> each.zxid() > zxid);
+        Cut cut = start.isEmpty() || namedLater ? null : findCut(start.get(), zxid);
+        if (cut == null) {
+            return truncate(zxid, before);
+        }
+        remove(zxid, List.of(), cut, before);
+        return true;
+    }
+
+    private void remove(long zxid, List<StorageNames.Named> tooNew, Cut cut, BeforeRemoval before)
+            throws IOException {
         before.run();
         for (StorageNames.Named snapshot : tooNew) {
             snapshots.delete(snapshot.name());
@@ -52,15 +77,18 @@ public final class LogTruncation {
         if (cut.file != null) {
             LogHistory.cut(logs, cut.file, cut.end, cut.marked);
         }
-        return true;
     }
 
     /**
-     * The newest snapshot that holds nothing after {@code zxid}, -1 for none; the others to drop.
+     * The newest snapshot that holds nothing after {@code zxid}, -1 for none; the newer ones to
+     * drop. Older snapshots are not read: each was complete before the next one began.
      */
     private long choose(long zxid, List<StorageNames.Named> tooNew) throws IOException {
         long base = -1;
         for (StorageNames.Named snapshot : StorageNames.snapshots(snapshots)) {
+            if (snapshot.zxid() < base) {
+                break;
+            }
             if (snapshot.zxid() > zxid) {
                 tooNew.add(snapshot);
                 continue;
@@ -71,7 +99,7 @@ public final class LogTruncation {
                 // Without the last block nobody knows how far a fuzzy snapshot went.
                 boolean known = summary.hasLastZxid() && summary.digestZxid() <= zxid;
                 if (known && summary.lastZxid() <= zxid) {
-                    base = Math.max(base, snapshot.zxid());
+                    base = snapshot.zxid();
                 } else {
                     tooNew.add(snapshot);
                 }
@@ -81,6 +109,26 @@ public final class LogTruncation {
             }
         }
         return base;
+    }
+
+    /**
+     * The end of the record of {@code zxid}; null if the file does not have it after that place.
+     */
+    private Cut findCut(RecordPositions.Position start, long zxid) throws IOException {
+        if (!logs.exists(start.file())) {
+            return null;
+        }
+        try (TxnLogReader reader = new TxnLogReader(logs, start.file())) {
+            reader.skipTo(start.offset());
+            while (reader.next() && reader.zxid() <= zxid) {
+                if (reader.zxid() == zxid) {
+                    return new Cut(start.file(), reader.end(), reader.isMarked());
+                }
+            }
+            return null;
+        } catch (StorageException e) {
+            return null;
+        }
     }
 
     private Cut findCut(long base, long zxid) throws IOException {
@@ -106,23 +154,21 @@ public final class LogTruncation {
      * The snapshot is exactly the state wanted; records after it may share a file with older ones.
      */
     private Cut cutAtBase(long zxid) throws IOException {
-        Cut cut = new Cut(null, 0, false);
-        for (StorageNames.Named log : StorageNames.logs(logs)) {
+        for (StorageNames.Named log : StorageNames.logs(logs).reversed()) {
             if (log.zxid() > zxid) {
-                break;
+                continue;
             }
             try (TxnLogReader reader = new TxnLogReader(logs, log.name())) {
-                if (!reader.isUsable()) {
-                    continue;
+                if (reader.isUsable()) {
+                    long end = LogFormat.HEADER_LENGTH;
+                    while (reader.next() && reader.zxid() <= zxid) {
+                        end = reader.end();
+                    }
+                    return new Cut(log.name(), end, reader.isMarked());
                 }
-                long end = LogFormat.HEADER_LENGTH;
-                while (reader.next() && reader.zxid() <= zxid) {
-                    end = reader.end();
-                }
-                cut = new Cut(log.name(), end, reader.isMarked());
             }
         }
-        return cut;
+        return new Cut(null, 0, false);
     }
 
     /** The newest first, each durably: a later file must never outlive an earlier one. */

@@ -4,9 +4,9 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -51,7 +51,7 @@ public final class Snapshots {
     private final boolean digests;
 
     /** So that a purge reads a file through once, not every time. */
-    private final Map<String, Verified> verified = new HashMap<>();
+    private final Map<String, Verified> verified = new ConcurrentHashMap<>();
 
     /** Held while files of final names come and go. */
     private final ReentrantLock lock = new ReentrantLock();
@@ -166,9 +166,23 @@ public final class Snapshots {
      * rest.
      */
     public boolean truncate(long zxid, BeforeRemoval before) throws IOException {
+        return truncate(truncation -> truncation.truncate(zxid, before));
+    }
+
+    /** The same for transactions that no tree of this server has had. It reads much less. */
+    public boolean truncateUnapplied(long zxid, TxnLog log, BeforeRemoval before)
+            throws IOException {
+        return truncate(truncation -> truncation.truncateUnapplied(zxid, log, before));
+    }
+
+    private interface Truncating {
+        boolean run(LogTruncation truncation) throws IOException;
+    }
+
+    private boolean truncate(Truncating step) throws IOException {
         lock.lock();
         try {
-            boolean done = new LogTruncation(snapshots, logs).truncate(zxid, before);
+            boolean done = step.run(new LogTruncation(snapshots, logs));
             if (done) {
                 generation.incrementAndGet();
             }
@@ -294,9 +308,17 @@ public final class Snapshots {
         if (retain < 3) {
             throw new IllegalArgumentException("must retain at least 3 snapshots: " + retain);
         }
+        long generationRead = generation.get();
+        // Reading the snapshots takes long. A learner that joins must not wait for the lock
+        // meanwhile.
+        long oldestKept =
+                repair == null
+                        ? oldestKept(StorageNames.snapshots(snapshots), retain, damaged)
+                        : -1;
         lock.lock();
         try {
-            return repair == null ? purgeTo(retain, damaged) : 0;
+            boolean unchanged = generationRead == generation.get() && repair == null;
+            return oldestKept >= 0 && unchanged ? purgeBefore(oldestKept) : 0;
         } finally {
             lock.unlock();
         }
@@ -346,12 +368,8 @@ public final class Snapshots {
         };
     }
 
-    private int purgeTo(int retain, Consumer<String> damaged) throws IOException {
+    private int purgeBefore(long oldestKept) throws IOException {
         List<StorageNames.Named> newestFirst = StorageNames.snapshots(snapshots);
-        long oldestKept = oldestKept(newestFirst, retain, damaged);
-        if (oldestKept < 0) {
-            return 0;
-        }
         // What is kept must be durable first: the last step of writing a snapshot may have failed.
         snapshots.syncDirectory();
         List<String> old = new ArrayList<>();

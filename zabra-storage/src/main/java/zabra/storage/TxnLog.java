@@ -3,6 +3,7 @@ package zabra.storage;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.zip.Adler32;
 import zabra.protocol.Slice;
 import zabra.protocol.Zxid;
@@ -49,6 +50,7 @@ public final class TxnLog implements Closeable {
     private final Disk disk;
     private final TxnLogOptions options;
     private final Adler32 adler = new Adler32();
+    private final RecordPositions positions = new RecordPositions();
 
     private byte[] buffer = new byte[BUFFER_START];
     private int buffered;
@@ -97,6 +99,7 @@ public final class TxnLog implements Closeable {
             if (file == null) {
                 openFile(zxid);
             }
+            positions.appended(zxid, fileName, position + buffered);
             appendRecord(payload);
         } catch (IOException | RuntimeException | Error e) {
             failure = e;
@@ -290,6 +293,12 @@ public final class TxnLog implements Closeable {
             throw new IllegalStateException(this + " is open");
         }
         lastZxid = zxid;
+        positions.clear();
+    }
+
+    /** A place shortly before the record of {@code zxid}, if this object has appended it lately. */
+    Optional<RecordPositions.Position> positionBefore(long zxid) {
+        return positions.before(zxid);
     }
 
     /** Syncs and closes; after a failure only closes. */

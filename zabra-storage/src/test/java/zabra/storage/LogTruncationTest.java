@@ -1,11 +1,17 @@
 package zabra.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 
 class LogTruncationTest {
@@ -75,6 +81,102 @@ class LogTruncationTest {
         fuzzy.rename("snapshot.8", "snapshot.5");
         assertThat(new LogTruncation(fuzzy, fuzzy).truncate(7, () -> {})).isTrue();
         assertThat(fuzzy.list()).containsExactly("log.1", "log.6", "snapshot.0");
+    }
+
+    @Test
+    void onlyTheNewestFittingSnapshotIsRead() throws IOException {
+        SimulatedDisk disk = history();
+        ReadBytes read = new ReadBytes(disk);
+        assertThat(new LogTruncation(read, read).truncate(9, () -> {})).isTrue();
+        assertThat(read.byFile.keySet()).containsOnly("snapshot.8", "log.6");
+    }
+
+    @Test
+    void unappliedTransactionsCostNoSnapshotAndLittleOfTheLog() throws IOException {
+        for (long zxid = 30; zxid <= 40; zxid++) {
+            SimulatedDisk disk = new SimulatedDisk();
+            snapshot(disk, 0);
+            TxnLog log = new TxnLog(disk, SMALL);
+            for (long next = 1; next <= 40; next++) {
+                Histories.append(log, next, 200_000 + 11_111 * (int) (next % 9));
+                if (next == 35) {
+                    log.roll();
+                }
+            }
+            log.rest();
+            ReadBytes read = new ReadBytes(disk);
+
+            assertThat(new LogTruncation(read, read).truncateUnapplied(zxid, log, () -> {}))
+                    .isTrue();
+
+            assertThat(read.byFile).hasSize(1).doesNotContainKey("snapshot.0");
+            assertThat(read.byFile.values()).allMatch(bytes -> bytes < 4 << 20);
+            assertThat(recover(disk).lastZxid()).isEqualTo(zxid);
+        }
+    }
+
+    @Test
+    void unappliedTransactionsOfAnEarlierProcessAreFoundToo() throws IOException {
+        SimulatedDisk disk = history();
+        TxnLog log = new TxnLog(disk, SMALL);
+        assertThat(new LogTruncation(disk, disk).truncateUnapplied(10, log, () -> {})).isFalse();
+        assertThat(new LogTruncation(disk, disk).truncateUnapplied(9, log, () -> {})).isTrue();
+        assertThat(recover(disk).lastZxid()).isEqualTo(9);
+    }
+
+    @Test
+    void aTruncationDoesNotWaitWhileAPurgeReadsSnapshots() throws IOException {
+        SimulatedDisk disk = history();
+        snapshot(disk, 0x100000004L);
+        Snapshots[] files = new Snapshots[1];
+        List<Boolean> truncated = new ArrayList<>();
+        Disk interrupted =
+                new DelegatingDisk(disk) {
+                    @Override
+                    public long modifiedMillis(String name) throws IOException {
+                        if (name.equals("snapshot.5")) {
+                            FutureTask<Boolean> task =
+                                    new FutureTask<>(() -> files[0].truncate(9, () -> {}));
+                            new Thread(task).start();
+                            truncated.add(assertDoesNotThrow(() -> task.get()));
+                        }
+                        return super.modifiedMillis(name);
+                    }
+                };
+        files[0] = new Snapshots(interrupted, disk, Snapshots.Compression.NONE);
+
+        // One of the three snapshots that the purge had counted is gone.
+        assertThat(files[0].purge(3)).isZero();
+
+        assertThat(truncated).containsExactly(true);
+        assertThat(disk.list()).contains("snapshot.0", "snapshot.5", "snapshot.8");
+    }
+
+    /** Counts the bytes that are read from each file. */
+    private static final class ReadBytes extends DelegatingDisk {
+        final Map<String, Long> byFile = new TreeMap<>();
+
+        ReadBytes(Disk disk) {
+            super(disk);
+        }
+
+        @Override
+        public DiskFile openForRead(String name) throws IOException {
+            DiskFile file = super.openForRead(name);
+            InvocationHandler counting =
+                    (_, method, arguments) -> {
+                        Object result = method.invoke(file, arguments);
+                        if (method.getName().equals("read")) {
+                            byFile.merge(name, (long) (Integer) result, Long::sum);
+                        }
+                        return result;
+                    };
+            return (DiskFile)
+                    Proxy.newProxyInstance(
+                            DiskFile.class.getClassLoader(),
+                            new Class<?>[] {DiskFile.class},
+                            counting);
+        }
     }
 
     @Test

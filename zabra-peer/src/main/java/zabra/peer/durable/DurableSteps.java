@@ -6,6 +6,7 @@ import zabra.consensus.quorum.Membership;
 import zabra.consensus.quorum.Memberships;
 import zabra.protocol.Zxid;
 import zabra.protocol.snapshot.StateImage;
+import zabra.storage.BeforeRemoval;
 import zabra.storage.EpochFiles;
 import zabra.storage.MembershipFiles;
 import zabra.storage.Recovery;
@@ -103,7 +104,12 @@ public final class DurableSteps {
     private StepResult truncate(long zxid, boolean reload, boolean savesCopy) throws IOException {
         log.rest();
         String why = "The leader does not have the transactions after " + Zxid.toString(zxid);
-        if (!snapshots.truncate(zxid, savesCopy ? () -> replaced.save(why) : () -> {})) {
+        BeforeRemoval before = savesCopy ? () -> replaced.save(why) : () -> {};
+        boolean done =
+                reload
+                        ? snapshots.truncate(zxid, before)
+                        : snapshots.truncateUnapplied(zxid, log, before);
+        if (!done) {
             return StepResult.REFUSED;
         }
         log.continueAfter(zxid);
