@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import zabra.peer.PeerHarness.Client;
 import zabra.peer.ensemble.MemberOptions;
 import zabra.peer.exchange.Extensions;
+import zabra.peer.read.ReplySizes;
 import zabra.peer.tenant.LimitText;
 import zabra.protocol.Acl;
 import zabra.protocol.ErrorCode;
@@ -265,6 +266,23 @@ final class KeeperRequestsTest {
         assertThat(other.errors()).containsExactly(OK, BADARGUMENTS);
         flags(client);
         assertThat(errors(large)).containsExactly(OK);
+    }
+
+    @Test
+    void aMultiReadThatWouldVisitTooManyZnodesIsRefused() {
+        Client other = server.connect();
+        other.create(1, "/a", "");
+        for (int i = 0; i < 999; i++) {
+            other.create(i + 2, "/a/" + i, "");
+            server.pass(0);
+        }
+        flags(client);
+        int fitting = ReplySizes.KEEPER_VISITS_MAX / 1_000;
+        assertThat(errors(many(OpCode.MULTI_READ, fitting, list("/a", 2)))).containsExactly(OK);
+        assertThat(errors(many(OpCode.MULTI_READ, fitting + 1, list("/a", 2))))
+                .containsExactly(BADARGUMENTS);
+        // A list without a filter only copies names.
+        assertThat(errors(many(OpCode.MULTI_READ, fitting + 1, list("/a", 0)))).containsExactly(OK);
     }
 
     @Test

@@ -25,7 +25,7 @@ import zabra.tree.acl.Acls;
  */
 record KeeperReads(ReadExecutor reads, DataTree tree, Acls acls, Extensions extensions) {
     /** The filters of a list. The third one selects the other children. */
-    private static final int ALL = 0;
+    static final int ALL = 0;
 
     private static final int EPHEMERALS = 2;
 

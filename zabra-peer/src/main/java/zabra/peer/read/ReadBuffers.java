@@ -22,6 +22,9 @@ public final class ReadBuffers {
      */
     long steps;
 
+    /** How many znodes the multiRead visits that is being estimated. */
+    long visits;
+
     final NamespaceStats namespaces;
     public final ReplyPieces pieces;
 

@@ -23,8 +23,17 @@ public final class ReplySizes {
     /** No reply of this size or more is made. */
     public static final long TOO_LARGE = Integer.MAX_VALUE;
 
-    /** The size of a multiRead that exceeds a configured limit. */
+    /** The size of a multiRead that exceeds a limit. */
     static final long FORBIDDEN = Long.MAX_VALUE;
+
+    /**
+     * The most znodes that Keeper's multiRead may visit. Writes wait meanwhile, and followers
+     * replace a leader that commits nothing for two seconds.
+     */
+    public static final int KEEPER_VISITS_MAX = 500_000;
+
+    /** Listing so many names without a filter takes as long as one visit. */
+    private static final int NAMES_PER_VISIT = 16;
 
     /** A header and a stat. */
     private static final int FIXED_BYTES = 96;
@@ -77,7 +86,8 @@ public final class ReplySizes {
             return switch (op.base()) {
                 case GET_DATA, GET_CHILDREN, GET_CHILDREN2 ->
                         FIXED_BYTES + content(op, in, identities, scratch);
-                case MULTI_READ -> multiRead(in, identities, scratch, limits.multiReadBytesMax());
+                case MULTI_READ ->
+                        multiRead(in, identities, scratch, limits.multiReadBytesMax(), 0);
                 case GET_ACL ->
                         FIXED_BYTES
                                 + (find(in, identities, scratch)
@@ -115,7 +125,8 @@ public final class ReplySizes {
                         preview(request, scratch),
                         identities,
                         scratch,
-                        max == MemoryLimits.MULTI_READ_BYTES_DEFAULT ? 0 : max);
+                        max == MemoryLimits.MULTI_READ_BYTES_DEFAULT ? 0 : max,
+                        Math.max(KEEPER_VISITS_MAX, limits.multiReadOpsMax()));
         if (exceeds(bytes, max)) {
             scratch.steps = Long.MAX_VALUE;
         }
@@ -140,7 +151,9 @@ public final class ReplySizes {
     private long content(OpCode op, JuteReader in, List<Id> identities, ReadBuffers scratch) {
         ZnodeView view = scratch.view;
         boolean found = find(in, identities, scratch);
-        in.skip(op == OpCode.FILTERED_LIST ? 2 : 1);
+        in.skip(1);
+        boolean filters = op == OpCode.FILTERED_LIST && in.readByte() != KeeperReads.ALL;
+        scratch.visits++;
         if (op == OpCode.EXISTS
                 || !found
                 || !scratch.checks.allows(acls, view.acl(), Acl.READ, identities)) {
@@ -149,14 +162,28 @@ public final class ReplySizes {
         if (op == OpCode.FILTERED_LIST) {
             scratch.steps += tree.hasLongAcls() ? STEPS_MAX : view.childCount();
         }
-        return op == OpCode.GET_DATA ? Math.max(0, view.dataLength()) : ofChildren(view);
+        if (op == OpCode.GET_DATA) {
+            return Math.max(0, view.dataLength());
+        }
+        scratch.visits += filters ? view.childCount() : view.childCount() / NAMES_PER_VISIT;
+        return ofChildren(view);
     }
 
     static long ofChildren(ZnodeView view) {
         return view.childNameBytes() + (long) Integer.BYTES * view.childCount();
     }
 
-    private long multiRead(JuteReader in, List<Id> identities, ReadBuffers scratch, long bytesMax) {
+    /**
+     * A limit of 0 is none. A single part costs no more than its own request, so it may always
+     * visit its znodes.
+     */
+    private long multiRead(
+            JuteReader in,
+            List<Id> identities,
+            ReadBuffers scratch,
+            long bytesMax,
+            long visitsMax) {
+        scratch.visits = 0;
         long parts = 0;
         long bytes = 0;
         try {
@@ -165,7 +192,9 @@ public final class ReplySizes {
                     header = MultiHeader.read(in)) {
                 bytes += content(OpCode.of(header.type()), in, identities, scratch);
                 parts++;
-                if (exceeds(parts, limits.multiReadOpsMax()) || exceeds(bytes, bytesMax)) {
+                if (exceeds(parts, limits.multiReadOpsMax())
+                        || exceeds(bytes, bytesMax)
+                        || (parts > 1 && exceeds(scratch.visits, visitsMax))) {
                     return FORBIDDEN;
                 }
             }

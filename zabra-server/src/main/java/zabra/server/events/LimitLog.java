@@ -8,6 +8,7 @@ import org.slf4j.LoggerFactory;
 import zabra.network.client.RareLine;
 import zabra.peer.limits.Limit;
 import zabra.peer.port.Clock;
+import zabra.peer.read.ReplySizes;
 
 /** Counts how often clients reach each limit, and logs it without flooding the log. Any thread. */
 public final class LimitLog {
@@ -49,7 +50,10 @@ public final class LimitLog {
                             + MORE_MEMORY;
             case MULTI_READ ->
                     "Refusing a multiRead of {}: it exceeds multiRead.maxOps or"
-                            + " multiRead.maxResponseBytes";
+                            + " multiRead.maxResponseBytes, or it has Keeper's form and would visit"
+                            + " more than "
+                            + ReplySizes.KEEPER_VISITS_MAX
+                            + " znodes. A larger multiRead.maxOps raises that limit";
             case WATCHES ->
                     "Refusing a watch of {}: watches have reached their part of the memory budget."
                             + " Set fewer, or "
