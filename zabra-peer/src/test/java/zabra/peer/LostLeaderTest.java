@@ -130,23 +130,17 @@ final class LostLeaderTest {
 
     @ParameterizedTest
     @ValueSource(ints = {4_000, 30_000})
-    void aLeaderWhoseDiskHangsHandsOverOnceItsClientsCanWaitForTheRest(int timeout) {
+    void aLeaderWhoseDiskHangsKeepsItsRoleAndItsClients(int timeout) {
         PeerHarness.Client client = members.connect(leader, null, timeout);
         leader.holdsDisk = true;
         client.create(1, "/a", "");
-        int millis = 0;
-        while (leader.harness.warnings.isEmpty() && millis < 20_000) {
+        for (int millis = 0; millis < 20_000; millis += 100) {
             members.pass(100);
             client.request(-2, OpCode.PING, _ -> {});
-            millis += 100;
         }
-        // The rest of syncLimit must fit into two thirds of the timeout.
-        assertThat(millis)
-                .isBetween(
-                        Math.max(3_000, 10_000 - timeout * 2 / 3),
-                        Math.max(3_200, 10_200 - timeout * 2 / 3));
-        assertThat(leader.harness.warnings).containsExactly("disk too slow");
-        assertThat(leader.harness.peer.isHolding()).isTrue();
+        assertThat(leader.harness.warnings).isEmpty();
+        assertThat(leader.harness.peer.isHolding()).isFalse();
+        assertThat(client.connection.isOpen()).isTrue();
     }
 
     @Test
@@ -156,7 +150,7 @@ final class LostLeaderTest {
         client.create(1, "/a", "");
         members.settle();
         leader.harness.journal.queuedBytes = 1L << 40;
-        members.pass(3_200);
+        members.pass(1_200);
         assertThat(leader.harness.warnings).containsExactly("disk too slow");
     }
 }

@@ -65,7 +65,7 @@ final class Nemesis {
         }
         later(restMicrosMax, this::strike);
         Machine machine = dice.pick(machines);
-        switch (dice.between(0, 21)) {
+        switch (dice.between(0, 23)) {
             case 0, 1 -> machine.crash();
             case 2, 3, 4 -> machine.crashAtDisk(dice.between(0, 40), dice.nextBoolean());
             case 5 -> machine.kill();
@@ -83,6 +83,7 @@ final class Nemesis {
             case 18 -> machine.hangDisk(dice.between(1_000_000L, 8_000_000L));
             case 19 -> leaderOr(machine, machines).pause(dice.between(300_000L, 5_000_000L));
             case 20 -> cutOff(leaderOr(machine, machines));
+            case 21, 22 -> throttle(dice.oneIn(2) ? leaderOr(machine, machines) : machine);
             default -> split();
         }
         for (Machine down : machines) {
@@ -149,6 +150,21 @@ final class Nemesis {
             }
         }
         later(6_000_000L, network::mendAll);
+    }
+
+    /** Its links to the other servers have little bandwidth, in one direction or in both. */
+    private void throttle(Machine machine) {
+        int direction = dice.between(0, 2);
+        long bytesPerSecond = dice.between(500L, dice.oneIn(2) ? 3_000L : 30_000L);
+        for (Machine other : machines) {
+            if (other != machine && direction != 0) {
+                network.throttle(machine.name(), other.name(), bytesPerSecond);
+            }
+            if (other != machine && direction != 1) {
+                network.throttle(other.name(), machine.name(), bytesPerSecond);
+            }
+        }
+        later(20_000_000L, network::mendAll);
     }
 
     private void oneWay(Machine machine) {

@@ -85,6 +85,9 @@ public final class Simulation {
         int older = dice.named("older").between(1, 8 * servers);
         boolean fast = servers > 1 && machineOptions.failoverMillis() > 0 && older > names.size();
         checks = new Checks(membership, names, fast, dice.named("reads").pick(LINEARIZABLE));
+        if (dice.named("login").oneIn(4) && !options.runsRecipes()) {
+            checks.requireLogin();
+        }
         for (int sid = 1; sid <= servers + spare; sid++) {
             Membership known =
                     sid <= servers
@@ -93,6 +96,11 @@ public final class Simulation {
             var place = new MachineOptions.Place(sid, known, changes);
             MachineOptions own = sid == older ? machineOptions.withoutFailover() : machineOptions;
             machines.add(new Machine(place, world, own, checks, options.tampering()));
+        }
+        Dice files = dice.named("files");
+        if (files.oneIn(3)) {
+            long nanosPerByte = files.between(100L, 10_000L);
+            machines.forEach(machine -> machine.slowReads(nanosPerByte));
         }
         pauses =
                 Pauses.areChosen(options, machineOptions) && !changes

@@ -37,7 +37,11 @@ final class PauseScenariosTest {
 
     @BeforeEach
     void start() {
-        ensemble = new ScriptedEnsemble(seed).serving();
+        start(new ScriptedEnsemble(seed));
+    }
+
+    private void start(ScriptedEnsemble started) {
+        ensemble = started.serving();
         ensemble.machines().forEach(Machine::calm);
         leader = ensemble.leader();
         own = ensemble.connect(leader);
@@ -167,9 +171,16 @@ final class PauseScenariosTest {
         assertEachWriteAppliedOnce();
     }
 
+    /** Starts again with a log whose queue is full after a few transactions. */
+    private void startWithAShortQueue() {
+        WriterLimits writer = new WriterLimits(WriterLimits.REAL.syncBytesMax(), 500);
+        start(new ScriptedEnsemble(seed, MemberOptions.DEFAULT, false, writer));
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {4_000, 8_000})
     void aLeaderThatHandsOverForItsDiskKeepsItsClients(int millis) {
+        startWithAShortQueue();
         leader.hangDisk(millis * 1_000L);
         writeFor(millis + 1_000, own, other);
 
@@ -188,7 +199,19 @@ final class PauseScenariosTest {
     }
 
     @Test
-    void aLeaderWhoseDiskNeverReturnsDisconnectsItsClients() {
+    void aLeaderWhoseDiskHangsLeadsOnWhileItsQueueHasRoom() {
+        leader.hangDisk(600_000_000);
+        for (int i = 0; i < 30; i++) {
+            writeFor(1_000, own);
+            assertThat(writes).allMatch(Operation::isOk);
+        }
+
+        assertThat(leader.isLeading()).isTrue();
+    }
+
+    @Test
+    void aLeaderWhoseDiskNeverReturnsDisconnectsItsClientsWhenItsQueueIsFull() {
+        startWithAShortQueue();
         leader.hangDisk(600_000_000);
         writeFor(15_000, other);
 

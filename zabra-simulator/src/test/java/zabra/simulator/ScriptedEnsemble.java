@@ -78,6 +78,14 @@ class ScriptedEnsemble extends TamperedLinks {
         machines().forEach(this::start);
     }
 
+    /** Restarts all servers, so that they require a login. */
+    ScriptedEnsemble requiringLogin() {
+        killAll();
+        servers.checks().requireLogin();
+        machines().forEach(this::start);
+        return this;
+    }
+
     /** Starts server 4, which follows the leader without a vote. */
     Machine addLearner() {
         Machine added = servers.addLearner();

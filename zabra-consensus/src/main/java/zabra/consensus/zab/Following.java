@@ -153,6 +153,11 @@ final class Following implements Phase {
         excuseSilence(on);
     }
 
+    /** See {@link Zab#isLinkDelayed}. */
+    boolean isLinkDelayed() {
+        return watch.isLinkDelayed();
+    }
+
     /** See {@link Zab#onNotReading}. */
     void excuseSilence(Link on) {
         if (on.equals(link)) {

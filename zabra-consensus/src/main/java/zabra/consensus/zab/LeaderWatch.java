@@ -44,6 +44,7 @@ final class LeaderWatch {
     private long heardAt;
     private long busyAt;
     private long confirmedAt;
+    private long delayedUntil = Long.MIN_VALUE;
 
     LeaderWatch(PhaseContext member, long leader, long epoch) {
         this.member = member;
@@ -109,6 +110,7 @@ final class LeaderWatch {
             return;
         }
         busy();
+        delayedUntil = pace.running() + failover.timeoutMillis();
         if (message instanceof LeaseMessage.Ping(_, long round)) {
             List<SessionTouch> touches =
                     replies.sendOnElection(member.effects().takeTouches(), round, member.now());
@@ -116,6 +118,11 @@ final class LeaderWatch {
         } else if (message instanceof LeaseMessage.Lease(_, long round, int ageMillis)) {
             replies.leasedOnElection(round).ifPresent(repliedAt -> renew(repliedAt, ageMillis));
         }
+    }
+
+    /** Whether the leader has lately used the election connection. */
+    boolean isLinkDelayed() {
+        return pace.running() < delayedUntil;
     }
 
     private void renew(long repliedAt, int ageMillis) {

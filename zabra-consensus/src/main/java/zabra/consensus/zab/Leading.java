@@ -405,8 +405,13 @@ final class Leading implements Phase, Leader {
     }
 
     @Override
-    public long clientsCanWaitMillis() {
-        return member.replica().clientsCanWaitMillis();
+    public boolean isLogQueueFull() {
+        return member.replica().isLogQueueFull();
+    }
+
+    @Override
+    public boolean holdsClients() {
+        return member.failover().isOn();
     }
 
     @Override

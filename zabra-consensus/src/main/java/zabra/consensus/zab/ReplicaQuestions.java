@@ -41,9 +41,6 @@ public interface ReplicaQuestions {
      */
     Comparison compareSnapshot(long committed, long lastLogged, boolean exact);
 
-    /**
-     * For how long the clients of this leader could do without a leader. {@link Long#MAX_VALUE} if
-     * it has none, or if its disk stops their writes anyway.
-     */
-    long clientsCanWaitMillis();
+    /** Whether so many transactions wait for this server's disk that it proposes no more. */
+    boolean isLogQueueFull();
 }

@@ -288,6 +288,14 @@ public final class Zab implements Consensus {
         roles.phase().toLeader(message);
     }
 
+    /**
+     * Whether data delays the link to the leader. This server may then be far behind, despite its
+     * lease.
+     */
+    public boolean isLinkDelayed() {
+        return roles.phase() instanceof Following following && following.isLinkDelayed();
+    }
+
     // ---- memory
 
     /** The heap that the window of recent transactions takes. */

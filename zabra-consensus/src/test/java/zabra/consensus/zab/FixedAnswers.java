@@ -4,6 +4,7 @@ import zabra.protocol.quorum.QuorumMessage.Proposal;
 
 /** A replica without a tree or clients. A test sets what it says about the leader's history. */
 public final class FixedAnswers implements ReplicaQuestions {
+    boolean logQueueFull;
     boolean fits = true;
     boolean unloaded;
     Comparison comparison = Comparison.UNKNOWN;
@@ -29,7 +30,7 @@ public final class FixedAnswers implements ReplicaQuestions {
     }
 
     @Override
-    public long clientsCanWaitMillis() {
-        return Long.MAX_VALUE;
+    public boolean isLogQueueFull() {
+        return logQueueFull;
     }
 }

@@ -222,8 +222,9 @@ final class LeadingRulesTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void aLeaderHandsOverIfItsDiskHangs(boolean hangs) {
+    void aLeaderWithAFullQueueHandsOverIfItsDiskHangs(boolean hangs) {
         leader = new Recorder(3, STATE, options -> options.withFailover(100));
+        leader.answers.logQueueFull = true;
         RecordedLink first = leader.establish(true);
         RecordedLink second = leader.join(2);
         leader.zab.propose(txn(2, 1));
@@ -232,12 +233,15 @@ final class LeadingRulesTest {
         if (!hangs) {
             leader.zab.durable(z(2, 1));
         }
-        assertThat(pass(Recorder.TICK, first, second).contains("link2 " + new Prepare(2, 3)))
+        // These followers have no leases, so the leader waits for syncLimit.
+        assertThat(
+                        pass(SYNC_MILLIS + Recorder.TICK / 2, first, second)
+                                .contains("link2 " + new Prepare(2, 3)))
                 .isEqualTo(hangs);
 
         second.says(new Prepared(3));
         first.says(new Prepared(3));
-        assertThat(leader.told().contains("handed over for disk")).isEqualTo(hangs);
+        assertThat(leader.told().contains("disk too slow")).isEqualTo(hangs);
     }
 
     @Test

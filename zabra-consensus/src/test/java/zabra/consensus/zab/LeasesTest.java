@@ -11,6 +11,7 @@ import zabra.consensus.quorum.Membership;
 import zabra.consensus.zab.Recorder.RecordedLink;
 import zabra.protocol.OpCode;
 import zabra.protocol.quorum.LearnerInfo;
+import zabra.protocol.quorum.LeaseMessage;
 import zabra.protocol.quorum.QuorumMessage.Ack;
 import zabra.protocol.quorum.QuorumMessage.AckEpoch;
 import zabra.protocol.quorum.QuorumMessage.Heartbeats;
@@ -93,6 +94,33 @@ final class LeasesTest {
         observer.says(new PingReply(z(2, 0), List.of(new SessionTouch(7, 1_000))));
         assertThat(leader.lease).isEqualTo(newLeaderSent);
         assertThat(leader.asked()).containsExactly("touched 1", "link2 " + new Lease(70));
+    }
+
+    @Test
+    void aPingThatTheLinkDelaysIsRepeatedOnTheElectionConnection() {
+        first.says(REPLY);
+        leader.passStepwise(HEARTBEAT);
+        assertThat(leader.leaseMessages).isEmpty();
+        leader.passStepwise(HEARTBEAT);
+        long pinged = leader.now();
+        LeaseMessage ping = new LeaseMessage.Ping(2, 4);
+        assertThat(leader.leaseMessages).containsExactly("1 " + ping);
+
+        leader.passStepwise(30);
+        leader.zab.onLeaseMessage(1, new LeaseMessage.Reply(2, 4, List.of()));
+        assertThat(leader.lease).isEqualTo(pinged);
+        assertThat(leader.leaseMessages).endsWith("1 " + new LeaseMessage.Lease(2, 4, 30));
+    }
+
+    @Test
+    void aReplyOfAnotherEpochOrServerOrOfNoPingRenewsNothing() {
+        leader.passStepwise(2 * HEARTBEAT);
+        leader.zab.onLeaseMessage(1, new LeaseMessage.Reply(1, 3, List.of()));
+        leader.zab.onLeaseMessage(2, new LeaseMessage.Reply(2, 3, List.of()));
+        leader.zab.onLeaseMessage(1, new LeaseMessage.Reply(2, 99, List.of()));
+        leader.zab.onLeaseMessage(
+                1, new LeaseMessage.Reply(2, LeaseMessage.Reply.MORE_FOLLOWS, List.of()));
+        assertThat(leader.lease).isEqualTo(newLeaderSent);
     }
 
     @Test

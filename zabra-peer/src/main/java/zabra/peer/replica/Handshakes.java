@@ -25,8 +25,8 @@ final class Handshakes {
     private record Early(ReplicaMessage.OpenSession open, long untilMillis) {}
 
     /**
-     * A client that must log in, and has returned to a session that this learner does not know. It
-     * waits a tick for the learner to catch up.
+     * A client that must log in, and has returned to a session that this learner does not know, or
+     * whose end may still be on the link. It waits a tick for the learner to catch up.
      */
     private static final class Unknown {
         final ReplicaMessage.OpenSession open;
@@ -203,7 +203,7 @@ final class Handshakes {
             // The present connection stays, because a wrong password must not disconnect it.
             pending.refuse(open, known ? "the password is wrong" : UNKNOWN);
         } else if (open.step() == OpenStep.BEFORE_LOGIN) {
-            if (known || local || mode != ServingMode.LEARNER) {
+            if (local || mode != ServingMode.LEARNER || (known && !leader.isDelayed())) {
                 answerBeforeLogin(open);
             } else {
                 // REVALIDATE would move the session.

@@ -87,4 +87,9 @@ final class LeaderLink {
     void closed() {
         syncs.clear();
     }
+
+    /** See {@link Zab#isLinkDelayed}. */
+    boolean isDelayed() {
+        return zab.isLinkDelayed();
+    }
 }

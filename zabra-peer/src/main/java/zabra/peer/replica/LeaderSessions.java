@@ -49,10 +49,15 @@ final class LeaderSessions {
     void begin() {
         long now = clock.monotonicMillis();
         tree.sessions().forEach((id, timeoutMillis) -> tracker.disown(id, timeoutMillis, now));
+        tracker.restart(clock.monotonicMillis());
+    }
+
+    /** This server does not lead any more. Only the history says what becomes of its decisions. */
+    void end() {
         timeoutRaised.clear();
         expired.clear();
         learners.clear();
-        tracker.restart(clock.monotonicMillis());
+        tracker.reopenAll();
     }
 
     /** The learner with that number, as the owner of its sessions. */

@@ -1,7 +1,6 @@
 package zabra.peer.replica;
 
 import zabra.consensus.zab.ReplicaQuestions;
-import zabra.peer.exchange.ClientHandle;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.protocol.txn.Txn;
@@ -44,27 +43,7 @@ record ReplicaAnswers(ReplicaParts parts, StateTransfer transfer) implements Rep
     }
 
     @Override
-    public long clientsCanWaitMillis() {
-        long[] least = {Long.MAX_VALUE};
-        parts.sessions()
-                .forEachConnection(
-                        connection -> least[0] = Math.min(least[0], canWaitMillis(connection)));
-        return least[0];
-    }
-
-    /**
-     * A client gives up its connection after two thirds of its timeout. Without a lease, a server
-     * that looks for a leader disconnects it at once. While the disk stops all writes, a handover
-     * is better even for a client that may give up.
-     */
-    private long canWaitMillis(ClientHandle connection) {
-        if (!parts.shared().lease().isLimited()) {
-            return 0;
-        }
-        if (parts.memory().isDiskBehind()) {
-            return Long.MAX_VALUE;
-        }
-        return Math.min(
-                parts.serving().holdMillisMax(), connection.session().timeoutMillis() * 2L / 3);
+    public boolean isLogQueueFull() {
+        return parts.memory().isDiskBehind();
     }
 }

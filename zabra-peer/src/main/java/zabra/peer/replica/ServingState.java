@@ -98,11 +98,6 @@ final class ServingState {
         return resumedMicros;
     }
 
-    /** The longest time for which clients are held. */
-    long holdMillisMax() {
-        return holdMillisMax;
-    }
-
     // ---- transitions
 
     /** Makes the transition that the table has for this event, if there is one. */
@@ -136,7 +131,6 @@ final class ServingState {
         }
         mode = next;
         if (next == ServingMode.PRIMARY) {
-            requests.proposer().reset();
             parts.sessions().matchTree();
             parts.leaderSessions().begin();
             requests.own().closeOrphans();
@@ -157,6 +151,7 @@ final class ServingState {
         requests.waiting().processAll();
         parts.barriers().abandon();
         parts.applier().applyAll();
+        forgetProposals();
         if (!movesRecorded) {
             stopHolding(
                     "the last leader ran an older release, which does not say whether a session"
@@ -168,10 +163,17 @@ final class ServingState {
     private void disconnectAll() {
         mode = ServingMode.IDLE;
         requests.waiting().processAll();
-        requests.proposer().reset();
         parts.barriers().abandon();
         parts.applier().abandon();
         parts.sessions().disconnectAll();
+        forgetProposals();
+    }
+
+    /** The role has ended. The next leader may drop what this server has proposed or asked for. */
+    private void forgetProposals() {
+        requests.proposer().reset();
+        parts.leaderSessions().end();
+        parts.sessions().forgetUncreated();
     }
 
     // ---- what leads to an event

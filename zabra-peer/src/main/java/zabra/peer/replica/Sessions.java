@@ -161,7 +161,15 @@ public final class Sessions implements SessionCheck {
 
     /** The tree was replaced, or this server begins to lead: the tree says which sessions exist. */
     void matchTree() {
+        forgetUncreated();
         long now = clock.monotonicMillis();
+        tree.sessions().forEach((id, timeoutMillis) -> global.add(id, timeoutMillis, now));
+    }
+
+    /**
+     * Forgets the sessions that are not in the tree, unless a client of this server waits for them.
+     */
+    void forgetUncreated() {
         List<Long> gone = new ArrayList<>();
         global.forEach(session -> {
             if (!tree.sessions().containsKey(session.id()) && !pending.isCreating(session.id())) {
@@ -169,7 +177,6 @@ public final class Sessions implements SessionCheck {
             }
         });
         gone.forEach(global::remove);
-        tree.sessions().forEach((id, timeoutMillis) -> global.add(id, timeoutMillis, now));
     }
 
     // ---- connections

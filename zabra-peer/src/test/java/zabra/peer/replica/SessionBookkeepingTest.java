@@ -239,7 +239,7 @@ final class SessionBookkeepingTest {
         leader.raisesTimeout(STORED, 2 * TIMEOUT);
         pass(TIMEOUT + TICK);
         assertThat(sessions.isAlive(STORED)).isFalse();
-        leader.begin();
+        leader.end();
         List<Long> closed = new ArrayList<>();
         leader.expired().close(millis, closed::add);
         assertThat(closed).isEmpty();

@@ -19,6 +19,7 @@ import zabra.tree.DataTree;
 /** All checks of a simulation, and what they share: the history, and what each server holds. */
 public final class Checks {
     private final boolean ensemble;
+    private boolean loginRequired;
     private final History history;
     private final LastCopyStays lastCopy = new LastCopyStays();
     private final Map<String, Ledger> ledgers = new LinkedHashMap<>();
@@ -337,7 +338,19 @@ public final class Checks {
     // ---- clients
 
     public void connecting(Connection connection) {
+        if (loginRequired) {
+            connection.requireLogin();
+        }
         all.forEach(check -> check.connecting(connection));
+    }
+
+    /** Servers that start from now on serve only clients that have logged in. */
+    public void requireLogin() {
+        loginRequired = true;
+    }
+
+    public boolean isLoginRequired() {
+        return loginRequired;
     }
 
     public void connected(Connection connection) {

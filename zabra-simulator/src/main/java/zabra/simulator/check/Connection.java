@@ -15,6 +15,7 @@ public final class Connection {
     private List<Id> identities = List.of(Permissions.ADDRESS);
     private int grantedMillis;
     private boolean keeperForm;
+    private boolean loginRequired;
     private boolean hadReply;
     private boolean slow;
     private boolean asksToClose;
@@ -142,5 +143,15 @@ public final class Connection {
     @Override
     public String toString() {
         return (session == null ? "a new session" : session) + " at " + server;
+    }
+
+    /** Its server requires a login. */
+    void requireLogin() {
+        loginRequired = true;
+    }
+
+    /** Whether the ConnectResponse only says that the session is alive, and has not moved it. */
+    boolean isAnsweredBeforeLogin() {
+        return loginRequired && !isFirst();
     }
 }

@@ -17,6 +17,9 @@ import zabra.protocol.txn.Txn;
  * <p>The last ConnectRequest that reaches the leader sets the timeout, as in ZooKeeper. So nothing
  * is promised if the client has asked for a shorter one on a connection that it gave up, and the
  * last move in the history has a shorter one than the client was told.
+ *
+ * <p>If a login is required, a returning client gets its ConnectResponse before the leader knows of
+ * it. So the promise begins with its first reply after the login.
  */
 final class DisconnectedBeforeExpiry implements Check {
     /** The connection on which each session has last heard from a server. */
@@ -43,6 +46,13 @@ final class DisconnectedBeforeExpiry implements Check {
         if (!connection.isFirst()) {
             returns.computeIfAbsent(connection.session().id(), _ -> new ArrayList<>())
                     .add(connection);
+        }
+    }
+
+    @Override
+    public void connected(Connection connection) {
+        if (connection.isAnsweredBeforeLogin()) {
+            connections.remove(connection.session().id());
         }
     }
 

@@ -111,12 +111,16 @@ final class SessionsLiveAsTold implements Check {
         if (session.isReadOnly()) {
             // It ends when its server finds a leader.
             lives.remove(session.id());
-        } else if (life != null) {
-            life.attempts.remove(connection);
-            life.connection = connection;
-            life.server = dialed.remove(connection);
-            renew(life, connection.sentMicros());
+        } else if (life != null && !connection.isAnsweredBeforeLogin()) {
+            moved(life, connection);
         }
+    }
+
+    private void moved(Life life, Connection connection) {
+        life.attempts.remove(connection);
+        life.connection = connection;
+        life.server = dialed.remove(connection);
+        renew(life, connection.sentMicros());
     }
 
     private static void renew(Life life, long sentMicros) {
@@ -131,6 +135,12 @@ final class SessionsLiveAsTold implements Check {
     @Override
     public void answered(Connection connection, long sentMicros) {
         Life life = life(connection.session());
+        if (life != null
+                && connection.isAnsweredBeforeLogin()
+                && life.attempts.contains(connection)) {
+            // The session has moved after the login.
+            moved(life, connection);
+        }
         if (life != null
                 && connection.session().nowMicros()
                         < life.sentMicros + promisedMicros(life, !ensemble)) {

@@ -102,6 +102,9 @@ public final class SimulatedClient {
         this.acceptsReadOnly = acceptsReadOnly;
         this.candidates = candidates;
         this.life = new Incarnation(world.time(), name, name, SimulatedClient::failed);
+        if (checks.isLoginRequired()) {
+            logins.add(dice.pick(Script.LOGINS));
+        }
     }
 
     private static void failed(Throwable cause) {
@@ -138,7 +141,7 @@ public final class SimulatedClient {
     public void start() {
         habits = Habits.draw(dice.named("habits"));
         xids = habits.xids();
-        if (dice.oneIn(3)) {
+        if (dice.oneIn(3) && logins.isEmpty()) {
             logins.add(dice.pick(Script.LOGINS));
         }
         activity = new Activity(this, life, dice, habits, thinkMicrosMax, candidates);

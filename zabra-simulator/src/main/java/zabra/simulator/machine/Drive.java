@@ -15,6 +15,7 @@ final class Drive {
     private long hangsUntilMicros;
     private boolean calm;
     private long syncs;
+    private long readNanosPerByte;
 
     Drive(VirtualTime time, Dice dice, long syncMicrosMax) {
         this.time = time;
@@ -36,6 +37,15 @@ final class Drive {
         } else {
             step.run();
         }
+    }
+
+    /** Simulated files are tiny, so each byte may stand for many. */
+    void setReadNanosPerByte(long nanos) {
+        readNanosPerByte = nanos;
+    }
+
+    long readMicros(long bytes) {
+        return bytes * readNanosPerByte / 1_000;
     }
 
     long syncs() {

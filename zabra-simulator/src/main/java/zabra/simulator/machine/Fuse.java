@@ -15,6 +15,7 @@ final class Fuse {
 
     private long left = NEVER;
     private boolean before;
+    private long bytesRead;
 
     /** The disk, behind this fuse. */
     Disk on(Disk disk) {
@@ -29,6 +30,11 @@ final class Fuse {
     void burnAfter(int operations, boolean before) {
         left = operations;
         this.before = before;
+    }
+
+    /** How much the server has read from its disks. */
+    long bytesRead() {
+        return bytesRead;
     }
 
     /** Power does not fail any more, unless it did. */
@@ -70,6 +76,11 @@ final class Fuse {
         }
 
         @Override
+        public DiskFile openForRead(String name) throws IOException {
+            return new FusedFile(name, super.openForRead(name));
+        }
+
+        @Override
         public void rename(String from, String to) throws IOException {
             change("rename " + from, () -> super.rename(from, to));
         }
@@ -96,7 +107,9 @@ final class Fuse {
 
         @Override
         public int read(long position, byte[] target, int offset, int length) throws IOException {
-            return file.read(position, target, offset, length);
+            int count = file.read(position, target, offset, length);
+            bytesRead += Math.max(0, count);
+            return count;
         }
 
         @Override

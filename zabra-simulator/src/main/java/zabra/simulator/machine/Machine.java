@@ -466,6 +466,11 @@ public final class Machine {
         logDrive.hang(micros);
     }
 
+    /** A truncation, a saved copy or a reload takes so long for each byte that it reads. */
+    public void slowReads(long nanosPerByte) {
+        dataDrive.setReadNanosPerByte(nanosPerByte);
+    }
+
     /** Snapshots, epochs and stored members take long for a while. */
     public void slowDataDisk(long micros) {
         dataDrive.slow(micros);
@@ -510,6 +515,7 @@ public final class Machine {
         calm = true;
         logDrive.calm();
         dataDrive.calm();
+        slowReads(0);
         network.moved(name, 0);
     }
 

@@ -1,6 +1,7 @@
 package zabra.simulator.machine;
 
 import java.util.List;
+import java.util.Set;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.zab.ZabOptions;
@@ -11,6 +12,7 @@ import zabra.peer.exchange.Extensions;
 import zabra.peer.limits.MemoryBudget;
 import zabra.peer.limits.MemoryKind;
 import zabra.peer.limits.MemoryLimits;
+import zabra.peer.limits.RequestLimits;
 import zabra.peer.replica.ReplicaOptions;
 import zabra.simulator.world.Dice;
 import zabra.storage.Snapshots;
@@ -186,7 +188,8 @@ public record MachineOptions(
      * from its memory budget, and a budget for so small a queue would have no room for the tree.
      */
     long queueWeight() {
-        long realBytesMax = new MemoryBudget(peer(List.of()).memory()).of(MemoryKind.LOG).max();
+        long realBytesMax =
+                new MemoryBudget(peer(List.of(), false).memory()).of(MemoryKind.LOG).max();
         return Math.max(1, realBytesMax / log.writer.queuedBytesMax);
     }
 
@@ -197,12 +200,18 @@ public record MachineOptions(
     }
 
     /** What the servers' peers are told. They look for unused containers often. */
-    PeerOptions peer(List<String> linearizablePaths) {
+    PeerOptions peer(List<String> linearizablePaths, boolean loginRequired) {
         var containers = new ReplicaOptions.Containers(5L * tickMillis, 10_000, 0);
         PeerOptions defaults = PeerOptions.defaults(tickMillis);
+        RequestLimits requests = defaults.requests();
         return new PeerOptions(
                 new ReplicaOptions(tickMillis, 0, snapCount, 4L << 30, containers),
-                defaults.requests(),
+                new RequestLimits(
+                        requests.maxFrameBytes(),
+                        requests.outstandingPerConnectionMax(),
+                        requests.outstandingMax(),
+                        requests.largeThresholdBytes(),
+                        loginRequired ? Set.of("digest") : Set.of()),
                 defaults.admission(),
                 defaults.throttle(),
                 switch (memory) {

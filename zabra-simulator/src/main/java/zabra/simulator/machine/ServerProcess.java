@@ -130,7 +130,7 @@ final class ServerProcess {
         DurableSteps steps =
                 new DurableSteps(
                         log, snapshots, replaced, epochs, members, recovery, true, this::newTree);
-        Journal journal = journal(log, steps);
+        Journal journal = journal(log, steps, fuse);
         SimulatedSnapshots saving = new SimulatedSnapshots(machine, snapshots, dice);
         SimulatedConnections connections = connections(snapshots, network);
         Ensemble ensemble =
@@ -239,7 +239,7 @@ final class ServerProcess {
                 tree,
                 new TreeLock(),
                 new Acls(List.of(new IpAuthProvider(), digests), false),
-                machine.options().peer(checks.linearizablePaths()),
+                machine.options().peer(checks.linearizablePaths(), checks.isLoginRequired()),
                 new PrepareOptions(
                         true, false, true, true, reconfig, PrepareOptions.TXN_BYTES_MAX_DEFAULT),
                 (int) machine.place().sid(),
@@ -368,7 +368,7 @@ final class ServerProcess {
 
     // ---- the journal
 
-    private Journal journal(TxnLog log, DurableSteps steps) {
+    private Journal journal(TxnLog log, DurableSteps steps, Fuse fuse) {
         SimulatedLogThread thread =
                 new SimulatedLogThread(
                         machine,
@@ -377,6 +377,7 @@ final class ServerProcess {
                             beginning(step);
                             return steps.perform(step);
                         },
+                        fuse::bytesRead,
                         tampering.durable(this::durable),
                         this::performed);
         return new Watched(tampering.journal(thread.writer(), this::durable));

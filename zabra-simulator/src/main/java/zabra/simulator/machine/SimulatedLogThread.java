@@ -3,6 +3,7 @@ package zabra.simulator.machine;
 import java.io.IOException;
 import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import zabra.peer.durable.DurableStep;
 import zabra.peer.durable.LogHost;
 import zabra.peer.durable.LogWriter;
@@ -23,9 +24,12 @@ final class SimulatedLogThread implements LogHost {
     private final LogWriter writer;
     private final LongConsumer durable;
     private final BiConsumer<DurableStep, StepResult> performed;
+    private final LongSupplier bytesRead;
+    private long readBeforeWork;
     private boolean awake;
 
     /**
+     * @param bytesRead counts what the server reads from its disks
      * @param durable receives the last durable zxid after each sync
      * @param performed receives each completed step
      */
@@ -33,6 +37,7 @@ final class SimulatedLogThread implements LogHost {
             Machine machine,
             TxnLog log,
             LogWriter.Steps steps,
+            LongSupplier bytesRead,
             LongConsumer durable,
             BiConsumer<DurableStep, StepResult> performed) {
         this.machine = machine;
@@ -40,6 +45,7 @@ final class SimulatedLogThread implements LogHost {
         this.thread = processor.thread(ServerThread.LOG);
         int syncBytesMax = machine.options().log().writer().syncBytesMax();
         this.writer = new LogWriter(log, steps, syncBytesMax, this);
+        this.bytesRead = bytesRead;
         this.durable = durable;
         this.performed = performed;
     }
@@ -66,9 +72,15 @@ final class SimulatedLogThread implements LogHost {
     }
 
     private void workOnDisk() {
+        readBeforeWork = bytesRead.getAsLong();
         if (work()) {
-            thread.after(SWITCH_MICROS, this::run);
+            thread.after(readMicros() + SWITCH_MICROS, this::run);
         }
+    }
+
+    /** The time for what the present work has read. */
+    private long readMicros() {
+        return machine.dataDrive().readMicros(bytesRead.getAsLong() - readBeforeWork);
     }
 
     /** Returns false if there was no work, or if the disk has failed. */
@@ -112,6 +124,10 @@ final class SimulatedLogThread implements LogHost {
 
     @Override
     public void performed(DurableStep step, StepResult result) {
-        performed.accept(step, result);
+        if (readMicros() == 0) {
+            performed.accept(step, result);
+        } else {
+            thread.after(readMicros(), () -> performed.accept(step, result));
+        }
     }
 }

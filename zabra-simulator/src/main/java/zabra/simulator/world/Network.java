@@ -62,6 +62,7 @@ public final class Network {
     private final long mostMicros;
     private final Map<String, Listening> listeners = new TreeMap<>();
     private final Set<Path> cut = new LinkedHashSet<>();
+    private final Map<Path, Long> bytesPerSecond = new LinkedHashMap<>();
     private final Map<Path, Long> mendedMicros = new LinkedHashMap<>();
 
     /** Until when the names of hosts lead to addresses that they no longer have. */
@@ -218,8 +219,27 @@ public final class Network {
         }
     }
 
-    /** All paths are whole. */
+    /**
+     * Each connection from one host to the other carries only so many bytes a second, until {@link
+     * #mendAll}. As with TCP, a busy connection leaves the others their share.
+     */
+    public void throttle(String from, String to, long bytes) {
+        bytesPerSecond.put(new Path(from, to), bytes);
+        trace.line("network", "carries " + bytes + " B/s on " + from + ">" + to);
+    }
+
+    /** How long that path takes to carry so many bytes, besides its delay. */
+    long transferMicros(String from, String to, int bytes) {
+        Long rate = bytesPerSecond.isEmpty() ? null : bytesPerSecond.get(new Path(from, to));
+        return rate == null ? 0 : bytes * 1_000_000L / rate;
+    }
+
+    /** All paths are whole, and fast. */
     public void mendAll() {
+        if (!bytesPerSecond.isEmpty()) {
+            bytesPerSecond.clear();
+            sockets().forEach(Socket::hurry);
+        }
         cut.forEach(path -> mendedMicros.put(path, time.nowMicros()));
         cut.clear();
         trace.line("network", "whole");
@@ -233,7 +253,7 @@ public final class Network {
     }
 
     public boolean isWhole() {
-        return cut.isEmpty();
+        return cut.isEmpty() && bytesPerSecond.isEmpty();
     }
 
     public boolean isCut(String from, String to) {

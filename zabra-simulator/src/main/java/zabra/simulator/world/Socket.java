@@ -7,7 +7,7 @@ import java.util.zip.CRC32;
 /** One side of a connection: what is sent here is received at the other. */
 public final class Socket {
     /** Bytes under way; null for the end of the stream. */
-    private record Packet(long dueMicros, byte[] bytes) {}
+    private record Packet(long dueMicros, long unthrottledMicros, byte[] bytes) {}
 
     /** Until a machine that lost power is up again and refuses what it does not know. */
     private static final long RESET_MICROS_MAX = 3_000_000;
@@ -103,11 +103,26 @@ public final class Socket {
         if (closed || swallowed || (deaf && bytes != null)) {
             return;
         }
-        long due = Math.max(lastDueMicros, other.owner.nowMicros() + network.delay());
+        long unthrottled = other.owner.nowMicros() + network.delay();
+        long due =
+                Math.max(lastDueMicros, unthrottled)
+                        + network.transferMicros(
+                                other.owner.host(), owner.host(), bytes == null ? 0 : bytes.length);
         lastDueMicros = due;
-        incoming.add(new Packet(due, bytes));
+        incoming.add(new Packet(due, unthrottled, bytes));
         incomingBytes += bytes == null ? 0 : bytes.length;
         pumpAt(due);
+    }
+
+    /** The path is fast again, also for the packets on their way. */
+    void hurry() {
+        lastDueMicros = 0;
+        for (int left = incoming.size(); left > 0; left--) {
+            Packet packet = incoming.remove();
+            lastDueMicros = Math.max(lastDueMicros, packet.unthrottledMicros);
+            incoming.add(new Packet(lastDueMicros, packet.unthrottledMicros, packet.bytes));
+            pumpAt(lastDueMicros);
+        }
     }
 
     private void pumpAt(long dueMicros) {

@@ -228,6 +228,14 @@ public final class SessionTracker implements SessionCheck {
     }
 
     /**
+     * This server does not lead any more. The next leader may drop a closeSession that this server
+     * has proposed, so no session counts as closing.
+     */
+    public void reopenAll() {
+        sessions.forEach(TrackedSession::setOpen);
+    }
+
+    /**
      * Does {@link Session#takeTouch} for all sessions, and returns the ids of the touched ones.
      * Idle sessions cost no time.
      */

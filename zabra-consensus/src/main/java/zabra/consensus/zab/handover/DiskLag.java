@@ -11,13 +11,8 @@ public final class DiskLag {
     /** A disk hangs if it lags by this many failover timeouts. */
     public static final int HANGING_TIMEOUTS = 6;
 
-    /** A disk is slow if it lags by half a timeout in every sample, for this many timeouts. */
-    private static final int SLOW_TIMEOUTS = 10;
-
-    private static final int SLOW_SAMPLES_MIN = 4;
-
-    /** The queued batches, the two epochs with their directory, and the missed transactions. */
-    private static final int SYNCS_TO_JOIN = 8;
+    /** A full queue is no reason to step down before the disk lags by this many. */
+    private static final int LATE_TIMEOUTS = 2;
 
     private final Server.Log history;
     private final LongSupplier runningMillis;
@@ -27,9 +22,6 @@ public final class DiskLag {
     private long sample;
 
     private long sampledAt;
-    private long lastLagMillis;
-    private int slowSamples;
-    private long slowSince;
 
     /** A transaction that a follower has logged, committed or not. */
     private long followerSample;
@@ -56,15 +48,8 @@ public final class DiskLag {
 
     /** More is on this disk. */
     public void durable() {
-        if (history.durable() < sample) {
-            return;
-        }
-        lastLagMillis = lagMillis();
-        sample = 0;
-        if (lastLagMillis <= timeoutMillis / 2) {
-            slowSamples = 0;
-        } else if (slowSamples++ == 0) {
-            slowSince = sampledAt;
+        if (history.durable() >= sample) {
+            sample = 0;
         }
     }
 
@@ -88,23 +73,9 @@ public final class DiskLag {
         return now - followerSampledAt;
     }
 
-    /** Whether the disk hangs or stays slow. Never without a failover timeout. */
-    boolean isTooSlow() {
-        boolean slow =
-                slowSamples >= SLOW_SAMPLES_MIN
-                        && sampledAt - slowSince >= SLOW_TIMEOUTS * timeoutMillis;
-        return timeoutMillis > 0 && (slow || isHanging());
-    }
-
-    /**
-     * How long this server may need to join another leader.
-     *
-     * @param limitMillis the longest sync that must not disconnect a client
-     */
-    long catchUpMillis(long limitMillis) {
-        return Math.max(
-                isHanging() ? limitMillis - lagMillis() : 0,
-                slowSamples == 0 ? 0 : SYNCS_TO_JOIN * lastLagMillis);
+    /** Whether the disks of a quorum are clearly faster. */
+    boolean isLate() {
+        return lagMillis() >= LATE_TIMEOUTS * timeoutMillis;
     }
 
     public boolean isHanging() {
@@ -112,8 +83,6 @@ public final class DiskLag {
     }
 
     public String describe() {
-        return "the disk of this server is "
-                + Math.max(lagMillis(), lastLagMillis)
-                + " ms behind those of the quorum";
+        return "the disk of this server is " + lagMillis() + " ms behind those of the quorum";
     }
 }

@@ -40,8 +40,11 @@ public interface Leader {
     /** The syncLimit. */
     long syncMillis();
 
-    /** For how long the clients of this server could do without a leader. */
-    long clientsCanWaitMillis();
+    /** Whether so many transactions wait for this server's disk that it proposes no more. */
+    boolean isLogQueueFull();
+
+    /** Whether this server would keep its clients while it looks for a leader. */
+    boolean holdsClients();
 
     /** Sends the last message to all learners that support a handover, and forgets them. */
     void sendLast(HandOver message);

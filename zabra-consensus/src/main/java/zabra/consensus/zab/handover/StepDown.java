@@ -82,9 +82,10 @@ public final class StepDown {
     }
 
     /**
-     * Steps down if the disk is too slow. This server cannot follow before its disk has caught up,
-     * so it stays while its clients could not wait that long. Without a handover all clients have
-     * to reconnect, so that waits for syncLimit.
+     * Steps down if this disk stops the writes: the queue of the log is full, or the quorum needs
+     * the disk. Otherwise the followers commit without it, and a handover would only harm the
+     * clients of this server, which cannot follow before its disk has caught up. A step that
+     * disconnects clients waits for syncLimit.
      */
     public void checkDisk(DiskLag disk) {
         if (epoch == 0 || isUnderWay()) {
@@ -94,12 +95,13 @@ public final class StepDown {
         diskGivenUp = disk.lagMillis() > limit;
         Learner best = voters.best(Learner::isServing);
         long behindMillis = disk.behindFollowerMillis(best == null ? 0 : best.acked());
-        if (disk.isTooSlow()
-                && (diskGivenUp || disk.catchUpMillis(limit) <= leader.clientsCanWaitMillis())
+        boolean full = leader.isLogQueueFull();
+        if (full
+                && (diskGivenUp || (leader.holdsClients() && disk.isLate()))
                 && voters.areQuorumWithoutLeader(Learner::supportsHandover)
                 && preparation.begin(epoch + 1, false)) {
             diskProblem = disk.describe();
-        } else if (diskGivenUp && voters.areQuorumWithoutLeader(Learner::isServing)) {
+        } else if (full && diskGivenUp && voters.areQuorumWithoutLeader(Learner::isServing)) {
             diskProblem = disk.describe();
             giveUpRole();
         } else if (behindMillis > limit && keepsQuorumWaiting()) {

@@ -81,7 +81,8 @@ final class FakeServer implements Server, Server.Log, Leader, HandoverEffects {
     long acceptedEpoch = EPOCH;
     long durable = LAST;
     long delivered = LAST;
-    long clientsCanWaitMillis = Long.MAX_VALUE;
+    boolean logQueueFull = true;
+    boolean holdsClients = true;
 
     Follower follower(int sid) {
         return followers.get(sid - 2);
@@ -205,8 +206,13 @@ final class FakeServer implements Server, Server.Log, Leader, HandoverEffects {
     }
 
     @Override
-    public long clientsCanWaitMillis() {
-        return clientsCanWaitMillis;
+    public boolean isLogQueueFull() {
+        return logQueueFull;
+    }
+
+    @Override
+    public boolean holdsClients() {
+        return holdsClients;
     }
 
     @Override

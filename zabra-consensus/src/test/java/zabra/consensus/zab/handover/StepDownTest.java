@@ -145,12 +145,27 @@ final class StepDownTest {
     }
 
     @Test
-    void aHangingDiskStartsAHandoverOnceTheClientsCanWait() {
-        DiskLag disk = new DiskLag(server, server::now, 500);
-        server.durable = LAST - 1;
-        disk.committed();
-        server.now = DiskLag.HANGING_TIMEOUTS * 500;
-        server.clientsCanWaitMillis = FakeServer.SYNC_MILLIS - server.now - 1;
+    void aHangingDiskStartsNoHandoverWhileTheQueueHasRoom() {
+        server.logQueueFull = false;
+        stepDown.checkDisk(diskBehindBy(100 * FakeServer.SYNC_MILLIS));
+        assertThat(server.asked()).isEmpty();
+        assertThat(stepDown.hasStoppedProposing()).isFalse();
+    }
+
+    @Test
+    void aLeaderThatWouldLoseItsClientsWaitsForSyncLimit() {
+        server.holdsClients = false;
+        DiskLag disk = diskBehindBy(FakeServer.SYNC_MILLIS);
+        stepDown.checkDisk(disk);
+        assertThat(server.asked()).isEmpty();
+        server.now++;
+        stepDown.checkDisk(disk);
+        assertThat(server.asked()).containsExactly(prepare(5, 5));
+    }
+
+    @Test
+    void aFullQueueStartsAHandoverOnceTheDiskIsLate() {
+        DiskLag disk = diskBehindBy(999);
         stepDown.checkDisk(disk);
         assertThat(server.asked()).isEmpty();
 

@@ -1,0 +1,177 @@
+package zabra.simulator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import zabra.protocol.ErrorCode;
+import zabra.protocol.OpCode;
+import zabra.simulator.check.Operation;
+import zabra.simulator.client.ScriptedClient;
+import zabra.simulator.machine.Machine;
+import zabra.storage.Snapshots;
+
+/** Little bandwidth, a large directory and a required login. The times are simulated. */
+@ParameterizedClass
+@ValueSource(longs = {1, 2, 3})
+final class BadDayScenariosTest {
+    private static final int SESSION_MILLIS = 4_000;
+    private static final int BYTES_PER_SECOND = 5_000;
+
+    @Parameter long seed;
+
+    private ScriptedEnsemble ensemble;
+    private Machine leader;
+
+    private void start(ScriptedEnsemble started) {
+        ensemble = started.serving();
+        ensemble.machines().forEach(Machine::calm);
+        leader = ensemble.leader();
+        ScriptedClient first = ensemble.connect(leader);
+        ensemble.complete(first.create("/a"));
+        ensemble.complete(first.create("/large"));
+    }
+
+    private void throttleLinksOfLeader() {
+        for (Machine follower : List.of(ensemble.follower(0), ensemble.follower(1))) {
+            ensemble.network().throttle(leader.name(), follower.name(), BYTES_PER_SECOND);
+            ensemble.network().throttle(follower.name(), leader.name(), BYTES_PER_SECOND);
+        }
+    }
+
+    /** Sends writes that fill a link for so many seconds, and returns the last one. */
+    private Operation fillLink(ScriptedClient writer, int seconds) {
+        Operation last = null;
+        for (int i = 0; i < 5 * seconds; i++) {
+            last = writer.set("/large", BYTES_PER_SECOND / 5 - 100);
+        }
+        return last;
+    }
+
+    private void assertReadsGoOn(List<ScriptedClient> readers, int millis) {
+        for (int passed = 0; passed < millis; passed += 250) {
+            List<Operation> reads = readers.stream().map(each -> each.get("/a", false)).toList();
+            ensemble.run(250);
+            assertThat(reads).as("after %d ms", passed).allMatch(Operation::isOk);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void busyLinksStopNoReadAndExpireNoSession(boolean forwarded) {
+        start(new ScriptedEnsemble(seed));
+        List<ScriptedClient> readers =
+                ensemble.machines().stream()
+                        .map(each -> ensemble.connect(each, SESSION_MILLIS))
+                        .toList();
+        ScriptedClient writer = ensemble.connect(forwarded ? ensemble.follower(0) : leader);
+        throttleLinksOfLeader();
+
+        Operation last = fillLink(writer, 8);
+        assertReadsGoOn(readers, 7_000);
+
+        assertThat(last.isOk()).isFalse();
+        ensemble.complete(last);
+        assertThat(leader.isLeading()).isTrue();
+        readers.forEach(each -> ensemble.complete(each.set("/a")));
+    }
+
+    @Test
+    void aSessionStillExpiresWhileTheLinksAreBusy() {
+        start(new ScriptedEnsemble(seed));
+        ScriptedClient owner = ensemble.connect(ensemble.follower(0), SESSION_MILLIS);
+        ensemble.complete(owner.createEphemeral("/lock"));
+        ScriptedClient writer = ensemble.connect(leader);
+        ensemble.run(1_000);
+        throttleLinksOfLeader();
+        owner.walkAway();
+
+        fillLink(writer, 1);
+        for (int i = 0; i < 9; i++) {
+            fillLink(writer, 1);
+            ensemble.run(1_000);
+        }
+
+        Operation exists = writer.read(OpCode.EXISTS, "/lock", false);
+        ensemble.await("exists is answered", () -> !exists.isOpen());
+        assertThat(exists.error()).isEqualTo(ErrorCode.NONODE.code());
+    }
+
+    @Test
+    void aServerThatIsCutOffWhileItsLinkIsBusyDisconnectsItsClientsInTime() {
+        start(new ScriptedEnsemble(seed));
+        Machine follower = ensemble.follower(0);
+        ScriptedClient reader = ensemble.connect(follower, SESSION_MILLIS);
+        ScriptedClient writer = ensemble.connect(follower);
+        throttleLinksOfLeader();
+        fillLink(writer, 9);
+        assertReadsGoOn(List.of(reader), 5_000);
+
+        ensemble.network().cut(follower.name(), leader.name());
+        ensemble.run(SESSION_MILLIS);
+
+        assertThat(reader.isConnected()).isFalse();
+    }
+
+    @Test
+    void aServerThatIsFarBehindDoesNotWelcomeAnExpiredSessionBeforeItsLogin() {
+        start(new ScriptedEnsemble(seed).requiringLogin());
+        Machine behind = ensemble.follower(0);
+        ScriptedClient client = ensemble.connect(ensemble.follower(1), SESSION_MILLIS);
+        ScriptedClient writer = ensemble.connect(leader);
+        ensemble.run(100);
+        client.leave();
+        ensemble.run(2_000);
+        ensemble.network().throttle(leader.name(), behind.name(), BYTES_PER_SECOND);
+        fillLink(writer, 9);
+        ensemble.run(6_000);
+
+        client.moveTo(behind.name(), SESSION_MILLIS);
+        ensemble.run(500);
+
+        assertThat(client.isConnected()).isFalse();
+    }
+
+    @Test
+    void aPausedLeaderRejoinsWithoutReadingItsSnapshots() throws IOException {
+        start(new ScriptedEnsemble(seed));
+        ScriptedClient own = ensemble.connect(leader, SESSION_MILLIS + 2_000);
+        ensemble.complete(own.set("/large", 50_000));
+        for (int i = 0; i < 20; i++) {
+            ensemble.complete(own.set("/a"));
+            new Snapshots(leader.disk(), leader.logDisk(), Snapshots.Compression.NONE)
+                    .write(leader.tree().image());
+        }
+        // All snapshots together take ten seconds.
+        leader.slowReads(10_000);
+        ensemble.cut(leader, ensemble.follower(0));
+        ensemble.cut(leader, ensemble.follower(1));
+        Operation write = own.set("/a");
+        ensemble.run(1_500);
+        ensemble.network().mendAll();
+
+        ensemble.complete(write);
+    }
+
+    @Test
+    void aFormerLeaderAdmitsASessionThatItHadExpiredAlone() {
+        start(new ScriptedEnsemble(seed).requiringLogin());
+        ScriptedClient client = ensemble.connect(ensemble.follower(0), SESSION_MILLIS);
+        ensemble.complete(client.createEphemeral("/lock"));
+        ensemble.cut(leader, ensemble.follower(0));
+        ensemble.cut(leader, ensemble.follower(1));
+        ensemble.run(16_000);
+        ensemble.network().mendAll();
+        ensemble.run(1_000);
+        ensemble.serving();
+
+        ensemble.move(client, leader, SESSION_MILLIS);
+
+        ensemble.complete(client.get("/lock", false));
+    }
+}
