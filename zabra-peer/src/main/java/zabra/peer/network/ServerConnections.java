@@ -43,6 +43,7 @@ public final class ServerConnections implements EnsemblePort, MemberCalls {
 
     // Collected during the replica's turn.
     private Map<Long, Notification> votes = new LinkedHashMap<>();
+    private List<Runnable> leases = new ArrayList<>();
     private List<QueuedLink> links = new ArrayList<>();
 
     /**
@@ -146,7 +147,7 @@ public final class ServerConnections implements EnsemblePort, MemberCalls {
 
     @Override
     public void sendLease(long to, LeaseMessage message) {
-        loop.execute(() -> electionPort.send(to, message));
+        leases.add(() -> electionPort.send(to, message));
     }
 
     @Override
@@ -222,6 +223,11 @@ public final class ServerConnections implements EnsemblePort, MemberCalls {
             Map<Long, Notification> all = votes;
             votes = new LinkedHashMap<>();
             loop.execute(() -> all.forEach(electionPort::send));
+        }
+        if (!leases.isEmpty()) {
+            List<Runnable> all = leases;
+            leases = new ArrayList<>();
+            loop.execute(() -> all.forEach(Runnable::run));
         }
         if (!links.isEmpty()) {
             List<QueuedLink> all = links;

@@ -25,6 +25,7 @@ class ElectionConnectionTest {
     private final VirtualLoop loop = new VirtualLoop();
     private final List<Dialer.Outcome> dials = new ArrayList<>();
     private final List<String> warnings = new ArrayList<>();
+    private ServerConnections connections;
     private ElectionPort port;
 
     @BeforeEach
@@ -46,7 +47,7 @@ class ElectionConnectionTest {
                         null,
                         null,
                         new Log());
-        ServerConnections connections =
+        connections =
                 new ServerConnections(
                         2,
                         () -> membership,
@@ -78,6 +79,17 @@ class ElectionConnectionTest {
         FakeWire wire = new FakeWire("proxy");
         dials.removeFirst().connected(wire);
         wire.end();
+    }
+
+    /** The leader counts the answer to a ping for every sync that it takes in the same turn. */
+    @Test
+    void aPingLeavesOnlyAtTheEndOfTheTurn() {
+        connections.sendLease(1, new LeaseMessage.Ping(1, 1));
+        loop.pass(0);
+        assertThat(dials).isEmpty();
+        connections.flush();
+        loop.pass(0);
+        assertThat(dials).hasSize(1);
     }
 
     /** Its votes have no configuration. */
