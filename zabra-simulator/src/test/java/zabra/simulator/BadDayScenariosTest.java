@@ -22,6 +22,8 @@ import zabra.storage.Snapshots;
 final class BadDayScenariosTest {
     private static final int SESSION_MILLIS = 4_000;
     private static final int BYTES_PER_SECOND = 5_000;
+    private static final int QUORUM_PORT = 2888;
+    private static final int ELECTION_PORT = 3888;
 
     @Parameter long seed;
 
@@ -115,6 +117,38 @@ final class BadDayScenariosTest {
         ensemble.network().cut(follower.name(), leader.name());
         ensemble.run(SESSION_MILLIS);
 
+        assertThat(reader.isConnected()).isFalse();
+    }
+
+    /** Delays the packets that one server gets from another on the connection to that port. */
+    private void delay(Machine from, Machine to, int port, long millis) {
+        ensemble.network().sockets().stream()
+                .filter(socket -> socket.connection().contains(":" + port))
+                .filter(socket -> socket.owner().host().equals(to.name()))
+                .filter(socket -> socket.remoteHost().equals(from.name()))
+                .forEach(socket -> socket.delayBy(millis * 1_000));
+    }
+
+    @Test
+    void lateReportsOnTheLinkDoNotHideThatTheElectionConnectionIsSilent() {
+        int sessionMillis = 18_000;
+        start(new ScriptedEnsemble(seed));
+        Machine follower = ensemble.follower(0);
+        ScriptedClient reader = ensemble.connect(follower, sessionMillis);
+        delay(leader, follower, QUORUM_PORT, 1_010);
+        for (int millis = 4_250; millis <= 17_000; millis += 4_250) {
+            delay(follower, leader, QUORUM_PORT, millis);
+            ensemble.run(7_000);
+        }
+        ensemble.complete(reader.get("/a", false));
+        ensemble.run(sessionMillis / 3 - 500);
+
+        delay(follower, leader, ELECTION_PORT, 60_000);
+        assertReadsGoOn(List.of(reader), sessionMillis / 3 - 500);
+        ensemble.network().cut(follower.name(), reader.name());
+        ensemble.run(sessionMillis);
+
+        // The simulator checks that the session has not expired before.
         assertThat(reader.isConnected()).isFalse();
     }
 

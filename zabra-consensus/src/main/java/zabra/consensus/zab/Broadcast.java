@@ -142,11 +142,7 @@ final class Broadcast {
     void message(LearnerState learner, QuorumMessage message) throws Breach {
         switch (message) {
             case Ack(long zxid) -> acked(learner, zxid);
-            case PingReply m -> {
-                answered(learner, m);
-                member.effects().touched(learner.sid(), m.touches());
-                leases.grant(learner);
-            }
+            case PingReply m -> answered(learner, m);
             case Request _, Revalidate _ ->
                     member.effects().fromLearner(learner.link(), learner.sid(), message);
             default -> throw learner.unexpected(message);
@@ -305,16 +301,21 @@ final class Broadcast {
     }
 
     private void answered(LearnerState learner, PingReply reply) throws Breach {
-        if (!learner.answered(reply.zxid())) {
+        long answered = learner.answered(reply.zxid());
+        if (answered == 0) {
             throw new Breach(
                     "it answered a ping that was not sent, of " + Zxid.toString(reply.zxid()));
         }
         countAnswer(learner);
+        long newerMillis = learner.reports().onLink(answered, round, member.now());
+        member.effects().touched(learner.sid(), reply.touches(), newerMillis);
+        leases.grant(learner);
     }
 
     /** A serving learner has answered a ping on the election connection. */
     void answered(LearnerState learner, LeaseMessage.Reply reply) {
-        member.effects().touched(learner.sid(), reply.touches());
+        long newerMillis = learner.reports().onElection(reply.round(), round, member.now());
+        member.effects().touched(learner.sid(), reply.touches(), newerMillis);
         if (reply.round() > LeaseMessage.Reply.MORE_FOLLOWS && reply.round() <= round) {
             learner.answeredRound(reply.round());
             countAnswer(learner);

@@ -18,6 +18,9 @@ import zabra.protocol.quorum.SessionTouch;
  * reported as done, all earlier ones are on disk. A step that fails ends the process.
  */
 public interface EnsembleEffects extends Effects, HandoverEffects {
+    /** For {@link #touched}: the report is the newest one. */
+    long NO_REPORT = Long.MIN_VALUE;
+
     /**
      * For {@link #leaseRenewed}: the fast failover is off, so clients are answered without a lease.
      */
@@ -150,8 +153,13 @@ public interface EnsembleEffects extends Effects, HandoverEffects {
      */
     void fromLearner(Link link, long sid, QuorumMessage message);
 
-    /** The sessions that a learner has heard from. Only while serving as leader. */
-    void touched(long sid, List<SessionTouch> touches);
+    /**
+     * The sessions that a learner has heard from. Only while serving as leader.
+     *
+     * @param newerMillis when a report arrived that the learner may have sent after this one, or
+     *     {@link #NO_REPORT}
+     */
+    void touched(long sid, List<SessionTouch> touches, long newerMillis);
 
     /**
      * At that time no later leader was established, and the leader has all that this server had

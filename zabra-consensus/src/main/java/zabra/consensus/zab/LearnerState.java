@@ -45,6 +45,7 @@ final class LearnerState implements Leader.Learner {
     private record SentPing(long round, long zxid, long sentMillis) {}
 
     private final ArrayDeque<SentPing> pings = new ArrayDeque<>();
+    private final ReportArrivals reports = new ReportArrivals();
     private long answeredRound;
 
     LearnerState(Link link, Roster roster, long now) {
@@ -241,15 +242,19 @@ final class LearnerState implements Leader.Learner {
      * It answered its oldest ping.
      *
      * @param zxid the one in the answer
-     * @return whether there was such a ping with that zxid
+     * @return the round of that ping; 0 if there was no such ping with that zxid
      */
-    boolean answered(long zxid) {
+    long answered(long zxid) {
         SentPing ping = pings.poll();
         if (ping == null || ping.zxid != zxid) {
-            return false;
+            return 0;
         }
         answeredRound(ping.round);
-        return true;
+        return ping.round;
+    }
+
+    ReportArrivals reports() {
+        return reports;
     }
 
     /** It answered the ping of that round, on either connection. */

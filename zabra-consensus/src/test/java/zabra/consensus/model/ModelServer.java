@@ -405,7 +405,7 @@ final class ModelServer implements EnsembleEffects, ModelDisk.Reports {
     }
 
     @Override
-    public void touched(long learner, List<SessionTouch> touches) {}
+    public void touched(long learner, List<SessionTouch> touches, long newerMillis) {}
 
     @Override
     public void learnerLost(Link link, LostLearner lost) {}

@@ -482,7 +482,7 @@ final class Ensemble {
         }
 
         @Override
-        public void touched(long learner, List<SessionTouch> touches) {}
+        public void touched(long learner, List<SessionTouch> touches, long newerMillis) {}
 
         @Override
         public void learnerLost(Link link, LostLearner learner) {

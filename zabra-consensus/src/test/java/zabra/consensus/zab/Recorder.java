@@ -437,7 +437,7 @@ final class Recorder implements EnsembleEffects {
     }
 
     @Override
-    public void touched(long learner, List<SessionTouch> touches) {
+    public void touched(long learner, List<SessionTouch> touches, long newerMillis) {
         if (!touches.isEmpty()) {
             asked.add("touched " + touches.size());
         }

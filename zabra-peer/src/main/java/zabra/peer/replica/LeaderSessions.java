@@ -126,10 +126,10 @@ final class LeaderSessions {
         timeoutRaised.remove(sessionId);
     }
 
-    /** A learner has heard from these sessions. */
-    void touched(long sid, List<SessionTouch> touches) {
+    /** See {@link zabra.consensus.zab.EnsembleEffects#touched}. */
+    void touched(long sid, List<SessionTouch> touches, long newerMillis) {
         SessionReporter learner = learner(sid);
-        learner.reported(clock.monotonicMillis());
+        learner.reported(clock.monotonicMillis(), newerMillis);
         for (SessionTouch touch : touches) {
             SessionTracker.Session session = tracker.get(touch.sessionId());
             if (session != null) {

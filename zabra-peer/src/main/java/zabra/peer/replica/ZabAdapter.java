@@ -309,8 +309,8 @@ public final class ZabAdapter implements EnsembleEffects {
     }
 
     @Override
-    public void touched(long learner, List<SessionTouch> touches) {
-        parts.leaderSessions().touched(learner, touches);
+    public void touched(long learner, List<SessionTouch> touches, long newerMillis) {
+        parts.leaderSessions().touched(learner, touches, newerMillis);
     }
 
     @Override

@@ -123,10 +123,19 @@ final class TrackedSession implements SessionTracker.Session {
         otherReporter = null;
     }
 
-    /** The time of that server's last report; the least value if it does not count. */
+    /**
+     * The time of that server's last report, or of one that has overtaken it; the least value if
+     * neither counts.
+     */
     private long lostAfter(SessionReporter server) {
-        return server != null && isHeardSince(server.reportedMillis() - timeoutMillis * 2L / 3)
-                ? server.reportedMillis()
+        return server == null
+                ? Long.MIN_VALUE
+                : Math.max(ifActiveAt(server.reportedMillis()), ifActiveAt(server.newerMillis()));
+    }
+
+    private long ifActiveAt(long reportMillis) {
+        return reportMillis != Long.MIN_VALUE && isHeardSince(reportMillis - timeoutMillis * 2L / 3)
+                ? reportMillis
                 : Long.MIN_VALUE;
     }
 
