@@ -1,11 +1,15 @@
 package zabra.cli.launcher;
 
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.net.spi.InetAddressResolver;
 import java.net.spi.InetAddressResolverProvider;
 import java.security.Security;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * How a server's JVM keeps host names. By default the JVM keeps an address for 30 seconds, and a
@@ -47,8 +51,40 @@ public final class DnsCache extends InetAddressResolverProvider {
 
     @Override
     public InetAddressResolver get(Configuration configuration) {
-        InetAddressResolver system = configuration.builtinResolver();
-        return forServer ? new LastAnswers(system, LastAnswers.SLOW) : system;
+        return new Resolver(configuration.builtinResolver(), () -> forServer);
+    }
+
+    /**
+     * Uses {@link LastAnswers} once this process is a server. The JDK asks for its resolver only
+     * once, and remote JMX or an agent makes it ask before the main method runs.
+     */
+    static final class Resolver implements InetAddressResolver {
+        private final InetAddressResolver system;
+        private final BooleanSupplier isServer;
+        private LastAnswers lastAnswers;
+
+        Resolver(InetAddressResolver system, BooleanSupplier isServer) {
+            this.system = system;
+            this.isServer = isServer;
+        }
+
+        private synchronized InetAddressResolver current() {
+            if (lastAnswers == null && isServer.getAsBoolean()) {
+                lastAnswers = new LastAnswers(system, LastAnswers.SLOW);
+            }
+            return lastAnswers == null ? system : lastAnswers;
+        }
+
+        @Override
+        public Stream<InetAddress> lookupByName(String host, LookupPolicy policy)
+                throws UnknownHostException {
+            return current().lookupByName(host, policy);
+        }
+
+        @Override
+        public String lookupByAddress(byte[] address) throws UnknownHostException {
+            return current().lookupByAddress(address);
+        }
     }
 
     @Override

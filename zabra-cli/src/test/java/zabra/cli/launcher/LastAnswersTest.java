@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -41,14 +42,15 @@ final class LastAnswersTest {
                 }
             };
 
-    private static String address(LastAnswers resolver) throws UnknownHostException {
+    private static String address(InetAddressResolver resolver) throws UnknownHostException {
         return resolver.lookupByName("zk1", LookupPolicy.of(LookupPolicy.IPV4))
                 .toList()
                 .getFirst()
                 .getHostAddress();
     }
 
-    private String address(LastAnswers resolver, String answer) throws UnknownHostException {
+    private String address(InetAddressResolver resolver, String answer)
+            throws UnknownHostException {
         reply = CompletableFuture.completedFuture(answer);
         return address(resolver);
     }
@@ -93,6 +95,18 @@ final class LastAnswersTest {
         assertThatThrownBy(() -> address(resolver, "zk1: Name or service not known"))
                 .isInstanceOf(UnknownHostException.class);
         assertThatThrownBy(() -> address(resolver, down)).hasMessage(down);
+    }
+
+    @Test
+    void aServerKeepsAnswersAlthoughAnAgentHasLookedANameUpBefore() throws Exception {
+        AtomicBoolean isServer = new AtomicBoolean();
+        InetAddressResolver resolver = new DnsCache.Resolver(dns, isServer::get);
+        String down = "zk1: Temporary failure in name resolution";
+        address(resolver, "10.0.0.1");
+        assertThatThrownBy(() -> address(resolver, down)).hasMessage(down);
+        isServer.set(true);
+        address(resolver, "10.0.0.1");
+        assertThat(address(resolver, down)).isEqualTo("10.0.0.1");
     }
 
     @Test
