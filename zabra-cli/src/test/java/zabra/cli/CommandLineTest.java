@@ -70,12 +70,16 @@ final class CommandLineTest {
     }
 
     /** Each line is a command and its options. An option that takes a value ends with "=". */
-    @Test
-    void everyReleasedCommandAndOptionIsStillThere() throws Exception {
+    @ParameterizedTest
+    @CsvSource({"18408dc, 35", "f83ddda, 39"})
+    void everyReleasedCommandAndOptionIsStillThere(String release, int commands) throws Exception {
         List<String> released =
                 Files.readAllLines(
-                        Path.of(getClass().getResource("releases/18408dc/options.txt").toURI()));
-        assertThat(released).hasSize(35);
+                        Path.of(
+                                getClass()
+                                        .getResource("releases/" + release + "/options.txt")
+                                        .toURI()));
+        assertThat(released).hasSize(commands);
         for (String line : released) {
             String name = line.substring("zabra".length(), line.indexOf(':')).strip();
             assertThat(COMMANDS).containsKey(name);

@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import zabra.network.client.ClientPortOptions;
 import zabra.peer.durable.RecoveredMembership;
 import zabra.protocol.ErrorCode;
@@ -26,7 +25,7 @@ import zabra.storage.MembershipFiles;
 
 /**
  * Each release has left a sample: the data directory of a voter after two epochs, and a backup of
- * it. Every later version must open both.
+ * it. Every later version must open both. From f83ddda on, the log has the move of a session.
  */
 class ReleasedMemberDataTest {
     @TempDir Path data;
@@ -36,7 +35,7 @@ class ReleasedMemberDataTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"c3034e4, 0", "80b47c2, 1", "18408dc, 3"})
+    @CsvSource({"c3034e4, 0", "80b47c2, 1", "18408dc, 3", "f83ddda, 3"})
     void itsDataDirectoryOpens(String release, int storedVoters) throws Exception {
         Path written = sample(release).resolve("data");
         try (Stream<Path> files = Files.walk(written)) {
@@ -56,11 +55,16 @@ class ReleasedMemberDataTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"c3034e4", "80b47c2", "18408dc"})
-    void itsBackupIsRestored(String release) throws Exception {
+    @CsvSource({
+        "c3034e4, 0x200000007",
+        "80b47c2, 0x200000007",
+        "18408dc, 0x200000007",
+        "f83ddda, 0x200000003"
+    })
+    void itsBackupIsRestored(String release, long lastZxid) throws Exception {
         FileSystemDisk disk = new FileSystemDisk(data.resolve("version-2"), true);
         try (InputStream in = Files.newInputStream(sample(release).resolve("backup.zip"))) {
-            assertThat(Backup.restore(in, disk, disk).lastZxid()).isEqualTo(0x200000007L);
+            assertThat(Backup.restore(in, disk, disk).lastZxid()).isEqualTo(lastZxid);
         }
         assertServed();
     }
