@@ -5,9 +5,11 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import zabra.interop.server.Await;
 
 /**
  * Each server in a network namespace of its own, all at one bridge, as machines at a switch: to cut
@@ -112,7 +114,12 @@ public final class NamespaceNetwork implements Network {
     public String clientAddress(int server, int port) throws IOException {
         String address = namespaces.inside(server);
         InetAddress near = InetAddress.getLoopbackAddress();
-        clients.add(new Relay(near, port, new InetSocketAddress(address, port)));
+        // The port was just bound for a check. A process that another thread was starting then
+        // keeps that socket for a moment.
+        Await.until(
+                "port " + port + " is free",
+                Duration.ofSeconds(10),
+                () -> clients.add(new Relay(near, port, new InetSocketAddress(address, port))));
         return address;
     }
 
