@@ -7,6 +7,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import zabra.peer.ensemble.MemberOptions;
+import zabra.peer.limits.RequestLimits;
 import zabra.peer.load.EndedSessions;
 import zabra.protocol.ConnectRequest;
 import zabra.protocol.ConnectResponse;
@@ -192,6 +193,22 @@ final class EnsembleSessionsTest {
         follower.arrives();
         members.pass(1_000);
         assertThat(members.connect(follower, first, 30_000).sessionId).isEqualTo(first.sessionId);
+    }
+
+    @Test
+    void aSessionLivesWhileItsRequestsInFlightKeepItsSocketUnread() {
+        PeerHarness.Client client = members.connect(follower, null, 4_000);
+        leader.holdsDisk = follower.holdsDisk = other.holdsDisk = true;
+        int inFlightMax = RequestLimits.DEFAULT.outstandingPerConnectionMax();
+        for (int xid = 1; xid <= inFlightMax; xid++) {
+            client.create(xid, "/" + xid, "");
+        }
+        members.pass(8_000);
+        leader.holdsDisk = follower.holdsDisk = other.holdsDisk = false;
+        members.pass(100);
+
+        assertThat(client.errors()).hasSize(inFlightMax);
+        assertThat(leader.harness.peer.tree().sessions()).containsKey(client.sessionId);
     }
 
     @Test

@@ -84,7 +84,7 @@ public final class FlowControl {
 
     /** Whether the server delays a request, and cannot see whether the client still sends. */
     boolean isDelayedUnread() {
-        return waits.delaysRequest() && !isReading();
+        return !isReading() && (waits.delaysRequest() || inFlight > 0);
     }
 
     /** Pauses until no request is in flight. At least one must be. */
