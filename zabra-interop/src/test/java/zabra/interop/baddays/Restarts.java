@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import zabra.interop.ensemble.Member;
 
@@ -49,10 +50,9 @@ final class Restarts {
 
     /** Replaces each ZooKeeper with the site's product, the victim first. */
     static void migrate(Site site, Member victim) throws IOException {
-        List<Member> order = new ArrayList<>(site.ensemble().members());
-        order.remove(victim);
-        order.addFirst(victim);
-        for (Member member : order) {
+        List<Member> left = new ArrayList<>(site.ensemble().members());
+        for (Member member = victim; member != null; member = nextToReplace(left)) {
+            left.remove(member);
             member.become(site.product());
             restart(site, member);
             site.ensemble().awaitAll();
@@ -60,6 +60,16 @@ final class Restarts {
             Harm.verify(
                     command.contains(site.product().mainClass()), member + " runs the new product");
         }
+    }
+
+    /**
+     * The leader comes last, as in the manual. Otherwise chance would decide the number of
+     * elections.
+     */
+    private static Member nextToReplace(List<Member> left) {
+        return left.stream()
+                .min(Comparator.comparing(member -> member.mode().equals("leader")))
+                .orElse(null);
     }
 
     private static void restart(Site site, Member member) {
