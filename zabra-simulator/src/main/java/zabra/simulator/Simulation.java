@@ -84,10 +84,7 @@ public final class Simulation {
         // In some seeds, this server behaves like an older release.
         int older = dice.named("older").between(1, 8 * servers);
         boolean fast = servers > 1 && machineOptions.failoverMillis() > 0 && older > names.size();
-        checks = new Checks(membership, names, fast, dice.named("reads").pick(LINEARIZABLE));
-        if (dice.named("login").oneIn(4) && !options.runsRecipes()) {
-            checks.requireLogin();
-        }
+        checks = checks(dice, membership, names, fast);
         for (int sid = 1; sid <= servers + spare; sid++) {
             Membership known =
                     sid <= servers
@@ -97,29 +94,12 @@ public final class Simulation {
             MachineOptions own = sid == older ? machineOptions.withoutFailover() : machineOptions;
             machines.add(new Machine(place, world, own, checks, options.tampering()));
         }
-        Dice files = dice.named("files");
-        if (files.oneIn(3)) {
-            long nanosPerByte = files.between(100L, 10_000L);
-            machines.forEach(machine -> machine.slowReads(nanosPerByte));
-        }
+        slowReadsInSomeSeeds(dice.named("files"));
         pauses =
                 Pauses.areChosen(options, machineOptions) && !changes
                         ? new Pauses(world, checks, machines, machineOptions.tickMillis())
                         : null;
-        int count = options.runsRecipes() ? 1 : shape.between(1, 6);
-        for (int i = 1; i <= count; i++) {
-            int ticks = shape.oneIn(3) ? (pauses == null ? 2 : 20) : shape.between(2, 20);
-            clients.add(
-                    new SimulatedClient(
-                            "c" + i,
-                            world,
-                            checks,
-                            addresses,
-                            ticks * machineOptions.tickMillis(),
-                            options.runsRecipes() ? 400_000L : shape.between(2_000L, 400_000L),
-                            shape.oneIn(2),
-                            candidates));
-        }
+        addClients(world, shape, addresses, candidates, machineOptions.tickMillis());
         applications =
                 options.runsRecipes()
                         ? new Applications(
@@ -134,6 +114,43 @@ public final class Simulation {
 
         recoveryTimes =
                 fast ? new RecoveryTimes(world, machines, machineOptions, this::runFor) : null;
+    }
+
+    private Checks checks(Dice dice, Membership membership, List<String> names, boolean leases) {
+        Checks made = new Checks(membership, names, leases, dice.named("reads").pick(LINEARIZABLE));
+        if (dice.named("login").oneIn(4) && !options.runsRecipes()) {
+            made.requireLogin();
+        }
+        return made;
+    }
+
+    private void slowReadsInSomeSeeds(Dice dice) {
+        if (dice.oneIn(3)) {
+            long nanosPerByte = dice.between(100L, 10_000L);
+            machines.forEach(machine -> machine.slowReads(nanosPerByte));
+        }
+    }
+
+    private void addClients(
+            World world,
+            Dice shape,
+            List<String> addresses,
+            List<Member> candidates,
+            int tickMillis) {
+        int count = options.runsRecipes() ? 1 : shape.between(1, 6);
+        for (int i = 1; i <= count; i++) {
+            int ticks = shape.oneIn(3) ? (pauses == null ? 2 : 20) : shape.between(2, 20);
+            clients.add(
+                    new SimulatedClient(
+                            "c" + i,
+                            world,
+                            checks,
+                            addresses,
+                            ticks * tickMillis,
+                            options.runsRecipes() ? 400_000L : shape.between(2_000L, 400_000L),
+                            shape.oneIn(2),
+                            candidates));
+        }
     }
 
     private List<String> clientNames() {

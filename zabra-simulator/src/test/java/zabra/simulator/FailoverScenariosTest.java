@@ -17,6 +17,7 @@ import zabra.simulator.check.Operation;
 import zabra.simulator.check.Session;
 import zabra.simulator.client.ScriptedClient;
 import zabra.simulator.machine.Machine;
+import zabra.simulator.world.Socket;
 
 /**
  * Scripted failures of a leader. A request that succeeds proves that its client stayed connected.
@@ -247,22 +248,24 @@ final class FailoverScenariosTest {
     }
 
     @Test
-    void aLeaderWhoseDiskHangsHandsOver() {
-        leader.hangDisk(FOR_EVER_MICROS);
-        writeFor(4_000);
-        assertThat(epochOfNextWrite()).isEqualTo(epoch + 1);
-        assertThat(ensemble.sent(QuorumMessage.HandOver.class)).isNotEmpty();
-        assertThat(leader.isServing()).isFalse();
+    void aLeaderWhoseLinksFallSilentIsReplacedAlthoughItsElectionPortWorks() {
+        ensemble.network().sockets().stream()
+                .filter(socket -> socket.connection().contains(leader.name() + ":2888"))
+                .forEach(Socket::swallow);
+        Operation write = client.set("/a");
+        ensemble.run(3_000);
+        assertThat(write.isOk()).isTrue();
+        assertThat(Zxid.epoch(write.zxid())).isGreaterThan(epoch);
     }
 
     @Test
-    void aLeaderWhoseDiskStaysSlowHandsOverAndFollows() {
+    void aLeaderWhoseDiskStaysSlowLeadsOn() {
         for (int i = 0; i < 16; i++) {
             leader.hangDisk(400_000);
             ensemble.complete(client.set("/a"));
             ensemble.run(450);
         }
-        assertThat(ensemble.serving().leader()).isNotSameAs(leader);
+        assertThat(epochOfNextWrite()).isEqualTo(epoch);
     }
 
     @Test

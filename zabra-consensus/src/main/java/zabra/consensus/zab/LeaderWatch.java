@@ -184,8 +184,10 @@ final class LeaderWatch {
     private long suspectedAt() {
         long timeout = failover.timeoutMillis();
         long aliveAt = Math.max(heardAt, busyAt);
+        // Leases on the election connection do not excuse a link that carries nothing.
+        long workedAt = Math.min(heardAt, confirmedAt);
         return pace.whenRunning(
-                Math.min(aliveAt + timeout, confirmedAt + UNCONFIRMED_TIMEOUTS * timeout));
+                Math.min(aliveAt + timeout, workedAt + UNCONFIRMED_TIMEOUTS * timeout));
     }
 
     /**
