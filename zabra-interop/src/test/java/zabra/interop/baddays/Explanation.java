@@ -18,7 +18,14 @@ record Explanation(String cells, String losses, String reason) {
                             "harmed reads",
                             "Without a quorum, Zabra [stops answering](failover.md#locks) before a"
                                     + " session can expire. ZooKeeper answers with old data until"
-                                    + " `syncLimit`."));
+                                    + " `syncLimit`."),
+                    new Explanation(
+                            "migration/observer/.*short",
+                            "(harmed|other) (reads|sessions)",
+                            "A reader knows only its own server, so it waits for each restart. Here"
+                                + " Zabra has no [AOT cache](operations.md#start-and-stop), and on"
+                                + " busy cores it then starts more slowly than ZooKeeper. That can"
+                                + " outlast a session of 6 s."));
 
     boolean covers(String cell, String loss) {
         return Pattern.compile(cells).matcher(cell).lookingAt() && loss.matches(losses);
