@@ -300,4 +300,18 @@ final class SessionBookkeepingTest {
         assertThat(sessions.reports().take()).containsExactly(new SessionTouch(STORED, TIMEOUT));
         assertThat(sessions.reports().take()).isEmpty();
     }
+
+    @Test
+    void clientsThatWaitForTheLeaderAreReportedWhileTheyAreConnected() {
+        ReplicaMessage.OpenSession returning = open(STORED);
+        pending.revalidate(returning);
+        pending.awaitCreation(2, open(0));
+        SessionTouch created = new SessionTouch(2, TIMEOUT);
+        for (int i = 0; i < 2; i++) {
+            assertThat(sessions.reports().take())
+                    .containsExactly(created, new SessionTouch(STORED, TIMEOUT));
+        }
+        returning.connection().setGone();
+        assertThat(sessions.reports().take()).containsExactly(created);
+    }
 }
