@@ -31,14 +31,13 @@ final class Table {
     static String of(Results results) {
         List<Cell> cells = Cells.all();
         List<Row> rows = cells.stream().flatMap(cell -> results.of(cell).stream()).toList();
-        return "%d of %d cells, measured on %s with build %s, on %d cores and Linux %s.\n\n%s%s\n"
+        return "%d of %d cells, measured on %s with build %s, on %d cores.\n\n%s%s\n"
                 .formatted(
                         rows.size(),
                         cells.size(),
                         distinct(rows.stream().map(Row::date)),
                         distinct(rows.stream().map(Row::build)),
                         Runtime.getRuntime().availableProcessors(),
-                        System.getProperty("os.version"),
                         HEAD,
                         rows.stream().map(Table::line).collect(Collectors.joining("\n")));
     }
