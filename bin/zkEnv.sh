@@ -27,7 +27,7 @@ zabra_options=$SHELLOPTS
 zabra_unreadable=
 for zabra_file in environment zookeeper-env.sh java.env; do
     # zkServer.sh runs itself again as another user. A second reading would append each flag twice.
-    [[ -f $ZOOCFGDIR/$zabra_file && -z ${ZABRA_ENV_READ:-} ]] || continue
+    [[ (-f $ZOOCFGDIR/$zabra_file || -L $ZOOCFGDIR/$zabra_file) && -z ${ZABRA_ENV_READ:-} ]] || continue
     # zkServer.sh starts no server then.
     # shellcheck disable=SC2034
     [ -r "$ZOOCFGDIR/$zabra_file" ] || zabra_unreadable=$ZOOCFGDIR/$zabra_file

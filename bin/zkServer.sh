@@ -35,7 +35,7 @@ setting() {
 # What root starts would own files that the server's user cannot write later: it runs as the one who owns the data.
 as_owner() {
     local owner data
-    [ "$(id -u)" = 0 ] && command -v setpriv >/dev/null || return 0
+    [[ $(id -u) = 0 && -z $zabra_unreadable ]] && command -v setpriv >/dev/null || return 0
     data=$(setting dataDir)
     owner=$(stat -L -c %U "$data" 2>/dev/null)
     case $owner in '' | root | UNKNOWN) return 0 ;; esac
@@ -121,7 +121,7 @@ command_line() {
 # is_this_server COMMAND-LINE: whether that is a server, Zabra or ZooKeeper, and not known to have another dataDir.
 is_this_server() {
     local file=${1% } theirs ours
-    case $1 in *org.apache.zookeeper.server.* | *zabra.cli.Main* | *"/zabra server "*) ;; *) return 1 ;; esac
+    case $1 in *org.apache.zookeeper.server.* | *"zabra.cli.Main server "* | *"/zabra server "*) ;; *) return 1 ;; esac
     [ -z "${ZOOPIDFILE:-}" ] || return 0
     file=${file##* }
     [[ $file == /* && -f $file ]] || return 0

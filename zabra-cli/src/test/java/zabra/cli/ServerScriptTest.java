@@ -37,7 +37,7 @@ final class ServerScriptTest {
         for (String script : List.of("zkServer.sh", "zkEnv.sh")) {
             Files.copy(Path.of("../bin", script), home.resolve("bin").resolve(script));
         }
-        install("echo \"$SERVER_JVMFLAGS $*\"; exec bash -c 'exec -a zabra.cli.Main sleep 300'");
+        install("exec bash -c 'exec -a \"zabra.cli.Main server\" sleep 300'");
         configure();
     }
 
@@ -92,11 +92,11 @@ final class ServerScriptTest {
 
     /** Its program is no server, or is the server of another dataDir. */
     @ParameterizedTest
-    @ValueSource(strings = {"editor", "zabra.cli.Main"})
+    @ValueSource(strings = {"editor", "zabra.cli.Main server", "zabra.cli.Main shell"})
     void aPidFileFromBeforeARebootNamesAStranger(String program) throws Exception {
         Path other = Files.writeString(directory.resolve("other.cfg"), "dataDir=" + home + "\n");
-        Process stranger =
-                new ProcessBuilder("sh", "-c", "read -r line", program, other.toString()).start();
+        String last = program.endsWith("server") ? other.toString() : "text";
+        Process stranger = new ProcessBuilder("sh", "-c", "read -r line", program, last).start();
         try {
             Path file = Files.createDirectory(data).resolve("zookeeper_server.pid");
             Files.writeString(file, stranger.pid() + "\n");
@@ -126,7 +126,7 @@ final class ServerScriptTest {
                         + ProcessHandle.current().info().command().orElseThrow()
                         + "' "
                         + server
-                        + " zabra.cli.Main");
+                        + " zabra.cli.Main server");
         assertThat(run("start").code()).isZero();
         new Socket(InetAddress.getLoopbackAddress(), port).close();
     }
@@ -137,6 +137,13 @@ final class ServerScriptTest {
         install("echo \"$SERVER_JVMFLAGS $*\"");
         assertThat(run("start-foreground").said())
                 .isEqualTo("-Dmine=yes server " + home + "/bin/../conf/zoo.cfg\n");
+    }
+
+    @Test
+    void startsNoServerIfTheLinkToItsSettingsIsBroken() throws Exception {
+        Files.createSymbolicLink(home.resolve("conf/java.env"), directory.resolve("unmounted"));
+        install("echo started");
+        assertThat(run("start-foreground")).isEqualTo(new Outcome(2, ""));
     }
 
     @Test
