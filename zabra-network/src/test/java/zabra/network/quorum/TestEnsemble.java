@@ -127,6 +127,10 @@ final class TestEnsemble implements AutoCloseable {
 
     private Server start(long sid, QuorumOptions options, QuorumTls tls, QuorumSasl sasl) {
         Member known = members.get(sid);
+        if (known == null) {
+            // A server is in its own configuration from the start. Its real ports follow below.
+            played(sid, 1, 2);
+        }
         RecordingInbox inbox = new RecordingInbox();
         FakeStorage storage = new FakeStorage();
         RecordedBugs fatal = new RecordedBugs();
