@@ -2,12 +2,14 @@ package zabra.network.quorum;
 
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.RecvByteBufAllocator;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.WriteBufferWaterMark;
 import io.netty.channel.epoll.Epoll;
@@ -37,6 +39,7 @@ import zabra.peer.network.Loop;
 final class QuorumLoop implements Loop {
     private static final Logger LOG = LoggerFactory.getLogger(QuorumLoop.class);
     private static final int SCRATCH_BYTES = 64 << 10;
+    private static final int READS_PER_TURN = 4;
     private static final int SILENT_PROBES = 3;
 
     /** Linux refuses more. */
@@ -113,6 +116,7 @@ final class QuorumLoop implements Loop {
                 .option(ChannelOption.SO_BACKLOG, 128)
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .childOption(ChannelOption.SO_KEEPALIVE, true)
+                .childOption(ChannelOption.RECVBUF_ALLOCATOR, shortReads())
                 .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, waterMark())
                 .childHandler(
                         new ChannelInitializer<Channel>() {
@@ -136,6 +140,7 @@ final class QuorumLoop implements Loop {
                 .option(ChannelOption.SO_KEEPALIVE, true)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, timeoutMillis)
                 .option(ChannelOption.WRITE_BUFFER_WATER_MARK, waterMark())
+                .option(ChannelOption.RECVBUF_ALLOCATOR, shortReads())
                 .option(ChannelOption.AUTO_READ, false)
                 .handler(
                         new ChannelInitializer<Channel>() {
@@ -160,6 +165,13 @@ final class QuorumLoop implements Loop {
             channel.config().setOption(EpollChannelOption.TCP_KEEPINTVL, seconds);
             channel.config().setOption(EpollChannelOption.TCP_KEEPCNT, SILENT_PROBES);
         }
+    }
+
+    /**
+     * A quarter of Netty's default, so that heartbeats do not wait while TLS decrypts a megabyte.
+     */
+    private static RecvByteBufAllocator shortReads() {
+        return new AdaptiveRecvByteBufAllocator().maxMessagesPerRead(READS_PER_TURN);
     }
 
     private static WriteBufferWaterMark waterMark() {

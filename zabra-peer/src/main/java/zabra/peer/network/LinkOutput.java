@@ -20,6 +20,12 @@ final class LinkOutput implements SyncThreads.Progress {
     /** Nor for one that needs longer to read a quarter of the limit. */
     private static final long CONGESTED_NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
 
+    /**
+     * After so many bytes the loop serves its other connections. TLS encrypts on this thread, and
+     * slowly in a new JVM, so megabytes at once would keep heartbeats back.
+     */
+    static final int TURN_BYTES = 256 << 10;
+
     private final Wire wire;
     private final Loop loop;
     private final SyncThreads threads;
@@ -28,6 +34,7 @@ final class LinkOutput implements SyncThreads.Progress {
     private final Runnable moved;
     private final ArrayDeque<Outgoing> queue = new ArrayDeque<>();
     private long queuedBytes;
+    private long turnBytes;
     private boolean transferring;
 
     /** From the start of a transfer until everything that gathered behind it is written. */
@@ -83,10 +90,15 @@ final class LinkOutput implements SyncThreads.Progress {
     void pump() {
         boolean wrote = false;
         // A full wire only becomes writable after a flush.
-        while (!transferring && !queue.isEmpty() && wire.isOpen() && wire.isWritable()) {
+        while (turnBytes < TURN_BYTES
+                && !transferring
+                && !queue.isEmpty()
+                && wire.isOpen()
+                && wire.isWritable()) {
             switch (queue.removeFirst()) {
                 case Piece piece -> {
                     queuedBytes -= piece.length();
+                    turnBytes += piece.length();
                     wire.write(piece);
                     wrote = true;
                 }
@@ -98,6 +110,9 @@ final class LinkOutput implements SyncThreads.Progress {
         }
         if (wrote) {
             wire.flush();
+            if (turnBytes >= TURN_BYTES) {
+                loop.after(0, this::nextTurn);
+            }
         }
         stats.setQueued(queue.size(), queuedBytes);
         if (wrote && queuedBytes > 0) {
@@ -109,6 +124,11 @@ final class LinkOutput implements SyncThreads.Progress {
             congestedAt = loop.nanos();
             congested = true;
         }
+    }
+
+    private void nextTurn() {
+        turnBytes = 0;
+        pump();
     }
 
     /** Whether half of the limit waits for a server that is likely to catch up. Any thread. */

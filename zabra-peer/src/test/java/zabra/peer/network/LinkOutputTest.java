@@ -2,12 +2,37 @@ package zabra.peer.network;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Collections;
 import org.junit.jupiter.api.Test;
+import zabra.peer.ensemble.LinkStats;
 
 final class LinkOutputTest {
     private final VirtualLoop loop = new VirtualLoop();
+    private final LinkStats stats = new LinkStats();
     private final LinkOutput output =
-            new LinkOutput(new FakeWire("learner"), loop, null, null, null, () -> {});
+            new LinkOutput(
+                    new FakeWire("learner"),
+                    loop,
+                    null,
+                    new LinkOptions(1, 1 << 20, 64 << 20, 64 << 20, 1 << 20),
+                    stats,
+                    () -> {});
+
+    private record Bytes(long length) implements Piece {
+        @Override
+        public void release() {}
+    }
+
+    @Test
+    void muchOutputLeavesInSeveralTurnsOfTheLoop() {
+        int half = LinkOutput.TURN_BYTES / 2;
+        for (int i = 0; i < 3; i++) {
+            assertThat(output.add(Collections.nCopies(3, new Bytes(half)))).isTrue();
+        }
+        assertThat(stats.queuedBytes()).isEqualTo(7L * half);
+        loop.pass(1);
+        assertThat(stats.queuedBytes()).isZero();
+    }
 
     @Test
     void onlyAStateThatStandsStillIsGivenUp() {
