@@ -44,7 +44,9 @@ public record TextEncoding(Charset charset) {
 
     /** The message for input that has other bytes than the encoding allows. */
     public static String invalid(String input, String encoding) {
-        return input + " is not valid " + encoding + ", the encoding of the locale. " + CURE;
+        String cure =
+                encoding.equals("UTF-8") ? "Convert the text, or set LC_ALL to its locale." : CURE;
+        return input + " is not valid " + encoding + ", the encoding of the locale. " + cure;
     }
 
     /**

@@ -268,7 +268,7 @@ final class Learners {
                         + Zxid.toString(learner.acked() + 1)
                         + " for "
                         + (member.now() - learner.overdueSince())
-                        + " ms: its disk may be too slow";
+                        + " ms: its disk or its link may be too slow";
     }
 
     /** The learners that were silent for too long. */

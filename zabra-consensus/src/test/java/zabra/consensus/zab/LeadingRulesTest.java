@@ -217,7 +217,7 @@ final class LeadingRulesTest {
                 .extracting(LostLearner::why)
                 .containsExactly(
                         "it answers, but has not logged transaction 0x200000004 for 5000 ms: its"
-                                + " disk may be too slow");
+                                + " disk or its link may be too slow");
     }
 
     @ParameterizedTest

@@ -100,7 +100,7 @@ final class LostLearnerTest {
                 .extracting(LostLearner::why)
                 .asString()
                 .startsWith("it answers, but has not logged transaction 0x")
-                .endsWith("its disk may be too slow");
+                .endsWith("its disk or its link may be too slow");
     }
 
     @Test
