@@ -32,6 +32,6 @@ final class ServingStateTest {
         assertThat(replica("ReplicaAnswers").getMethodCallsFromSelf())
                 .filteredOn(call -> call.getTarget().getRawReturnType().isEquivalentTo(void.class))
                 .extracting(call -> call.getTarget().getName())
-                .containsOnly("forEachConnection");
+                .isEmpty();
     }
 }
