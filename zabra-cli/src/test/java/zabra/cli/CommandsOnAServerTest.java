@@ -83,7 +83,7 @@ class CommandsOnAServerTest {
 
     @Test
     void anAddressIsAHostAndAPort() {
-        for (String wrong : List.of(":1", "a:b", "a:0", "a:65536")) {
+        for (String wrong : List.of("[]:1", "a:b", "a:0", "a:65536")) {
             Run run = Run.of("get", "/", "-s", wrong);
             assertThat(run.code()).as(wrong).isEqualTo(ExitCode.INVALID);
             assertThat(run.err()).contains("'" + wrong + "' is no HOST:PORT");
