@@ -146,7 +146,7 @@ class BenchCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"db:x", "db:", "db:70000"})
+    @CsvSource({"db:x", "db:0", "db:70000"})
     void aBadPortIsRefused(String text) {
         assertThat(execute("read", "-c", text)).isEqualTo(2);
         assertThat(err.toString()).contains("'" + text + "' is no HOST:PORT");
