@@ -11,6 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.OpCode;
+import zabra.protocol.quorum.QuorumMessage;
 import zabra.simulator.check.Operation;
 import zabra.simulator.client.ScriptedClient;
 import zabra.simulator.machine.Machine;
@@ -207,5 +208,45 @@ final class BadDayScenariosTest {
         ensemble.move(client, leader, SESSION_MILLIS);
 
         ensemble.complete(client.get("/lock", false));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aMoveAfterALoginDoesNotFollowTheMoveOfANewerConnection(boolean observes) {
+        start(new ScriptedEnsemble(seed).requiringLogin());
+        Machine late = observes ? ensemble.addLearner() : ensemble.follower(1);
+        ensemble.serving();
+        ScriptedClient client = ensemble.connect(ensemble.follower(0));
+        ensemble.complete(client.get("/a", false));
+        ensemble.delay(late, QuorumMessage.Revalidate.class);
+        ensemble.move(client, late, 10 * SESSION_MILLIS);
+        client.create("/old");
+        ensemble.run(50);
+        ensemble.move(client, leader, 10 * SESSION_MILLIS);
+        ensemble.complete(client.get("/a", false));
+
+        ensemble.release();
+        ensemble.run(1_000);
+
+        Operation read = ensemble.connect(leader).get("/old", false);
+        ensemble.await("the read is answered", () -> read.error() == ErrorCode.NONODE.code());
+    }
+
+    @Test
+    void aLateLoginDoesNotTakeTheSessionFromANewerConnection() {
+        start(new ScriptedEnsemble(seed).requiringLogin());
+        Machine late = ensemble.follower(1);
+        ScriptedClient client = ensemble.connect(ensemble.follower(0));
+        ensemble.complete(client.get("/a", false));
+        ensemble.move(client, late, 10 * SESSION_MILLIS);
+        ensemble.network().cut(client.name(), late.name());
+        client.create("/old");
+        ensemble.move(client, leader, 10 * SESSION_MILLIS);
+        ensemble.complete(client.get("/a", false));
+
+        ensemble.network().mendAll();
+        ensemble.run(1_000);
+
+        ensemble.complete(client.create("/old"));
     }
 }

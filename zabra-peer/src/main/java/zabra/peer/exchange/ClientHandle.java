@@ -64,6 +64,8 @@ public final class ClientHandle implements Watcher {
     private boolean aborted;
     private boolean replaced;
     private boolean moveRecorded;
+    private SessionTracker.Session sessionBeforeLogin;
+    private int movesBeforeLogin;
     private volatile long ownerSince;
     private volatile boolean local;
     private volatile long sessionId;
@@ -129,6 +131,25 @@ public final class ClientHandle implements Watcher {
         local = isLocal;
         sessionId = opened.id();
         session = opened;
+    }
+
+    /** The client gets its ConnectResponse now, and its session after the login. */
+    public void answeredBeforeLogin(SessionTracker.Session current) {
+        sessionBeforeLogin = current;
+        movesBeforeLogin = current.moves();
+    }
+
+    /**
+     * Whether the session has moved to another connection since {@link #answeredBeforeLogin}. The
+     * client may then have given up this connection.
+     *
+     * @param current the session as this server knows it now; null if the session has ended
+     * @param ownMoves how many of the counted moves belong to this connection
+     */
+    @SuppressWarnings("ReferenceEquality") // Another object has another count.
+    public boolean isOvertaken(SessionTracker.Session current, int ownMoves) {
+        return sessionBeforeLogin != null
+                && (current != sessionBeforeLogin || current.moves() - movesBeforeLogin > ownMoves);
     }
 
     /** Whether only this server knows the session. No leader can expire it. Any thread. */

@@ -148,6 +148,9 @@ final class Applier {
         logged.add(proposal);
         memory.add(proposal);
         appendTimes.add(proposal.zxid(), micros);
+        if (LoggedTxn.hasCxidOfMove(proposal.txn()) && proposal.decoded().isMove()) {
+            sessions.countMove(proposal.decoded().sessionId());
+        }
     }
 
     /** All transactions up to {@code zxid} are committed. */

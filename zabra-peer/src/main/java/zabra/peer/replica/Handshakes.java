@@ -211,6 +211,8 @@ final class Handshakes {
                 unknown.add(client);
                 leader.sync(0, zxid -> client.zxid = zxid);
             }
+        } else if (open.connection().isOvertaken(sessions.find(sessionId), 0)) {
+            open.connection().abort();
         } else if (local) {
             move(open, /* local= */ true, /* awaitsCommit= */ false);
             findOwnerSince(open.connection());
@@ -270,6 +272,7 @@ final class Handshakes {
         if (serving.mode() == ServingMode.LEARNER && !local) {
             sessions.reports().addUnattached(session);
         }
+        open.connection().answeredBeforeLogin(session);
         pending.answer(open, sessionId, false);
     }
 
@@ -283,8 +286,14 @@ final class Handshakes {
             refuseWhenConfirmed(open);
             return;
         }
-        move(open, false, answer.awaitsCommit());
-        if (answer.zxid() == QuorumMessage.Revalidated.NO_ZXID) {
+        boolean recorded = answer.zxid() != QuorumMessage.Revalidated.NO_ZXID;
+        // The moves before this one are counted only when this one is logged.
+        boolean awaitsCount =
+                open.step() == OpenStep.AFTER_LOGIN
+                        && recorded
+                        && answer.zxid() > applier.appended();
+        move(open, false, answer.awaitsCommit() || awaitsCount);
+        if (!recorded) {
             findOwnerSince(open.connection());
         } else {
             open.connection().setOwnerSince(answer.zxid(), true);
@@ -303,15 +312,17 @@ final class Handshakes {
         if (awaitsCommit) {
             pending.awaitMove(open);
         } else {
-            pending.answer(open, open.sessionId(), false);
+            pending.answerMoved(open);
         }
     }
 
     /** Finds out where the writes of the session's older connections end. */
     private void findOwnerSince(ClientHandle connection) {
         if (serving.mode() == ServingMode.LEARNER) {
+            sessions.countMove(connection.sessionId());
             leader.sync(connection.sessionId(), zxid -> connection.setOwnerSince(zxid, false));
         } else if (leader == null || connection.isLocal()) {
+            sessions.countMove(connection.sessionId());
             connection.setOwnerSince(applier.appended(), false);
         } else {
             connection.setOwnerSince(

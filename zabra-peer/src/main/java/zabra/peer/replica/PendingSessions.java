@@ -101,7 +101,7 @@ final class PendingSessions {
         if (moved != null && moved.connection().ownerSince() <= zxid) {
             moving.remove(sessionId);
             if (!moved.connection().isAborted()) {
-                answer(moved, sessionId, false);
+                answerMoved(moved);
             }
         }
     }
@@ -167,6 +167,19 @@ final class PendingSessions {
         opening.clear();
         creating.clear();
         moving.clear();
+    }
+
+    /**
+     * Gives a returning client its session. After a login the client already has its
+     * ConnectResponse. If it has left for a newer connection, its requests must not be executed.
+     */
+    void answerMoved(ReplicaMessage.OpenSession open) {
+        ClientHandle connection = open.connection();
+        if (connection.isOvertaken(connection.session(), 1)) {
+            connection.abort();
+        } else {
+            answer(open, open.sessionId(), false);
+        }
     }
 
     /** Gives the client its session. */

@@ -155,6 +155,25 @@ public final class Sessions implements SessionCheck {
         return session;
     }
 
+    /** The local or global session; null if this server does not know it. */
+    SessionTracker.Session find(long sessionId) {
+        return (isLocal(sessionId) ? local : global).get(sessionId);
+    }
+
+    /** A move of the session was logged, or has happened without a transaction. */
+    void countMove(long sessionId) {
+        SessionTracker.Session session = find(sessionId);
+        if (session != null) {
+            session.countMove();
+        }
+    }
+
+    /** A snapshot has replaced the tree. The snapshot does not show which sessions have moved. */
+    void treeReplaced() {
+        matchTree();
+        global.forEach(SessionTracker.Session::countMove);
+    }
+
     long nextId() {
         return ids.next();
     }

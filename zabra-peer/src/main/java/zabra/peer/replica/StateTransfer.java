@@ -110,6 +110,6 @@ final class StateTransfer {
     void replaceTree(DataTree other) {
         serving.on(ServingEvent.REPLACE_TREE);
         applier.replace(other);
-        sessions.matchTree();
+        sessions.treeReplaced();
     }
 }

@@ -64,6 +64,16 @@ public record LoggedTxn(
         }
     }
 
+    /** Whether the header of that payload has the cxid of a move. */
+    public static boolean hasCxidOfMove(Slice payload) {
+        if (payload.length() < HEADER_LENGTH) {
+            return false;
+        }
+        JuteReader in = new JuteReader(payload);
+        in.skip(Long.BYTES);
+        return in.readInt() == MOVE_CXID;
+    }
+
     /** Whether the header of that payload has the type of a refused request. */
     public static boolean isFailed(Slice payload) {
         if (payload.length() < HEADER_LENGTH) {

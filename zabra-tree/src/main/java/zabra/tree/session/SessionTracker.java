@@ -86,6 +86,11 @@ public final class SessionTracker implements SessionCheck {
         boolean isClosing();
 
         void setClosing();
+
+        /** The moves to another connection that this server has counted. The count may wrap. */
+        int moves();
+
+        void countMove();
     }
 
     /** Adds a session (or finds it), with a full fresh timeout from {@code nowMillis}. */

@@ -31,6 +31,8 @@ final class TrackedSession implements SessionTracker.Session {
     /** The connection attached last, kept after its end. */
     private Object owner;
 
+    private int moves;
+
     /** The server that reported it last; null for none. */
     private SessionReporter reporter;
 
@@ -170,5 +172,15 @@ final class TrackedSession implements SessionTracker.Session {
         owner = connection;
         timeoutMillis = negotiatedMillis;
         setReporter(connection instanceof SessionReporter server ? server : null);
+    }
+
+    @Override
+    public int moves() {
+        return moves;
+    }
+
+    @Override
+    public void countMove() {
+        moves++;
     }
 }
