@@ -30,7 +30,15 @@
         </dependency>
         <dependency>
             <groupId>software.amazon.awssdk</groupId>
-            <artifactId>auth</artifactId>
+            <artifactId>s3</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>sts</artifactId>
+        </dependency>
+        <dependency>
+            <groupId>software.amazon.awssdk</groupId>
+            <artifactId>url-connection-client</artifactId>
         </dependency>
         <dependency>
             <groupId>com.exceptionfactory.jagged</groupId>
@@ -48,7 +56,7 @@
 
     <build>
         <plugins>
-            <!-- The classes of AWS's SDK that this module can reach, in one jar (decision 0086). -->
+            <!-- AWS's SDK in one jar, which stays off the class path (decision 0086). -->
             <plugin>
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-shade-plugin</artifactId>
@@ -62,7 +70,6 @@
                         <configuration>
                             <outputFile>${project.basedir}/target/s3/aws-sdk.jar</outputFile>
                             <createDependencyReducedPom>false</createDependencyReducedPom>
-                            <minimizeJar>true</minimizeJar>
                             <artifactSet>
                                 <includes>
                                     <include>software.amazon.*:*</include>
@@ -81,9 +88,8 @@
                                     <excludes>
                                         <exclude>META-INF/MANIFEST.MF</exclude>
                                         <exclude>META-INF/maven/**/pom.xml</exclude>
-                                        <!-- Only classes that are left out read them. -->
+                                        <!-- The SDK has the same data in its classes. -->
                                         <exclude>**/endpoints.json</exclude>
-                                        <exclude>**/mime.types</exclude>
                                     </excludes>
                                 </filter>
                             </filters>

@@ -45,7 +45,7 @@ sort_jars() {
     cp -r "$1/s3" "$2/lib/"
     for jar in "$1"/*.jar; do
         name=${jar##*/}
-        # BoringSSL would take the lean image over its limit of size.
+        # The lean image does without BoringSSL (decision 0029).
         [[ -n $drop_in || $name != netty-tcnative-* ]] || continue
         case $name in
             zabra-*) cp "$jar" "$3/lib/" ;;

@@ -120,8 +120,6 @@ final class ModulesTest {
                                     "zabra.client",
                                     "zabra.bench",
                                     "software.amazon.awssdk",
-                                    "javax.xml.parsers",
-                                    "org.xml.sax",
                                     "com.exceptionfactory.jagged",
                                     "javax.crypto.spec",
                                     "javax.net.ssl")),

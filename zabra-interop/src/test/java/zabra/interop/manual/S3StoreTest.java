@@ -46,7 +46,7 @@ final class S3StoreTest {
         }
     }
 
-    /** Maven gives this module the shipped jar, which has only a part of AWS's SDK. */
+    /** Maven gives this module the shipped jar with AWS's SDK. */
     private static void takesKeysFromAProcessAndAMachine(SeaweedFs weed, Path home)
             throws IOException {
         Map<String, String> environment = new HashMap<>(weed.environment());

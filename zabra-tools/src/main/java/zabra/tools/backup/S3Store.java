@@ -3,7 +3,6 @@ package zabra.tools.backup;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import zabra.tools.s3.Bucket;
@@ -23,20 +22,17 @@ final class S3Store implements ObjectStore {
                     address.replaceFirst("//.*@", "//***@")
                             + ": expected s3://BUCKET/PREFIX, with letters, digits and . _ - only");
         }
-        bucket = new Bucket(parts.group(1), environment, retries);
+        bucket = Bucket.open(parts.group(1), environment, retries);
         folder = (parts.group(2) + "/").substring(1);
     }
 
     @Override
     public void scanSizes(String prefix, Visitor<Entry> visitor) throws IOException {
-        Optional<String> next = Optional.empty();
-        do {
-            Bucket.Page page = bucket.list(folder + prefix, next);
-            for (Bucket.Item item : page.items()) {
-                visitor.visit(new Entry(item.key().substring(folder.length()), item.bytes()));
-            }
-            next = page.next();
-        } while (next.isPresent());
+        SortedListing sorted = new SortedListing(describe(prefix), SortedListing.HELD, visitor);
+        bucket.list(
+                folder + prefix,
+                (key, bytes) -> sorted.add(new Entry(key.substring(folder.length()), bytes)));
+        sorted.finish();
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Enumeration;
 
 /**
  * Loads AWS's SDK from {@code lib/s3}, which is not on the class path. So a server never opens it,
@@ -14,14 +15,14 @@ import java.nio.file.Path;
 final class SdkLoader extends URLClassLoader {
     private static final String PACKAGE = "zabra.tools.s3.sdk.";
 
-    private static Sdk loaded;
+    private static Bucket.Opener loaded;
 
     private SdkLoader(URL... jars) {
         super(jars, SdkLoader.class.getClassLoader());
     }
 
     /** Without that directory, as in a Maven project, it takes the SDK from the class path. */
-    static synchronized Sdk sdk() throws IOException {
+    static synchronized Bucket.Opener opener() throws IOException {
         if (loaded == null) {
             URL tools = SdkLoader.class.getProtectionDomain().getCodeSource().getLocation();
             try {
@@ -32,8 +33,8 @@ final class SdkLoader extends URLClassLoader {
                                 ? new SdkLoader(jar.toUri().toURL(), tools)
                                 : SdkLoader.class.getClassLoader();
                 loaded =
-                        loader.loadClass(PACKAGE + "AwsSdk")
-                                .asSubclass(Sdk.class)
+                        loader.loadClass(PACKAGE + "SdkOpener")
+                                .asSubclass(Bucket.Opener.class)
                                 .getConstructor()
                                 .newInstance();
             } catch (ReflectiveOperationException | LinkageError | URISyntaxException e) {
@@ -55,5 +56,13 @@ final class SdkLoader extends URLClassLoader {
             Class<?> known = findLoadedClass(name);
             return known == null ? findClass(name) : known;
         }
+    }
+
+    /**
+     * The SDK loads the classes that its resources name, so those of another version must stay out.
+     */
+    @Override
+    public Enumeration<URL> getResources(String name) throws IOException {
+        return findResources(name);
     }
 }

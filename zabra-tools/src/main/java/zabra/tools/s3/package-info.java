@@ -1,2 +1,2 @@
-/** A client for S3: its settings, its keys and roles, and the four requests that backups need. */
+/** What backups need of S3. This package loads AWS's SDK, and does not use its classes. */
 package zabra.tools.s3;

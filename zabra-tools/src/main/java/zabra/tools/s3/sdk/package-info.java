@@ -1,2 +1,2 @@
-/** The only code that uses AWS's SDK. It runs in a class loader of its own. */
+/** Sets up the clients of AWS's SDK with the settings that docs/s3.md describes. */
 package zabra.tools.s3.sdk;

@@ -1,4 +1,4 @@
-package zabra.tools.s3;
+package zabra.tools.s3.sdk;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -51,6 +51,8 @@ final class FakeS3 implements AutoCloseable {
         }
     }
 
+    record Key(String id, String secret, String token) {}
+
     record Seen(String target, Headers headers, String body) {}
 
     final List<Seen> seen = new CopyOnWriteArrayList<>();
@@ -101,7 +103,11 @@ final class FakeS3 implements AutoCloseable {
         }
         String path = exchange.getRequestURI().getPath();
         String name =
-                path.replaceFirst(headers.getFirst("Host").startsWith("b.") ? "/" : "/b/?", "");
+                path.replaceFirst(
+                        headers.getFirst("Host").startsWith("bucket.")
+                                ? "/"
+                                : "(/gate)?/b(ucket)?/?",
+                        "");
         if (exchange.getRequestMethod().equals("PUT")) {
             String md5 = Base64.getEncoder().encodeToString(digest("MD5", body));
             if (!md5.equals(headers.getFirst("Content-MD5"))) {
@@ -124,7 +130,7 @@ final class FakeS3 implements AutoCloseable {
         Map<String, String> values = new HashMap<>();
         for (String pair : text.split("&", -1)) {
             String[] parts = pair.split("=", 2);
-            values.put(parts[0], URLDecoder.decode(parts[1], UTF_8));
+            values.put(parts[0], parts.length == 1 ? "" : URLDecoder.decode(parts[1], UTF_8));
         }
         return values;
     }
@@ -134,7 +140,8 @@ final class FakeS3 implements AutoCloseable {
         String after = query.getOrDefault("continuation-token", "+/= *~").substring(6);
         String page =
                 objects.tailMap(after, false).entrySet().stream()
-                        .filter(object -> object.getKey().startsWith(query.get("prefix")))
+                        .filter(object ->
+                                object.getKey().startsWith(query.getOrDefault("prefix", "")))
                         .findFirst()
                         .map(object ->
                                 """
@@ -162,6 +169,7 @@ final class FakeS3 implements AutoCloseable {
                         query == null
                                 ? ""
                                 : Arrays.stream(query.split("&", -1))
+                                        .map(pair -> pair.contains("=") ? pair : pair + "=")
                                         .sorted()
                                         .collect(Collectors.joining("&")),
                         Arrays.stream(parts.group(3).split(";", -1))

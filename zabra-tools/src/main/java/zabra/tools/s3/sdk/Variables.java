@@ -1,4 +1,4 @@
-package zabra.tools.s3;
+package zabra.tools.s3.sdk;
 
 import java.io.IOException;
 import java.util.Map;

@@ -1,4 +1,4 @@
-package zabra.tools.s3;
+package zabra.tools.s3.sdk;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

@@ -1,18 +1,21 @@
-package zabra.tools.s3;
+package zabra.tools.s3.sdk;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
+import java.time.Instant;
 import org.junit.jupiter.api.Test;
-import zabra.tools.s3.FakeS3.Reply;
+import zabra.tools.s3.Bucket;
+import zabra.tools.s3.sdk.FakeS3.Reply;
 
 final class KeysTest extends WithFakeS3 {
     private static final byte[] BYTES = {1};
-    private static final Key OF_ROLE = new Key("role", "role-secret", "role-token");
+    private static final Instant FAR = Instant.parse("2999-01-01T00:00:00Z");
+    private static final FakeS3.Key OF_ROLE = new FakeS3.Key("role", "role-secret", "role-token");
     private static final String ROLE_JSON =
             """
             {"Version": 1, "AccessKeyId": "role", "SecretAccessKey": "role-secret",
@@ -43,7 +46,7 @@ final class KeysTest extends WithFakeS3 {
         environment.put("AWS_SESSION_TOKEN", "of an older key");
         Bucket bucket = null;
         for (String id : new String[] {"one", "two"}) {
-            s3.key = new Key(id, id + "-secret", "");
+            s3.key = new FakeS3.Key(id, id + "-secret", "");
             Files.writeString(home.resolve("AWS_ACCESS_KEY_ID"), id + "\n");
             Files.writeString(home.resolve("AWS_SECRET_ACCESS_KEY"), id + "-secret\n");
             bucket = bucket == null ? open() : bucket;
@@ -52,22 +55,20 @@ final class KeysTest extends WithFakeS3 {
     }
 
     @Test
-    void followsAProfileAndWaitsWhileItsFileIsWritten() throws IOException {
+    void followsAProfileAndKeepsItsKeyWhileItsFileIsWritten() throws IOException {
         String profile = "[backup]\naws_access_key_id = %s\naws_secret_access_key = %s\n";
         environment.put("AWS_PROFILE", "backup");
         Path file = file("AWS_SHARED_CREDENTIALS_FILE", profile.formatted("id", "very-secret"));
         Bucket bucket = open();
         bucket.put("k", BYTES);
 
-        s3.key = new Key("di", "next-secret", "");
+        s3.key = new FakeS3.Key("di", "next-secret", "");
         Files.writeString(file, profile.formatted("di", "next-secret"));
         bucket.put("k", BYTES);
 
         Files.writeString(file, "[backup]\nnext-secret");
-        assertThatThrownBy(() -> bucket.get("k"))
-                .hasMessageContaining("line 2")
-                .hasMessageNotContaining("next-secret");
-        assertThat(pauses).isNotEmpty();
+        assertThat(bucket.get("k")).isEqualTo(BYTES);
+        assertThat(notes).singleElement().asString().contains("line 2").doesNotContain("secret");
     }
 
     @Test
@@ -80,8 +81,8 @@ final class KeysTest extends WithFakeS3 {
         Files.writeString(output, "role-secret");
         assertThatThrownBy(this::open)
                 .hasMessage(
-                        "credential_process of the profile default: it has failed, or has printed"
-                                + " no key");
+                        "the profile default: its key, its role or its credential_process does not"
+                                + " work");
     }
 
     @Test
@@ -92,26 +93,26 @@ final class KeysTest extends WithFakeS3 {
         assertThatThrownBy(this::open).hasMessageContaining("has role_arn");
     }
 
-    private void answerAsSts(String id) {
+    private void answerAsSts(Instant end) {
         s3.fixed.put(
                 "/",
                 new Reply(
                         200,
                         """
                         <AssumeRoleWithWebIdentityResponse><AssumeRoleWithWebIdentityResult>
-                        <Credentials><AccessKeyId>%s</AccessKeyId><Expiration>%s</Expiration>
+                        <Credentials><AccessKeyId>role</AccessKeyId><Expiration>%s</Expiration>
                         <SecretAccessKey>role-secret</SecretAccessKey>
                         <SessionToken>role-token</SessionToken></Credentials>
                         </AssumeRoleWithWebIdentityResult></AssumeRoleWithWebIdentityResponse>
                         """
-                                .formatted(id, now.plus(Duration.ofHours(1)))));
+                                .formatted(end)));
     }
 
     @Test
     void takesTheRoleOfAWebIdentity() throws IOException {
         s3.key = OF_ROLE;
-        answerAsSts("role");
-        file(WebIdentity.TOKEN_FILE, "pod.token\n");
+        answerAsSts(FAR);
+        file("AWS_WEB_IDENTITY_TOKEN_FILE", "pod.token\n");
         environment.put("AWS_ROLE_ARN", "arn:aws:iam::1:role/backup");
         open().put("k", BYTES);
         assertThat(FakeS3.form(s3.seen.getFirst().body()))
@@ -119,31 +120,29 @@ final class KeysTest extends WithFakeS3 {
                 .containsEntry("RoleArn", "arn:aws:iam::1:role/backup")
                 .containsEntry("WebIdentityToken", "pod.token");
 
-        s3.fixed.put("/", Reply.error(400, "InvalidIdentityToken", "pod.token has expired"));
+        Reply error = Reply.error(400, "InvalidIdentityToken", "pod.token has expired");
+        s3.fixed.put(
+                "/",
+                new Reply(
+                        400,
+                        "<ErrorResponse>" + new String(error.body(), UTF_8) + "</ErrorResponse>"));
         assertThatThrownBy(this::open)
                 .hasMessage("the role of the web identity: InvalidIdentityToken: *** has expired");
     }
 
     @Test
     void renewsThatKeyWithTheNewTokenAndKeepsItWhileStsIsAway() throws IOException {
-        answerAsSts("first");
-        Path token = file(WebIdentity.TOKEN_FILE, "one");
-        BucketAddress store = new BucketAddress(Endpoint.parse("", s3.url()), "/b", "r");
-        WebIdentity role = new WebIdentity(new Variables(environment), store, () -> now);
-        assertThat(role.get().id()).isEqualTo("first");
-        now = now.plus(Duration.ofMinutes(29));
-        answerAsSts("second");
+        s3.key = OF_ROLE;
+        // The SDK reads the real clock, and renews a key in its last minute.
+        answerAsSts(Instant.now().plusSeconds(50));
+        Path token = file("AWS_WEB_IDENTITY_TOKEN_FILE", "one");
+        Bucket bucket = open();
         Files.writeString(token, "two");
-        assertThat(role.get().id()).isEqualTo("first");
-        now = now.plus(Duration.ofMinutes(1));
-        assertThat(role.get().id()).isEqualTo("second");
-        assertThat(s3.seen.getLast().body()).endsWith("WebIdentityToken=two");
+        bucket.put("k", BYTES);
+        assertThat(s3.seen).anyMatch(seen -> seen.body().contains("WebIdentityToken=two"));
 
         s3.fixed.put("/", new Reply(503, ""));
-        now = now.plus(Duration.ofMinutes(57));
-        assertThat(role.get().id()).isEqualTo("second");
-        now = now.plus(Duration.ofMinutes(1));
-        assertThatThrownBy(role::get).isInstanceOf(Outage.class);
+        assertThat(bucket.get("k")).isEqualTo(BYTES);
     }
 
     /** The SDK takes these properties in place of the variables of the real environment. */

@@ -1,4 +1,4 @@
-package zabra.tools.s3;
+package zabra.tools.s3.sdk;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -8,9 +8,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
+import zabra.tools.s3.Bucket;
+import zabra.tools.s3.Retries;
 
 /** A store, an environment that reaches nothing else, and a clock that only pauses move. */
 abstract class WithFakeS3 {
@@ -40,12 +43,22 @@ abstract class WithFakeS3 {
     }
 
     Bucket open() throws IOException {
-        Retries.Pause pause =
+        return Bucket.open("b", environment, retries());
+    }
+
+    Retries retries() {
+        UnaryOperator<Duration> pause =
                 duration -> {
                     pauses.add(duration);
                     now = now.plus(duration);
+                    return Duration.ZERO;
                 };
-        return new Bucket(
-                "b", environment, new Retries(Duration.ofMinutes(2), () -> now, pause, notes::add));
+        return new Retries(Duration.ofMinutes(2), () -> now, pause, notes::add);
+    }
+
+    static List<String> list(Bucket bucket, String prefix) throws IOException {
+        List<String> found = new ArrayList<>();
+        bucket.list(prefix, (key, bytes) -> found.add(key + " " + bytes));
+        return found;
     }
 }

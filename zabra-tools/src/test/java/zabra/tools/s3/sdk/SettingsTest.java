@@ -1,8 +1,7 @@
-package zabra.tools.s3;
+package zabra.tools.s3.sdk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,6 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Where requests would go. These tests send none. */
 final class SettingsTest {
+    private final List<String> notes = new ArrayList<>();
     @TempDir Path home;
 
     private Variables variables(String text) {
@@ -29,18 +29,17 @@ final class SettingsTest {
         return new Variables(all);
     }
 
-    private static BucketAddress address(String bucket, Variables variables) throws IOException {
-        return BucketAddress.of(bucket, variables, new Profile(SdkLoader.sdk(), variables));
+    private BucketAddress address(Variables variables) throws IOException {
+        return new BucketAddress(variables, new Profile(variables), notes::add);
     }
 
     private Endpoint sts(String text) throws IOException {
-        Variables variables = variables("AWS_REGION=eu-west-1 " + text);
-        return WebIdentity.endpoint(variables, address("b", variables));
+        return address(variables("AWS_REGION=eu-west-1 " + text)).sts();
     }
 
     private String address(String bucket, String text) throws IOException {
-        BucketAddress address = address(bucket, variables(text));
-        return address.endpoint() + address.path() + " " + address.region();
+        BucketAddress address = address(variables(text));
+        return address.of(bucket) + " " + address.region();
     }
 
     @ParameterizedTest
@@ -52,8 +51,12 @@ b,   AWS_ENDPOINT_URL=http://minio_1:443 AWS_REGION=,            http://minio_1:
 b,   AWS_ENDPOINT_URL=http://[::1]:9000,                         http://[::1]:9000/b us-east-1
 b,   AWS_ENDPOINT_URL=http://a.test AWS_ENDPOINT_URL_S3=http://s.test, http://a.test/b us-east-1
 b,   AWS_ENDPOINT_URL_S3=http://s.test,                          http://s.test/b us-east-1
-b,   AWS_REGION=eu-west-1 AWS_DEFAULT_REGION=other,              https://b.s3.eu-west-1.amazonaws.com eu-west-1
-b,   AWS_DEFAULT_REGION=cn-north-1,                              https://b.s3.cn-north-1.amazonaws.com.cn cn-north-1
+b,   AWS_ENDPOINT_URL=https://s.test/storage/V1/,                https://s.test/storage/V1/b us-east-1
+bkt, AWS_REGION=eu-west-1 AWS_DEFAULT_REGION=other,              https://bkt.s3.eu-west-1.amazonaws.com eu-west-1
+bkt, AWS_DEFAULT_REGION=cn-north-1,                              https://bkt.s3.cn-north-1.amazonaws.com.cn cn-north-1
+bkt, AWS_REGION=eusc-de-east-1,                                  https://bkt.s3.eusc-de-east-1.amazonaws.eu eusc-de-east-1
+bkt, AWS_REGION=us-east-1 AWS_USE_FIPS_ENDPOINT=true,            https://bkt.s3-fips.us-east-1.amazonaws.com us-east-1
+bkt, AWS_REGION=us-east-1 AWS_USE_DUALSTACK_ENDPOINT=true,       https://bkt.s3.dualstack.us-east-1.amazonaws.com us-east-1
 b.c, AWS_REGION=eu-west-1,                                       https://s3.eu-west-1.amazonaws.com/b.c eu-west-1
 b,   AWS_REGION=eu-west-1 ZABRA_S3_ADDRESSING=path,              https://s3.eu-west-1.amazonaws.com/b eu-west-1
 """)
@@ -81,13 +84,39 @@ AWS_PROFILE=absent,                                      AWS_PROFILE names absen
     }
 
     @Test
-    void aProfileCountsOnlyWithoutAnEndpoint() throws IOException {
+    void aProfileGivesWhatTheVariablesDoNot() throws IOException {
         Files.writeString(
                 Files.createDirectory(home.resolve(".aws")).resolve("config"),
                 "[default]\nregion = eu-west-1\nendpoint_url = https://p.test\n");
         assertThat(address("b", "A=")).isEqualTo("https://p.test/b eu-west-1");
         assertThat(address("b", "AWS_ENDPOINT_URL=https://s.test"))
+                .isEqualTo("https://s.test/b eu-west-1");
+        assertThat(address("b", "AWS_ENDPOINT_URL=https://s.test AWS_PROFILE=absent"))
                 .isEqualTo("https://s.test/b us-east-1");
+    }
+
+    @Test
+    void followsTheServicesOfAProfile() throws IOException {
+        Files.writeString(
+                Files.createDirectory(home.resolve(".aws")).resolve("config"),
+                """
+                [default]
+                services = own
+                [services own]
+                s3 =
+                  endpoint_url = https://s.test
+                sts =
+                  endpoint_url = https://t.test
+                """);
+        assertThat(address("b", "AWS_REGION=eu-west-1")).isEqualTo("https://s.test/b eu-west-1");
+        assertThat(sts("A=")).hasToString("https://t.test");
+    }
+
+    @Test
+    void saysThatAnEndpointOutweighsFips() throws IOException {
+        assertThat(address("b", "AWS_ENDPOINT_URL=https://s.test AWS_USE_FIPS_ENDPOINT=true"))
+                .startsWith("https://s.test/b");
+        assertThat(notes).singleElement().asString().startsWith("AWS_USE_FIPS_ENDPOINT is ignored");
     }
 
     @ParameterizedTest
@@ -97,6 +126,7 @@ AWS_PROFILE=absent,                                      AWS_PROFILE names absen
 A=,                                                         https://sts.eu-west-1.amazonaws.com
 AWS_ENDPOINT_URL=https://s3.eu-west-1.amazonaws.com,        https://sts.eu-west-1.amazonaws.com
 AWS_ENDPOINT_URL=https://s.test,                            https://s.test
+AWS_REGION=eusc-de-east-1 AWS_ENDPOINT_URL=https://s3.eusc-de-east-1.amazonaws.eu, https://sts.eusc-de-east-1.amazonaws.eu
 AWS_ENDPOINT_URL=https://s.test AWS_ENDPOINT_URL_STS=https://t.test, https://t.test
 """)
     void findsSts(String variables, String expected) throws IOException {
@@ -111,27 +141,16 @@ AWS_ENDPOINT_URL=https://s.test AWS_ENDPOINT_URL_STS=https://t.test, https://t.t
 
     @ParameterizedTest
     @CsvSource({
-        "AWS_ENDPOINT_URL=http://s.test AWS_ACCESS_KEY_ID=id, proxy direct direct",
-        "AWS_ENDPOINT_URL=http://s.test, proxy proxy",
-        "AWS_ENDPOINT_URL_S3=http://s.test AWS_ACCESS_KEY_ID=id, proxy proxy"
+        "AWS_ENDPOINT_URL=http://s.test AWS_ACCESS_KEY_ID=id, proxy direct",
+        "AWS_ENDPOINT_URL=http://s.test, proxy",
+        "AWS_ENDPOINT_URL_S3=http://s.test AWS_ACCESS_KEY_ID=id, proxy"
     })
     void onlyTheSettingsOfTheLastReleaseDoWithoutAProxyThatFails(String text, String expected)
             throws IOException {
         Variables variables = variables("HTTP_PROXY=p.test " + text);
-        Routes routes = new Routes(address("b", variables), variables, _ -> {});
-        List<String> tried = new ArrayList<>();
-        Routes.Exchange exchange =
-                route -> {
-                    tried.add(route.transport().proxy().isPresent() ? "proxy" : "direct");
-                    if (route.transport().proxy().isPresent()) {
-                        throw new Outage("away");
-                    }
-                    return new Answer(200, "", new byte[0]);
-                };
-        for (int request = 0; request < 2; request++) {
-            var _ = catchThrowable(() -> routes.send(exchange));
-        }
-        assertThat(String.join(" ", tried)).isEqualTo(expected);
+        assertThat(Route.all(address(variables).of("b"), "us-east-1", variables, notes::add))
+                .map(route -> route.transport().proxy().isPresent() ? "proxy" : "direct")
+                .containsExactly(expected.split(" ", -1));
     }
 
     @ParameterizedTest
@@ -163,7 +182,7 @@ http://192.0.2.128 | HTTP_PROXY=p.test NO_PROXY=192.0.2.0/25          | http://p
     @ParameterizedTest
     @CsvSource({"socks5://user:secret@p.test", "http://user:sec%ret@p.test", "http://user:secret"})
     void aWrongProxyDoesNotShowItsPassword(String proxy) {
-        Endpoint server = new Endpoint("http", "s.test", 80);
+        Endpoint server = new Endpoint("http", "s.test", 80, "");
         assertThatThrownBy(() -> Proxies.choose(server, variables("HTTP_PROXY=" + proxy)))
                 .hasMessage("HTTP_PROXY must have the form http://[USER:PASSWORD@]HOST:PORT")
                 .hasNoCause();

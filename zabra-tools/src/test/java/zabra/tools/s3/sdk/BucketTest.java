@@ -1,21 +1,23 @@
-package zabra.tools.s3;
+package zabra.tools.s3.sdk;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.Headers;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import zabra.tools.backup.ObjectStore;
-import zabra.tools.s3.FakeS3.Reply;
+import zabra.tools.s3.Bucket;
+import zabra.tools.s3.sdk.FakeS3.Reply;
 
 final class BucketTest extends WithFakeS3 {
     private static final byte[] BYTES = {1, 2, 3};
@@ -34,29 +36,33 @@ final class BucketTest extends WithFakeS3 {
         store.put("c/1", BYTES);
         assertThat(store.get("a/1")).isEqualTo(BYTES);
         assertThat(store.list("a/")).containsExactly("a/1", "a/2");
-        assertThat(open().list("", Optional.empty()).items())
-                .containsExactly(new Bucket.Item("folder/a/1", 3));
+        assertThat(list(open(), "")).startsWith("folder/a/1 3").hasSize(3);
         store.delete("a/1");
         store.delete("a/1");
         assertThatThrownBy(() -> store.get("a/1")).isInstanceOf(NoSuchFileException.class);
-        assertThat(s3.seen.getFirst().headers().keySet())
-                .noneMatch(name -> name.matches("(?i).*(checksum|trailer|encoding|encryption).*"));
+        assertThat(s3.seen.stream().flatMap(seen -> seen.headers().keySet().stream()))
+                .noneMatch(name ->
+                        name.matches(
+                                "(?i).*(checksum|trailer|encoding|encryption|expect|sdk|-te).*"));
     }
 
     @ParameterizedTest
     @CsvSource({
-        "http://store.test:80, path, http://store.test/b/k",
-        "http://store.test:9000/, '', http://store.test:9000/b/k",
-        "http://Store.test, host, http://b.store.test/k"
+        "http://store.test:80, path, http://store.test/bucket/k",
+        "http://store.test:9000/, '', http://store.test:9000/bucket/k",
+        "http://store_1.test:9000, '', http://store_1.test:9000/bucket/k",
+        "http://store.test/gate/, '', http://store.test/gate/bucket/k",
+        "http://Store.test, host, http://bucket.store.test/k"
     })
     void signsWhatItSendsThroughAProxy(String endpoint, String addressing, String target)
             throws IOException {
         environment.put("HTTP_PROXY", s3.url().replace("//", "//user:p%40ss@"));
-        environment.put("AWS_ENDPOINT_URL", endpoint);
+        environment.remove("AWS_ENDPOINT_URL");
+        environment.put("AWS_ENDPOINT_URL_S3", endpoint);
         environment.put("ZABRA_S3_ADDRESSING", addressing);
-        Bucket bucket = open();
+        Bucket bucket = Bucket.open("bucket", environment, retries());
         bucket.put("k", BYTES);
-        assertThat(bucket.list("k", Optional.empty()).items()).hasSize(1);
+        assertThat(list(bucket, "k")).hasSize(1);
         assertThat(s3.seen.getFirst().target()).isEqualTo(target);
         assertThat(s3.seen.getFirst().headers().getFirst("Proxy-Authorization"))
                 .isEqualTo("Basic dXNlcjpwQHNz");
@@ -64,7 +70,7 @@ final class BucketTest extends WithFakeS3 {
 
     @Test
     void ignoresWhiteSpaceAroundValuesAndShowsNoSecret() throws IOException {
-        s3.key = new Key("id", "very-secret", "session-token");
+        s3.key = new FakeS3.Key("id", "very-secret", "session-token");
         s3.region = "eu-west-1";
         environment.put("AWS_SESSION_TOKEN", "session-token");
         environment.put("AWS_DEFAULT_REGION", "eu-west-1");
@@ -79,6 +85,18 @@ final class BucketTest extends WithFakeS3 {
                 .hasMessage("the key's ID or session token contains a line break");
         assertThatThrownBy(() -> ObjectStore.open("s3://id:very-secret@b", environment))
                 .hasMessageStartingWith("s3://***@b: expected");
+    }
+
+    @Test
+    void sortsWhatTheStoreListsByTime() throws IOException {
+        String object = "<Contents><Key>a/%d</Key><Size>1</Size></Contents>";
+        s3.next.add(
+                new Reply(
+                        200,
+                        "<ListBucketResult>"
+                                + (object + object).formatted(2, 1)
+                                + "</ListBucketResult>"));
+        assertThat(ObjectStore.open("s3://b", environment).list("")).containsExactly("a/1", "a/2");
     }
 
     @Test
@@ -111,6 +129,33 @@ final class BucketTest extends WithFakeS3 {
                 .endsWith("The store answers again");
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {408, 429, 520, 524})
+    void repeatsWhatAGatewayHasFailedToPassOn(int status) throws IOException {
+        s3.next.add(new Reply(status, "<html>error code: " + status));
+        open().put("k", BYTES);
+        assertThat(s3.seen).hasSize(2);
+    }
+
+    @Test
+    void aRefusedLoginIsNotRepeated() {
+        s3.next.add(new Reply(401, ""));
+        assertThatThrownBy(() -> open().put("k", BYTES)).hasMessageEndingWith("HTTP status 401");
+        assertThat(s3.seen).hasSize(1);
+    }
+
+    @Test
+    void takesTheRegionOfAProfileButAlsoWorksWithoutIt() throws IOException {
+        Files.writeString(
+                Files.createDirectory(home.resolve(".aws")).resolve("config"),
+                "[default]\nregion = my_zone\n");
+        s3.region = "my_zone";
+        open().put("k", BYTES);
+        assertThat(s3.seen).hasSize(1);
+        s3.region = "us-east-1";
+        assertThat(open().get("k")).isEqualTo(BYTES);
+    }
+
     @Test
     void givesUpAfterTwoMinutes() throws IOException {
         s3.fixed.put("/b/k", BUSY);
@@ -130,7 +175,7 @@ final class BucketTest extends WithFakeS3 {
     @Test
     void aWrongKeyOrALockFailsAtOnce() {
         s3.next.add(Reply.error(403, "AccessDenied", "The object is protected by a lock"));
-        assertThatThrownBy(() -> open().delete("k")).isInstanceOf(Refusal.class);
+        assertThatThrownBy(() -> open().delete("k")).isInstanceOf(AccessDeniedException.class);
         environment.put("AWS_SECRET_ACCESS_KEY", "wrong");
         assertThatThrownBy(() -> open().put("k", BYTES))
                 .hasMessage("s3://b/k: SignatureDoesNotMatch: Check your key");
@@ -140,7 +185,7 @@ final class BucketTest extends WithFakeS3 {
     @Test
     void aMissingBucketIsNoMissingObject() {
         s3.fixed.put("/b/k", Reply.error(404, "NoSuchBucket", ""));
-        assertThatThrownBy(() -> open().get("k")).isInstanceOf(Refusal.class);
+        assertThatThrownBy(() -> open().get("k")).isExactlyInstanceOf(IOException.class);
         assertThatThrownBy(() -> open().delete("k")).hasMessage("s3://b/k: NoSuchBucket");
     }
 
@@ -155,15 +200,19 @@ final class BucketTest extends WithFakeS3 {
             strings = {
                 "",
                 "<html>Log in</html>",
-                "<ListBucketResult><Contents>",
                 "<ListBucketResult><IsTruncated>true</IsTruncated></ListBucketResult>",
                 "<ListBucketResult><Contents><Key>k</Key></Contents></ListBucketResult>",
                 "<!DOCTYPE a [<!ENTITY b 'c'>]><ListBucketResult/>"
             })
     void anotherAnswerIsNoEmptyListing(String answer) {
         s3.next.add(new Reply(200, answer));
-        assertThatThrownBy(() -> open().list("", Optional.empty()))
-                .hasMessageEndingWith("is no listing");
+        assertThatThrownBy(() -> list(open(), "")).hasMessageEndingWith("is no listing");
+    }
+
+    @Test
+    void neitherIsAListingThatIsCutOff() {
+        s3.fixed.put("/b", new Reply(200, "<ListBucketResult><Contents>"));
+        assertThatThrownBy(() -> list(open(), "")).hasMessageContaining("Could not parse XML");
     }
 
     @Test
@@ -173,7 +222,7 @@ final class BucketTest extends WithFakeS3 {
         bucket.put("k", BYTES);
         assertThat(bucket.get("k")).isEqualTo(BYTES);
         assertThat(s3.seen).hasSize(3);
-        assertThat(notes).singleElement().asString().contains("without AWS_DEFAULT_REGION");
+        assertThat(notes).singleElement().asString().contains("with the region us-east-1");
     }
 
     /** It sends no request. */

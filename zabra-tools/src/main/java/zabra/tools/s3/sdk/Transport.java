@@ -1,0 +1,79 @@
+package zabra.tools.s3.sdk;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.net.URL;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLSocketFactory;
+import software.amazon.awssdk.http.SdkHttpClient;
+import software.amazon.awssdk.http.urlconnection.UrlConnectionHttpClient;
+import zabra.network.tls.StoreOptions;
+import zabra.network.tls.TlsContext;
+
+/**
+ * Opens the SDK's connections to one server. The SDK itself knows neither {@code AWS_CA_BUNDLE} nor
+ * ranges of addresses in {@code NO_PROXY}.
+ *
+ * @param tls empty to trust Java's authorities
+ * @param timeout for one attempt of a request, with its answer
+ */
+record Transport(
+        Endpoint endpoint,
+        Optional<SSLSocketFactory> tls,
+        Optional<Proxies.Choice> proxy,
+        Duration timeout) {
+    private static final int CONNECT_MILLIS = 5_000;
+    private static final int READ_MILLIS = 30_000;
+
+    static Transport to(Endpoint server, Variables variables) throws IOException {
+        return direct(server, variables).through(Proxies.choose(server, variables));
+    }
+
+    /** It ignores the proxy variables. */
+    static Transport direct(Endpoint server, Variables variables) throws IOException {
+        Optional<String> bundle = variables.get("AWS_CA_BUNDLE").filter(_ -> server.isSecure());
+        Optional<SSLSocketFactory> tls = Optional.empty();
+        if (bundle.isPresent()) {
+            StoreOptions authorities = StoreOptions.of("AWS_CA_BUNDLE", Path.of(bundle.get()));
+            tls = Optional.of(TlsContext.anonymous(Optional.of(authorities)).getSocketFactory());
+        }
+        return new Transport(server, tls, Optional.empty(), Duration.ofMinutes(1));
+    }
+
+    Transport through(Optional<Proxies.Choice> choice) {
+        return new Transport(endpoint, tls, choice, timeout);
+    }
+
+    SdkHttpClient client() {
+        return UrlConnectionHttpClient.create(this::open);
+    }
+
+    private HttpURLConnection open(URI uri) {
+        try {
+            URL url = URI.create(Endpoint.real(uri.toString())).toURL();
+            HttpURLConnection connection =
+                    proxy.isPresent()
+                            ? proxy.get().open(url)
+                            : (HttpURLConnection) url.openConnection();
+            if (connection instanceof HttpsURLConnection secure) {
+                tls.ifPresent(secure::setSSLSocketFactory);
+            }
+            connection.setConnectTimeout(CONNECT_MILLIS);
+            connection.setReadTimeout(READ_MILLIS);
+            return connection;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public String toString() {
+        return endpoint.server()
+                + proxy.map(choice -> " through the proxy " + choice.proxy()).orElse("");
+    }
+}
