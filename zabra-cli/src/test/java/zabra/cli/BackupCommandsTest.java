@@ -115,7 +115,7 @@ final class BackupCommandsTest {
     @Test
     void theListAndItsAgeNeedNoKey() {
         assertThat(run(0, "backups ~/store --key-file ~/key").out())
-                .containsSubsequence("History 1", "covers:", "age:", "size:", keys.id());
+                .containsSubsequence("Backup", "covers:", "age:", "size:", keys.id());
         assertThat(run(0, "backups ~/store").out()).startsWith("Encrypted. Give the key");
         assertThat(run(0, "backups ~/store --json --max-age 1d").out())
                 .contains("\"history\":null", "\"key\":\"" + keys.id(), "\"stale\":false");

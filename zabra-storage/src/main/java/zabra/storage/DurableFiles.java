@@ -31,6 +31,11 @@ public final class DurableFiles {
         void writeTo(OutputStream out) throws IOException;
     }
 
+    /** Sets the owner and the mode of a new file, before it gets its name. */
+    private interface Access {
+        void setOn(Path fresh) throws IOException;
+    }
+
     private static final int LINKS_MAX = 40;
 
     private static final Pattern UNSUPPORTED =
@@ -46,7 +51,7 @@ public final class DurableFiles {
         Path target = followLinks(file);
         removeLeftovers(target);
         boolean exists = Files.exists(target);
-        write(target, exists ? target : null, exists, content);
+        write(target, exists ? like(target) : _ -> {}, exists, content);
     }
 
     /**
@@ -55,7 +60,7 @@ public final class DurableFiles {
      */
     public static void replaceLike(Path model, Path file, Content content) throws IOException {
         removeLeftovers(file.toAbsolutePath());
-        write(file.toAbsolutePath(), model, true, content);
+        write(file.toAbsolutePath(), like(model), true, content);
     }
 
     /**
@@ -63,7 +68,17 @@ public final class DurableFiles {
      * the temporary file of a crash stays: {@code .NAME.DIGITS.tmp}.
      */
     public static void replacePrivately(Path file, Content content) throws IOException {
-        write(file.toAbsolutePath(), null, true, content);
+        write(file.toAbsolutePath(), _ -> {}, true, content);
+    }
+
+    /** The same, but root gives the file to the owner of its directory. */
+    public static void replaceForOwner(Path file, Content content) throws IOException {
+        Path target = file.toAbsolutePath();
+        write(target, fresh -> FileAccess.copyOwner(target.getParent(), fresh), true, content);
+    }
+
+    private static Access like(Path model) {
+        return fresh -> FileAccess.copy(model, fresh);
     }
 
     /** Replaces or creates a small file of a server. */
@@ -138,10 +153,11 @@ public final class DurableFiles {
     }
 
     /**
-     * @param model whose owner and mode the file gets; null for none
+     * Writes a temporary file, and renames it.
+     *
      * @param secret whether other users must not be able to open the temporary file
      */
-    private static void write(Path file, Path model, boolean secret, Content content)
+    private static void write(Path file, Access access, boolean secret, Content content)
             throws IOException {
         // Two processes may write the same file, so each has its own temporary one.
         long number = ThreadLocalRandom.current().nextLong(Long.MAX_VALUE);
@@ -153,9 +169,7 @@ public final class DurableFiles {
                 OutputStream out = new BufferedOutputStream(Channels.newOutputStream(channel));
                 content.writeTo(out);
                 out.flush();
-                if (model != null) {
-                    FileAccess.copy(model, temporary);
-                }
+                access.setOn(temporary);
                 channel.force(true);
             }
             move(temporary, file);

@@ -21,6 +21,7 @@ import zabra.cli.history.KeyOptions;
 import zabra.cli.terminal.Report;
 import zabra.json.JsonObject;
 import zabra.network.http.HttpPortOptions;
+import zabra.network.http.HttpServer;
 import zabra.protocol.Zxid;
 import zabra.tools.backup.BackupLoop;
 import zabra.tools.backup.BackupMetrics;
@@ -139,8 +140,21 @@ final class ContinuousOptions {
             notes.accept("The backup has everything up to " + Zxid.toString(loop.copyAll(ticker)));
             return;
         }
-        try (var _ = metricsPort == 0 || supervised ? null : loop.metrics().serve(metrics)) {
+        repeat(loop, ticker, metricsPort == 0 || supervised ? null : loop.metrics().serve(metrics));
+    }
+
+    /** {@code metrics} is null if this process serves none. */
+    private static void repeat(BackupLoop loop, Ticker ticker, HttpServer metrics)
+            throws InterruptedException {
+        Thread watch =
+                Thread.ofPlatform()
+                        .name("zabra-backup-watch")
+                        .daemon()
+                        .start(() -> loop.watch(Ticker.every(BackupLoop.INTERVAL)));
+        try (metrics) {
             loop.run(ticker);
+        } finally {
+            watch.interrupt();
         }
     }
 

@@ -26,8 +26,8 @@ import zabra.tools.text.Sizes;
         description = {
             "Lists the backups in a store.",
             "",
-            "It shows each history with its series, the moments that they cover, their size and"
-                + " their age. It reads no snapshot and checks no content: zabra verify does that."
+            "It shows each directory of the store, the moments that it covers, its size and its"
+                    + " age. It reads no snapshot and checks no content: zabra verify does that."
         },
         footer = {
             "",
@@ -55,7 +55,9 @@ public final class BackupsCommand extends Subcommand {
         }
         for (int number = 1; number <= histories.size(); number++) {
             String cluster = histories.get(number - 1).cluster();
-            heading("History " + number + (cluster.isEmpty() ? "" : ", of cluster " + cluster));
+            heading(
+                    (histories.size() == 1 ? "Backup" : "History " + number)
+                            + (cluster.isEmpty() ? "" : ", of cluster " + cluster));
             for (Entry series : histories.get(number - 1).series()) {
                 print(store, series, number, cluster);
             }
@@ -63,10 +65,13 @@ public final class BackupsCommand extends Subcommand {
         Map<Boolean, List<Entry>> readable =
                 inventory.unsorted().stream()
                         .collect(Collectors.partitioningBy(one -> store.keys().opens(one.keyId())));
-        printUnsorted(store, "Encrypted. Give the key to see their histories", readable.get(false));
-        printUnsorted(store, "Empty or unusable, so of no history", readable.get(true));
+        printUnsorted(store, "Encrypted. Give the key to see more", readable.get(false));
+        printUnsorted(store, "Empty, unusable or unreadable", readable.get(true));
         warnOfHistories(histories);
-        return isFresh(inventory, store) ? 0 : 1;
+        store.unreadable()
+                .values()
+                .forEach(reason -> report.warn("the list may be incomplete: " + reason));
+        return isFresh(inventory, store) && store.unreadable().isEmpty() ? 0 : 1;
     }
 
     private void printUnsorted(PieceStore store, String heading, List<Entry> all) {
@@ -91,7 +96,7 @@ public final class BackupsCommand extends Subcommand {
         report.warn(
                 certain
                         ? "the store holds different histories, so a restore needs the name of one"
-                                + " series"
+                                + " directory"
                         : "only the snapshots of Zabra 0.2.0 show whether these are different"
                                 + " histories. 'zabra verify' reads them");
     }

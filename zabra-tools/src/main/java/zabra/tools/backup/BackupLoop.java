@@ -12,7 +12,8 @@ import zabra.storage.StoredHistory;
 import zabra.tools.data.Ticker;
 
 /**
- * Asks a server what is committed, copies that, and reports failures and recoveries. One thread.
+ * Asks a server what is committed, copies that, and reports failures and recoveries. One thread
+ * copies, and another may {@link #watch} it.
  */
 public final class BackupLoop {
     /** The server whose files are copied. It may be absent at first. */
@@ -29,6 +30,9 @@ public final class BackupLoop {
     /** The time between two copies. */
     public static final Duration INTERVAL = Duration.ofSeconds(4);
 
+    /** A copy that takes longer counts as a failure, again after each such period. */
+    private static final Duration STALL = Duration.ofMinutes(5);
+
     private final Server server;
     private final ContinuousBackup.Settings settings;
     private final InstantSource clock;
@@ -39,6 +43,9 @@ public final class BackupLoop {
     private long awaited = Long.MAX_VALUE;
     private Instant awaitedSince;
     private String lastNote = "";
+
+    /** When the last attempt ended, or a stall was reported. */
+    private Instant lastSign;
 
     public BackupLoop(
             Server server,
@@ -53,6 +60,7 @@ public final class BackupLoop {
         this.background = background;
         this.notes = notes;
         this.metrics = metrics;
+        lastSign = clock.instant();
     }
 
     public BackupMetrics metrics() {
@@ -123,6 +131,35 @@ public final class BackupLoop {
             metrics.failed();
             note = "The backup falls behind, and tries again: " + FailureText.of(e);
         }
+        report(note);
+    }
+
+    /** Reports a copy that hangs, as on a dead mount. Another thread runs it until an interrupt. */
+    public void watch(Ticker ticker) {
+        try {
+            while (true) {
+                ticker.await();
+                checkStall();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    synchronized void checkStall() {
+        if (!clock.instant().isBefore(lastSign.plus(STALL))) {
+            metrics.failed();
+            report(
+                    "The backup falls behind: a copy to "
+                            + settings.store().describe("")
+                            + " has not ended within "
+                            + STALL.toMinutes()
+                            + " minutes");
+        }
+    }
+
+    private synchronized void report(String note) {
+        lastSign = clock.instant();
         if (!note.equals(lastNote)) {
             notes.accept(note);
         }

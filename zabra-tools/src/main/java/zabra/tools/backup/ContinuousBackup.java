@@ -1,6 +1,7 @@
 package zabra.tools.backup;
 
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -50,6 +51,11 @@ public final class ContinuousBackup {
     private static final Duration UPKEEP_INTERVAL = Duration.ofHours(1);
     private static final Duration SNAPSHOT_INTERVAL = Duration.ofHours(6);
 
+    /** A backup that begins a series in so many copies in a row makes no progress. */
+    private static final int BEGINS_MAX = 3;
+
+    private static final Duration BEGIN_PAUSE = Duration.ofMinutes(5);
+
     /** After this much log a new snapshot is copied, to keep restores short. */
     private static final long SNAPSHOT_LOG_BYTES = 1L << 30;
 
@@ -75,6 +81,12 @@ public final class ContinuousBackup {
 
     /** The last series that the server's files continued; null if there was none yet. */
     private String series;
+
+    /** A series to which the store has refused to add, because another user owns it. */
+    private String unwritable = "";
+
+    private int beginsInARow;
+    private Instant nextBegin = Instant.MIN;
 
     /** Completes with false if the store has lost a part of the series. */
     private CompletableFuture<Boolean> upkeep = CompletableFuture.completedFuture(true);
@@ -132,23 +144,7 @@ public final class ContinuousBackup {
         }
         try {
             checkStore(now);
-            boolean newKey = writer == null && resume();
-            if (writer == null || !writer.matchesServer()) {
-                begin(
-                        -1,
-                        committed,
-                        now,
-                        newKey
-                                ? "the key " + store.keys().id() + " is new"
-                                : "the store has no series that the server's files continue");
-            }
-            series = writer.series();
-            try {
-                writer.append(committed, buffer);
-            } catch (StorageException gap) {
-                begin(writer.zxid(), committed, now, gap.getMessage());
-                writer.append(committed, buffer);
-            }
+            append(committed, now);
         } catch (IOException e) {
             // Only the store knows whether a failed upload has arrived.
             writer = null;
@@ -161,6 +157,64 @@ public final class ContinuousBackup {
         }
         startUpkeep(now);
         return stored;
+    }
+
+    private void append(long committed, Instant now) throws IOException {
+        boolean newKey = writer == null && resume();
+        boolean begins = writer == null || !writer.matchesServer();
+        if (begins && now.isBefore(nextBegin)) {
+            throw noProgress();
+        }
+        if (begins) {
+            begin(
+                    -1,
+                    committed,
+                    now,
+                    newKey
+                            ? "the key " + store.keys().id() + " is new"
+                            : "the store has nothing that the server's files continue");
+        }
+        series = writer.series();
+        try {
+            writer.append(committed, buffer);
+        } catch (StorageException gap) {
+            begin(writer.zxid(), committed, now, gap.getMessage());
+            writer.append(committed, buffer);
+        } catch (AccessDeniedException e) {
+            unwritable = begins ? unwritable : series;
+            throw e;
+        }
+        beginsInARow = begins ? beginsInARow + 1 : 0;
+        nextBegin = Instant.MIN;
+        if (begins && (beginsInARow >= BEGINS_MAX || !isKept(Series.list(store, series), writer))) {
+            nextBegin = now.plus(BEGIN_PAUSE);
+            throw noProgress();
+        }
+    }
+
+    private IOException noProgress() {
+        return new IOException(
+                "the backup cannot continue "
+                        + store.describe(series)
+                        + ", although it has just written that. The store must list and give back"
+                        + " all objects. The backup copies the snapshot again every "
+                        + BEGIN_PAUSE.toMinutes()
+                        + " minutes");
+    }
+
+    /** Whether a listing has all that the writer has stored. */
+    private static boolean isKept(List<Series> all, SeriesWriter end) {
+        return all.stream()
+                .anyMatch(one ->
+                        one.name().equals(end.series())
+                                && one.isWhole()
+                                && one.isGuarded()
+                                && one.lastZxid() >= end.zxid());
+    }
+
+    private void reportLoss(String name) {
+        metrics.failed();
+        notes.accept("The store has lost objects of " + store.describe(name));
     }
 
     /** A new leader reports the start of its epoch, which is not a transaction. */
@@ -178,6 +232,10 @@ public final class ContinuousBackup {
         if (writer != null && !now.isBefore(nextCheck)) {
             nextCheck = now.plus(CHECK_INTERVAL);
             if (!writer.hasSnapshot()) {
+                // The retention deletes that snapshot, too, and then the series goes on.
+                if (!isKept(Series.list(store, series), writer)) {
+                    reportLoss(series);
+                }
                 writer = null;
             }
         }
@@ -198,6 +256,7 @@ public final class ContinuousBackup {
         }
         if (last != null
                 && last.hasData()
+                && !last.name().equals(unwritable)
                 && !new Origins(store).recorded(last).isOtherCluster(cluster)) {
             writer = SeriesWriter.resume(files, store, last).orElse(null);
         }
@@ -233,8 +292,8 @@ public final class ContinuousBackup {
                         .orElseThrow(() ->
                                 new StorageException(
                                         why
-                                                + ", and the server has no snapshot to begin a new"
-                                                + " series with"));
+                                                + ", and the server has no snapshot to begin again"
+                                                + " with"));
         writer = new SeriesWriter(files, store, snapshot);
         series = name;
         bytesAtSnapshot = 0;
@@ -332,7 +391,7 @@ public final class ContinuousBackup {
             try {
                 result.complete(task.call());
             } catch (Exception e) {
-                failure.accept(e.getMessage());
+                failure.accept(FailureText.of(e));
             } finally {
                 result.complete(false);
             }
@@ -344,14 +403,12 @@ public final class ContinuousBackup {
         List<Series> all = Retention.list(settings);
         checkKey(all, settings);
         String name = end.series();
-        Series current =
-                all.stream().filter(other -> other.name().equals(name)).findFirst().orElse(null);
-        if (current == null
-                || !current.isWhole()
-                || !current.isGuarded()
-                || current.lastZxid() < end.zxid()) {
+        if (!isKept(all, end)) {
+            reportLoss(name);
             return false;
         }
+        Series current =
+                all.stream().filter(other -> other.name().equals(name)).findFirst().orElseThrow();
         Piece newest = current.snapshots().getLast();
         recordOrigin(current, clusterName, now);
         // A restore may have replaced the server's files during the listing.

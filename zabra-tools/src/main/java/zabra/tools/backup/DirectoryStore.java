@@ -3,19 +3,26 @@ package zabra.tools.backup;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
+import java.nio.channels.ClosedChannelException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryNotEmptyException;
 import java.nio.file.DirectoryStream;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import zabra.storage.DurableFiles;
+import zabra.storage.FailureText;
+import zabra.storage.FileAccess;
 
 /**
  * Keeps objects as files that only their owner can read. It never creates its root, which may be an
- * absent mount.
+ * absent mount. What root writes gets the owner of its directory, so that the backup's user can go
+ * on.
  *
  * @param pageNames a directory has no order, so a listing reads it once for each so many names
  */
@@ -58,16 +65,25 @@ record DirectoryStore(Path root, int pageNames) implements ObjectStore {
             scanSeries(prefix.substring(0, slash), prefix.substring(slash + 1), visitor);
             return;
         }
+        Map<String, String> unreadable = new TreeMap<>();
         scan(
                 root,
                 prefix,
                 name -> {
-                    if (Series.isName(name)) {
-                        scanSeries(name, "", visitor);
-                    } else {
+                    // A file in a series can have a name that ends like that of a series.
+                    if (!Series.isName(name) || Files.isRegularFile(root.resolve(name))) {
                         visitor.visit(name);
+                        return;
+                    }
+                    try {
+                        scanSeries(name, "", visitor);
+                    } catch (FileSystemException e) {
+                        unreadable.put(name, FailureText.of(e));
                     }
                 });
+        if (!unreadable.isEmpty()) {
+            throw new PartialListing(unreadable);
+        }
     }
 
     private void scanSeries(String series, String prefix, Visitor<String> visitor)
@@ -120,10 +136,10 @@ record DirectoryStore(Path root, int pageNames) implements ObjectStore {
             if (Piece.parse(key).filter(piece -> piece.isLog() || piece.isIdle()).isPresent()) {
                 throw new IOException(directory + " has disappeared");
             }
-            Files.createDirectory(directory);
+            FileAccess.copyOwner(root.toRealPath(), Files.createDirectory(directory));
             DurableFiles.sync(root);
         }
-        DurableFiles.replacePrivately(file, out -> Channels.newChannel(out).write(bytes));
+        DurableFiles.replaceForOwner(file, out -> Channels.newChannel(out).write(bytes));
     }
 
     @Override
@@ -133,7 +149,15 @@ record DirectoryStore(Path root, int pageNames) implements ObjectStore {
 
     @Override
     public byte[] get(String key) throws IOException {
-        return Files.readAllBytes(root.resolve(key));
+        try {
+            return Files.readAllBytes(root.resolve(key));
+        } catch (FileSystemException | ClosedChannelException e) {
+            throw e;
+        } catch (IOException e) {
+            // Java does not name the file of a bad sector.
+            throw (IOException)
+                    new FileSystemException(describe(key), null, e.getMessage()).initCause(e);
+        }
     }
 
     @Override

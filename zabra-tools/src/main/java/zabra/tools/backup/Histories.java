@@ -5,6 +5,7 @@ import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.TreeSet;
 import zabra.storage.StorageException;
 import zabra.tools.backup.Comparison.Result;
 
@@ -24,8 +25,9 @@ public final class Histories {
     private final Comparison comparison;
     private final List<List<Series>> histories = new ArrayList<>();
     private final List<Series> empty = new ArrayList<>();
+    private final List<Series> unreadable = new ArrayList<>();
 
-    /** Reads all series of a store. One that cannot be read could hide a later end, so it fails. */
+    /** Reads all series of a store. One without its key could hide a later end, so it fails. */
     public static Histories of(PieceStore store) throws IOException {
         List<Series> all = Series.list(store, "");
         for (Series series : all) {
@@ -34,8 +36,8 @@ public final class Histories {
                 throw new IOException(
                         name
                                 + " has objects with different keys, or some without one. Zabra"
-                                + " never writes such a series. Move the foreign objects away, or"
-                                + " name another series");
+                                + " never writes such a directory. Move the foreign objects away,"
+                                + " or name another directory of the store");
             }
             try {
                 if (series.hasData()) {
@@ -54,7 +56,7 @@ public final class Histories {
                 .filter(series -> series.isWhole() && store.keys().ids().contains(series.keyId()))
                 .min(FURTHEST_FIRST)
                 .map(series ->
-                        ". Or name a series of your key instead of the store, such as "
+                        ". Or name a directory of your key instead of the store, such as "
                                 + store.describe(series.name())
                                 + ". 'zabra backups' shows where each one ends")
                 .orElse("");
@@ -73,6 +75,49 @@ public final class Histories {
                 add(series);
             }
         }
+        all.stream().filter(Series::isUnlisted).forEach(unreadable::add);
+        setAsideUnreadable();
+    }
+
+    /** An object that cannot be read can hide the link of a series. That makes no new history. */
+    private void setAsideUnreadable() throws IOException {
+        for (List<Series> history : List.copyOf(histories).reversed()) {
+            if (histories.size() > 1
+                    && history.stream().anyMatch(this::hasUnreadable)
+                    && !contradictsAnother(history)) {
+                histories.remove(history);
+                unreadable.addAll(history);
+            }
+        }
+    }
+
+    private boolean hasUnreadable(Series series) {
+        return store.unreadable().containsKey(series.name());
+    }
+
+    private boolean contradictsAnother(List<Series> history) throws IOException {
+        for (List<Series> other : histories) {
+            for (Series series : history) {
+                if (!other.equals(history) && contradicts(series, other)) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    /** The series whose history is unknown, because something cannot be read. */
+    public List<Series> unreadable() {
+        return unreadable;
+    }
+
+    /** Says why one of these series is left out. */
+    public String problem(Series series) {
+        return store.unreadable()
+                .getOrDefault(
+                        series.name(),
+                        "its history is unknown, because "
+                                + String.join("; ", new TreeSet<>(store.unreadable().values())));
     }
 
     /** An empty server has made it, and no client has written since. */

@@ -14,7 +14,7 @@ import zabra.storage.StorageException;
  * What a store holds, by the names of its objects and a few downloads. It reads no snapshot.
  *
  * @param histories the oldest first
- * @param unsorted series without data, and those whose key is not given
+ * @param unsorted series without data, unreadable ones, and those whose key is not given
  */
 public record Inventory(List<History> histories, List<Entry> unsorted) {
     /**
@@ -44,7 +44,7 @@ public record Inventory(List<History> histories, List<Entry> unsorted) {
      * @param keyId empty if it is not encrypted
      * @param first each moment from this one to {@code last} is covered; empty if the last is not
      * @param completeAt the last time at which it had all of its server's transactions
-     * @param problem empty if no object is missing
+     * @param problem empty if no object is missing, and none was unreadable
      * @param hasOrigin false if only its snapshots say which history it belongs to
      */
     public record Entry(
@@ -95,7 +95,7 @@ public record Inventory(List<History> histories, List<Entry> unsorted) {
                             series.snapshots().size(),
                             series.objects(),
                             series.bytes(),
-                            problem(series),
+                            store.unreadable().getOrDefault(series.name(), problem(series)),
                             !series.origins().isEmpty()));
         }
         return entries;

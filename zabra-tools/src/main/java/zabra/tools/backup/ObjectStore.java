@@ -47,7 +47,9 @@ public interface ObjectStore {
 
     /**
      * Visits the objects whose keys begin with the prefix, those of each series in ascending order.
-     * It holds only one page of them at a time. The visitor may use and change the store.
+     * It holds only some thousands of them at a time. The visitor may use and change the store.
+     *
+     * @throws PartialListing at the end, if it cannot list some of the series
      */
     void scanSizes(String prefix, Visitor<Entry> visitor) throws IOException;
 
@@ -72,7 +74,12 @@ public interface ObjectStore {
 
     boolean exists(String key) throws IOException;
 
-    /** Fails with a {@link java.nio.file.NoSuchFileException} if the object is absent. */
+    /**
+     * Downloads an object.
+     *
+     * @throws java.nio.file.NoSuchFileException if the object is absent
+     * @throws java.nio.file.FileSystemException if the store works, but does not give this object
+     */
     byte[] get(String key) throws IOException;
 
     /** An absent object is no error. A power cut may bring the object back until {@link #sync}. */

@@ -9,16 +9,25 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
 import java.util.Arrays;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.zip.Deflater;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import java.util.zip.ZipException;
+import zabra.storage.FailureText;
 import zabra.storage.StorageException;
 import zabra.tools.keys.BackupKeys;
 
-/** Compresses and encrypts pieces on their way into a store, and checks them. Thread-safe. */
-public record PieceStore(ObjectStore objects, BackupKeys keys) {
+/**
+ * Compresses and encrypts pieces on their way into a store, and checks them. Thread-safe.
+ *
+ * @param unreadable the series of which the store has kept something back, each with the reason
+ */
+public record PieceStore(ObjectStore objects, BackupKeys keys, Map<String, String> unreadable) {
     private static final int BUFFER_BYTES = 8192;
 
     /** The header of a gzip member with a name. */
@@ -26,6 +35,10 @@ public record PieceStore(ObjectStore objects, BackupKeys keys) {
 
     /** The end of the name, no data, and their checksum and length. */
     private static final byte[] LABEL_END = {0, 3, 0, 0, 0, 0, 0, 0, 0, 0, 0};
+
+    public PieceStore(ObjectStore objects, BackupKeys keys) {
+        this(objects, keys, new ConcurrentHashMap<>());
+    }
 
     /** The full name of an object or a series, for messages. */
     public String describe(String key) {
@@ -62,12 +75,12 @@ public record PieceStore(ObjectStore objects, BackupKeys keys) {
     /**
      * Downloads an object, and returns its content.
      *
-     * @throws StorageException if it is damaged, or belongs under another name
+     * @throws StorageException if it is damaged or unreadable, or belongs under another name
      */
     byte[] read(Piece piece) throws IOException {
         String name = describe(piece.key());
         keys.require(piece.keyId(), name);
-        byte[] stored = objects.get(piece.key());
+        byte[] stored = download(piece);
         if (Piece.checksumOf(stored) != piece.checksum()) {
             throw new StorageException(name + ": the checksum is wrong");
         }
@@ -86,10 +99,22 @@ public record PieceStore(ObjectStore objects, BackupKeys keys) {
                 throw new StorageException(
                         name
                                 + " was written under another name. An encrypted object and its"
-                                + " series must keep their names");
+                                + " directory must keep their names");
             }
         }
         return inflate(in, piece.contentBytes(), name);
+    }
+
+    private byte[] download(Piece piece) throws IOException {
+        try {
+            return objects.get(piece.key());
+        } catch (NoSuchFileException e) {
+            throw e;
+        } catch (FileSystemException e) {
+            String reason = FailureText.of(e);
+            unreadable.putIfAbsent(piece.series(), reason);
+            throw new StorageException(reason, e);
+        }
     }
 
     /** The length is not trusted before the bytes have come. */

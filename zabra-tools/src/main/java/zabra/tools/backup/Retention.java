@@ -1,7 +1,7 @@
 package zabra.tools.backup;
 
 import java.io.IOException;
-import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -37,6 +37,8 @@ final class Retention {
     /** Old series for which the search for a proof has failed. It downloads a snapshot. */
     private final Set<String> unproven = new HashSet<>();
 
+    private final Set<String> reportedUnreadable = new HashSet<>();
+
     Retention(ContinuousBackup.Settings settings, Consumer<String> notes, BackupMetrics metrics) {
         this.settings = settings;
         this.notes = notes;
@@ -47,12 +49,7 @@ final class Retention {
 
     /** The series of all servers, because those of others can bridge a gap. */
     static List<Series> list(ContinuousBackup.Settings settings) throws IOException {
-        PieceStore store = settings.pieces();
-        try {
-            return Series.list(store, "");
-        } catch (AccessDeniedException e) {
-            return Series.ofServer(store, settings.server());
-        }
+        return Series.list(settings.pieces(), "");
     }
 
     /**
@@ -71,48 +68,68 @@ final class Retention {
                                 + store.describe(series.name())
                                 + ": its key "
                                 + series.keyId()
-                                + " is not given. If you do not need it, delete that series");
+                                + " is not given. If you do not need it, delete that directory");
             }
         }
         origins.keepOnly(all);
         List<Series> own = all.stream().filter(series -> series.isOf(settings.server())).toList();
-        try {
-            run(new Histories(store, origins, all), own, current, now);
-        } catch (AccessDeniedException e) {
-            // The backups of other servers may run as other users.
-            run(new Histories(store, origins, own), own, current, now);
+        store.unreadable().clear();
+        Histories histories = new Histories(store, origins, all);
+        FileSystemException refusal = null;
+        if (!histories.unreadable().contains(current)) {
+            reportOthers(histories, current, now);
         }
-    }
-
-    private void run(Histories histories, List<Series> own, Series current, Instant now)
-            throws IOException {
-        reportOthers(histories, current, now);
         if (settings.keep().isEmpty()) {
             return;
         }
         Instant cutoff = now.minus(settings.keep().get());
-        List<Series> history = histories.with(current);
-        List<Series> continued = histories.leadingTo(current);
         for (Series old : own.subList(0, own.indexOf(current))) {
-            boolean replacedLongAgo =
-                    own.subList(own.indexOf(old) + 1, own.size()).stream()
-                            .filter(next -> history.contains(next) && next.isWhole())
-                            .anyMatch(next ->
-                                    next.name().compareTo(Series.nameOf(settings.server(), cutoff))
-                                            < 0);
-            if (!replacedLongAgo || old.lastTimeMillis() >= cutoff.toEpochMilli()) {
-                continue;
-            }
-            if (histories.empty().contains(old) || !(old.hasData() || old.hasUploads())) {
-                deleteAll(old, "it holds no data");
-            } else if (continued.contains(old)
-                    || (history.contains(old) && hasLastChange(current, old))) {
-                deleteAll(old, current.name() + " continues it");
-            } else if (history.contains(old) && old.isWhole()) {
-                trim(old, cutoff);
+            try {
+                expire(old, histories, own, current, cutoff);
+            } catch (FileSystemException e) {
+                // Another user may own this series, and the others must still expire.
+                refusal = refusal == null ? e : refusal;
             }
         }
         trim(current, cutoff);
+        if (refusal != null) {
+            throw refusal;
+        }
+    }
+
+    private void expire(
+            Series old, Histories histories, List<Series> own, Series current, Instant cutoff)
+            throws IOException {
+        if (old.isUnlisted() || store.unreadable().containsKey(old.name())) {
+            if (reportedUnreadable.add(old.name())) {
+                notes.accept(
+                        "Keeping "
+                                + store.describe(old.name())
+                                + ", which this user cannot read. Give it to this user, or delete"
+                                + " it");
+            }
+            return;
+        }
+        List<Series> history = histories.with(current);
+        boolean replacedLongAgo =
+                own.subList(own.indexOf(old) + 1, own.size()).stream()
+                        .filter(next -> history.contains(next) && next.isWhole())
+                        .anyMatch(next ->
+                                next.name().compareTo(Series.nameOf(settings.server(), cutoff))
+                                        < 0);
+        if (!replacedLongAgo || old.lastTimeMillis() >= cutoff.toEpochMilli()) {
+            return;
+        }
+        if (histories.empty().contains(old) || !(old.hasData() || old.hasUploads())) {
+            deleteAll(old, "it holds no data");
+        } else if (histories.leadingTo(current).contains(old)
+                || (history.contains(old) && hasLastChange(current, old))) {
+            deleteAll(old, current.name() + " continues it");
+        } else if (history.contains(old)
+                && old.isWhole()
+                && !store.unreadable().containsKey(old.name())) {
+            trim(old, cutoff);
+        }
     }
 
     private void reportOthers(Histories histories, Series current, Instant now) throws IOException {
@@ -142,9 +159,9 @@ final class Retention {
                     store.describe("")
                             + " holds different histories. This server's data does not continue "
                             + String.join(", ", others)
-                            + ". These series are not deleted, because they may be the only copy"
-                            + " of lost data. 'zabra backups' lists the histories. Stop the backup,"
-                            + " and then move the wrong ones away");
+                            + ". These directories are not deleted, because they may be the only"
+                            + " copy of lost data. 'zabra backups' lists the histories. Stop the"
+                            + " backup, and then move the wrong ones away");
         }
     }
 
@@ -167,7 +184,7 @@ final class Retention {
                         + store.describe(old.name())
                         + ": nothing proves that "
                         + current.name()
-                        + " has its last changes. If you do not need them, delete that series");
+                        + " has its last changes. If you do not need them, delete that directory");
         return false;
     }
 
@@ -209,7 +226,7 @@ final class Retention {
     }
 
     private void deleteAll(Series series, String why) throws IOException {
-        delete(series, Long.MAX_VALUE, "the series has expired, and " + why);
+        delete(series, Long.MAX_VALUE, "the directory has expired, and " + why);
         for (String other : series.differsFrom()) {
             store.objects().delete(series.differsKey(other));
         }

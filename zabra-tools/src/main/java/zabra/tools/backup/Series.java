@@ -70,6 +70,7 @@ public final class Series {
     private Piece lastLog;
     private Piece lastIdle;
     private boolean guarded;
+    private boolean unlisted;
     private long objects;
     private long bytes;
     private long firstTimeMillis = Long.MAX_VALUE;
@@ -96,15 +97,34 @@ public final class Series {
     /** The series whose names begin with a prefix, in the order of their names. */
     static List<Series> list(PieceStore store, String prefix) throws IOException {
         Map<String, Series> all = new TreeMap<>();
-        store.objects().scan(prefix, key -> add(all, key, 0));
+        try {
+            store.objects().scan(prefix, key -> add(all, key, 0));
+        } catch (PartialListing e) {
+            addUnlisted(store, all, e);
+        }
         return finish(store, all);
     }
 
     /** All series, with their {@link #bytes}. A directory needs one more call for each object. */
     static List<Series> listWithSizes(PieceStore store) throws IOException {
         Map<String, Series> all = new TreeMap<>();
-        store.objects().scanSizes("", entry -> add(all, entry.key(), entry.bytes()));
+        try {
+            store.objects().scanSizes("", entry -> add(all, entry.key(), entry.bytes()));
+        } catch (PartialListing e) {
+            addUnlisted(store, all, e);
+        }
         return finish(store, all);
+    }
+
+    /** Such a series seems to have no objects. */
+    private static void addUnlisted(
+            PieceStore store, Map<String, Series> all, PartialListing listing) {
+        store.unreadable().putAll(listing.reasons());
+        for (String name : listing.reasons().keySet()) {
+            Series series = new Series(name);
+            series.unlisted = true;
+            all.put(name, series);
+        }
     }
 
     private static void add(Map<String, Series> all, String key, long bytes) {
@@ -283,6 +303,18 @@ public final class Series {
     /** Whether somebody has added objects with another key, or with none. */
     boolean isMixed() {
         return keyIds.size() > 1;
+    }
+
+    /** Whether its directory cannot be read, so that nothing is known of it. */
+    boolean isUnlisted() {
+        return unlisted;
+    }
+
+    /** Whether it may end later than another one. Two histories can use the same zxids. */
+    public boolean mayEndAfter(Series other) {
+        return unlisted
+                || lastZxid() > other.lastZxid()
+                || (lastLog != null && lastLog.timeMillis() > other.lastTimeMillis);
     }
 
     /** Whether it has its {@link Piece#guard}. */

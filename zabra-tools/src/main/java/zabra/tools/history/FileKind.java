@@ -22,7 +22,7 @@ public enum FileKind {
         return switch (new String(head, StandardCharsets.ISO_8859_1)) {
             case "ZKLG" -> LOG;
             case "ZKSN" -> SNAPSHOT;
-            case "PK\3\4", BackupKeys.MAGIC -> BACKUP;
+            case "PK\3\4", BackupKeys.MAGIC, BackupKeys.ARMOR_MAGIC -> BACKUP;
             default -> SnapshotReader.extension(head).isEmpty() ? OTHER : SNAPSHOT;
         };
     }

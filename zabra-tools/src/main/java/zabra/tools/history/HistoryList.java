@@ -25,8 +25,9 @@ final class HistoryList {
                                 + histories.all().size()
                                 + " different histories. Servers may have started without their"
                                 + " data, a restore was taken back, or two ensembles share the"
-                                + " store. Name one series instead of the store, or stop the backup"
-                                + " and move the wrong ones away.");
+                                + " store. Instead of the store, name the directory with the end"
+                                + " that you want. Or stop the backup, and move the wrong"
+                                + " directories away.");
         List<List<Series>> oldestFirst = new ArrayList<>(histories.all());
         oldestFirst.sort(Comparator.comparingLong(all -> oldest(all).firstTimeMillis()));
         int number = 0;
@@ -38,7 +39,7 @@ final class HistoryList {
                     .append("\n  ends:   " + end(history(store, all.getFirst())))
                     .append("\n  its end is in: " + store.describe(all.getFirst().name()));
             if (all.size() > 1) {
-                text.append("\n  other series: ")
+                text.append("\n  more of it is in: ")
                         .append(
                                 all.stream()
                                         .skip(1)

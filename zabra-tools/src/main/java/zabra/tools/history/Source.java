@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,6 +47,7 @@ public final class Source implements Closeable {
     private final Map<String, List<String>> damagedRecords = new HashMap<>();
     private final Map<String, Series> series = new HashMap<>();
     private final List<String> leftOut = new ArrayList<>();
+    private final Map<Series, String> unreadable = new LinkedHashMap<>();
     private final Path scratch;
     private final BackupKeys keys;
     private PieceStore store;
@@ -193,6 +195,10 @@ public final class Source implements Closeable {
         if (found.all().size() > 1) {
             throw new IOException(HistoryList.text(store, found));
         }
+        for (Series one : found.unreadable()) {
+            unreadable.put(one, found.problem(one));
+            notes.accept("Leaving out " + store.describe(one.name()) + ": " + found.problem(one));
+        }
         List<Series> all = new ArrayList<>();
         found.all().forEach(all::addAll);
         all.addAll(found.empty());
@@ -214,7 +220,11 @@ public final class Source implements Closeable {
             }
         }
         if (histories.isEmpty()) {
-            throw new IOException(place + " holds neither a server's data nor a continuous backup");
+            throw new IOException(
+                    place
+                            + (unreadable.isEmpty()
+                                    ? " holds neither a server's data nor a continuous backup"
+                                    : " holds no backup that this user can read"));
         }
     }
 
@@ -247,6 +257,34 @@ public final class Source implements Closeable {
         return damagedRecords.getOrDefault(history.name(), List.of());
     }
 
+    /** The full names of the series that cannot be read, each with the reason. */
+    Map<String, String> unreadable() {
+        Map<String, String> named = new LinkedHashMap<>();
+        unreadable.forEach((one, reason) -> named.put(store.describe(one.name()), reason));
+        return named;
+    }
+
+    /** Those that have the end. The end of another series would silently be an earlier moment. */
+    private List<History> furthest() throws IOException {
+        Series best = series.get(histories.getFirst().name());
+        if (best == null) {
+            return histories;
+        }
+        for (Map.Entry<Series, String> other : unreadable.entrySet()) {
+            if (other.getKey().mayEndAfter(best)) {
+                throw new IOException(
+                        "the end of the backup may be in %s: %s. Use a user who can read that. Or name %s instead of the store, which may end earlier"
+                                .formatted(
+                                        store.describe(other.getKey().name()),
+                                        other.getValue(),
+                                        store.describe(best.name())));
+            }
+        }
+        return histories.stream()
+                .filter(history -> series.get(history.name()).lastZxid() == best.lastZxid())
+                .toList();
+    }
+
     /** The series that are not read, because a key is given and they are not encrypted. */
     public List<String> leftOut() {
         return leftOut;
@@ -276,14 +314,21 @@ public final class Source implements Closeable {
 
     /** The last transaction in the files. */
     public Optional<Point> end() throws IOException {
-        return histories.getFirst().find(Moment.END);
+        List<History> furthest = furthest();
+        for (History history : furthest.subList(0, furthest.size() - 1)) {
+            try {
+                return history.find(Moment.END);
+            } catch (StorageException e) {
+                // The next one has the same end.
+            }
+        }
+        return furthest.getLast().find(Moment.END);
     }
 
     private <T> PastTree<T> build(Moment moment, Replay replay, Supplier<ReplayTarget<T>> targets)
             throws IOException {
         List<String> reasons = new ArrayList<>();
-        // The end of another series would silently be an earlier moment.
-        for (History history : moment.equals(Moment.END) ? histories.subList(0, 1) : histories) {
+        for (History history : moment.equals(Moment.END) ? furthest() : histories) {
             try {
                 Optional<Point> point = history.find(moment);
                 if (point.isPresent()) {
@@ -306,13 +351,14 @@ public final class Source implements Closeable {
         if (moment.equals(Moment.END)) {
             return histories.size() == 1
                     ? ""
-                    : ". You can name another series, which may end earlier: "
+                    : ". You can name another directory of the store, which may end earlier: "
                             + histories.get(1).name();
         }
         return ". For the last transaction, use 'end'"
                 + (leftOut.isEmpty()
                         ? ""
-                        : ". These series are not encrypted, so name one with --no-key to read it: "
+                        : ". These directories are not encrypted, so name one with --no-key to read"
+                                + " it: "
                                 + String.join(", ", leftOut))
                 + (directory != null && Files.isDirectory(directory.resolveSibling("saved-1"))
                         ? ". The files from before a restore are in "
@@ -341,6 +387,7 @@ public final class Source implements Closeable {
         } catch (StorageException e) {
             // A damaged end must not prevent the restore of an earlier moment.
         }
+        unreadable.keySet().forEach(one -> zxid.accumulateAndGet(one.lastZxid(), Math::max));
         return Math.max(Zxid.epoch(zxid.get()), files.acceptedEpoch());
     }
 

@@ -46,6 +46,17 @@ public record Verification(
         for (History history : source.histories()) {
             results.add(checkDespitePurges(source, history, progress));
         }
+        source.unreadable()
+                .forEach((name, reason) ->
+                        results.add(
+                                new Verification(
+                                        name,
+                                        null,
+                                        null,
+                                        Optional.empty(),
+                                        0,
+                                        0,
+                                        List.of(reason))));
         return results;
     }
 

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -31,6 +32,11 @@ public final class BackupKeys {
 
     /** The first bytes of an encrypted file. */
     public static final String MAGIC = "age-";
+
+    /** The first bytes of a file of {@code age --armor}. */
+    public static final String ARMOR_MAGIC = "----";
+
+    private static final String ARMOR = "-----BEGIN AGE ENCRYPTED FILE-----";
 
     public static final BackupKeys NONE = new BackupKeys(List.of(), "", null);
 
@@ -83,13 +89,23 @@ public final class BackupKeys {
             return new String(in.readNBytes(FILE_BYTES_MAX), StandardCharsets.UTF_8)
                     .replace("\ufeff", "");
         } catch (IOException e) {
-            throw new IOException("cannot read the key: " + FailureText.of(e), e);
+            String cure =
+                    e instanceof AccessDeniedException
+                            ? ". Give the file to this user, with chown"
+                            : "";
+            throw new IOException("cannot read the key: " + FailureText.of(e) + cure, e);
         }
     }
 
     private static BackupKeys parse(String text, String origin, Path file) throws IOException {
         List<Key> keys = new ArrayList<>();
         for (String word : text.replaceAll("#.*", "").split("[\\s,]+", -1)) {
+            if (word.startsWith(KEY_START + "PQ-") || word.startsWith("AGE-PLUGIN-")) {
+                throw new IOException(
+                        origin
+                                + " has a post-quantum key or a plugin's key of age. Zabra takes"
+                                + " only X25519 keys, which 'zabra backup-key' makes");
+            }
             if (!word.isEmpty()) {
                 int number = keys.size() + 1;
                 keys.add(
@@ -213,10 +229,17 @@ public final class BackupKeys {
     /** Decrypts if there is a key. The stream must be encrypted then, and only then. */
     public InputStream decrypted(String name, InputStream stream) throws IOException {
         InputStream in = new BufferedInputStream(stream);
-        in.mark(MAGIC.length());
-        byte[] head = in.readNBytes(MAGIC.length());
+        in.mark(ARMOR.length());
+        byte[] head = in.readNBytes(ARMOR.length());
         in.reset();
-        boolean encrypted = new String(head, StandardCharsets.ISO_8859_1).equals(MAGIC);
+        String start = new String(head, StandardCharsets.ISO_8859_1);
+        if (start.equals(ARMOR)) {
+            throw new IOException(
+                    name
+                            + " is in the text form of age (--armor), which Zabra does not read."
+                            + " Decrypt it with 'age --decrypt', and use the result with --no-key");
+        }
+        boolean encrypted = start.startsWith(MAGIC);
         if (encrypted && isEmpty()) {
             throw new IOException(name + " is encrypted. " + HOW);
         }

@@ -6,6 +6,7 @@ import static zabra.tools.history.ScriptedServer.treeAt;
 import static zabra.tools.history.ScriptedServer.verifies;
 
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,9 +15,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import zabra.storage.FileAccess;
 import zabra.storage.StoredHistory;
 import zabra.tools.history.ScriptedServer;
 import zabra.tools.history.Source;
@@ -380,5 +384,86 @@ final class ContinuousBackupTest implements BackupLoop.Server {
         assertThat(loop.metrics().text()).contains("backup_failures_total 1");
         assertThat(logged()).endsWith("/5");
         assertThat(verifies(place)).isTrue();
+    }
+
+    private MemoryStore useMemory() {
+        MemoryStore memory = new MemoryStore(new TreeMap<>());
+        store = memory;
+        restart();
+        return memory;
+    }
+
+    @Test
+    void aStoreThatDropsSnapshotsIsAFailureAndIsNotFlooded() throws IOException {
+        MemoryStore memory = useMemory();
+        memory.hook = (_, _) -> memory.objects.keySet().removeIf(key -> key.contains("snapshot"));
+        for (int attempt = 0; attempt < 10; attempt++) {
+            copy(3);
+        }
+        assertThat(series()).hasSize(1);
+        assertThat(loop.metrics().text()).contains("seconds +Inf", "backup_failures_total 10");
+
+        memory.hook = (_, _) -> {};
+        now = now.plus(Duration.ofMinutes(5));
+        copy(3);
+        assertThat(loop.metrics().text()).contains("backup_age_seconds 0.0");
+    }
+
+    @Test
+    void soIsAStoreThatGivesNothingBack() throws IOException {
+        useMemory().hook =
+                (step, key) -> {
+                    if (step.equals("get")) {
+                        throw new AccessDeniedException(key);
+                    }
+                };
+        for (int attempt = 0; attempt < 10; attempt++) {
+            copy(0);
+        }
+        assertThat(series()).hasSize(3);
+        assertThat(loop.metrics().text()).contains("seconds 32.0", "backup_failures_total 8");
+    }
+
+    @Test
+    void aSeriesOfAnotherUserIsLeftForANewOne() throws IOException {
+        MemoryStore memory = useMemory();
+        copy(2);
+        String first = series().getFirst().name();
+        memory.hook =
+                (step, key) -> {
+                    if (step.equals("put") && key.startsWith(first)) {
+                        throw new AccessDeniedException(key);
+                    }
+                };
+        copy(3);
+        copy(3);
+        assertThat(series()).map(Series::lastZxid).containsExactly(2L, 3L);
+    }
+
+    @Test
+    void aCopyThatDoesNotEndIsAFailure() {
+        loop.checkStall();
+        now = now.plus(Duration.ofMinutes(5));
+        loop.checkStall();
+        loop.checkStall();
+        assertThat(loop.metrics().text()).contains("backup_failures_total 1");
+    }
+
+    /** Only root can give a file away. For other users all owners are the same anyway. */
+    @Test
+    void whatRootWritesBelongsToTheOwnerOfTheStore() throws IOException {
+        place = Files.createDirectory(home.resolve("theirs"));
+        if (FileAccess.belongsToRoot(place)) {
+            Files.setAttribute(place, "unix:uid", 4321);
+        }
+        store = new DirectoryStore(place);
+        restart();
+        copy(3);
+        try (Stream<Path> files = Files.walk(place)) {
+            for (Path file : files.toList()) {
+                assertThat(Files.getOwner(file)).isEqualTo(Files.getOwner(place));
+            }
+        }
+        assertGoodUpTo(3, 1);
     }
 }

@@ -20,6 +20,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import zabra.protocol.Zxid;
 import zabra.storage.StoredHistory.DataFile;
 import zabra.tools.history.ScriptedServer;
+import zabra.tools.history.Source;
+import zabra.tools.history.Verification;
 import zabra.tools.keys.BackupKeys;
 
 /** Several servers, ensembles and incidents in one store. Equal scripts give equal histories. */
@@ -403,5 +405,77 @@ final class HistoriesTest {
         now = now.plusSeconds(60);
         copy("three", server(now.toEpochMilli(), 1, 1), 0);
         assertThat(notes.getLast()).contains("different histories", "one-");
+    }
+
+    @Test
+    void aSeriesThatRecordsADifferenceCanBeNamed() throws IOException {
+        copy("one", server(0, 1, 20), 20);
+        copy("one", server(500_000, 1, 5), 5);
+        Series newer = series("one").getLast();
+        assertThat(newer.differsFrom()).isNotEmpty();
+        assertThat(treeAt(place.resolve(newer.name()), "end").point().zxid()).isEqualTo(5);
+    }
+
+    /** Not even root can read a directory like a file, or list a link to itself. */
+    private void makeUnreadable(Series series, boolean unlisted) throws IOException {
+        for (String key : store.list(series.name() + "/")) {
+            Files.delete(place.resolve(key));
+            if (!unlisted) {
+                Files.createDirectory(place.resolve(key));
+            }
+        }
+        if (unlisted) {
+            Path directory = place.resolve(series.name());
+            Files.delete(directory);
+            Files.createSymbolicLink(directory, directory);
+        }
+    }
+
+    @Test
+    void anUnreadableSeriesDoesNotBlockOneThatReachesAsFar() throws IOException {
+        ScriptedServer server = server(0, 1, 20);
+        copy("one", server, 20);
+        copy("two", server, 20);
+        makeUnreadable(series("one").getFirst(), false);
+        assertEnd(20);
+        assertThat(Inventory.of(pieces()).unsorted())
+                .singleElement()
+                .matches(entry -> entry.problem().contains("one-"));
+        try (Source source = Source.open(place.toString(), null, null)) {
+            assertThat(Verification.of(source, _ -> {}))
+                    .map(Verification::isGood)
+                    .containsExactly(true, false);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anUnreadableSeriesThatMayHaveTheEndIsNotSkipped(boolean unlisted) throws IOException {
+        ScriptedServer server = server(0, 1, 20);
+        copy("one", server, 20);
+        copy("two", server, 10);
+        String readable = series("two").getFirst().name();
+        makeUnreadable(series("one").getFirst(), unlisted);
+        assertThatThrownBy(() -> treeAt(place, "end"))
+                .hasMessageContainingAll("may be in", readable + " instead of the store");
+        assertThat(treeAt(place, "0x5").point().zxid()).isEqualTo(5);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theBackupGoesOnBesideAnUnreadableSeriesAndKeepsIt(boolean unlisted) throws IOException {
+        ScriptedServer server = server(0, 1, 20);
+        copy("one", server, 10);
+        Series old = series("one").getFirst();
+        makeUnreadable(old, unlisted);
+        copy("one", server, 15);
+        twoDaysPass();
+        copy("one", server, 20);
+        assertThat(series("one")).hasSize(2);
+        assertThat(series("one").getFirst().objects()).isEqualTo(unlisted ? 0 : old.objects());
+        assertThat(series("one").getLast().lastZxid()).isEqualTo(20);
+        assertThat(notes)
+                .anyMatch(note -> note.contains("cannot read"))
+                .noneMatch(note -> note.matches("(Deleted|Cannot|.*different histories).*"));
     }
 }

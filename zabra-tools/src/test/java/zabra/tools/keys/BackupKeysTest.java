@@ -169,4 +169,15 @@ final class BackupKeysTest {
                 };
         assertThat(Arrays.equals(keys.decrypted("it", pipe).readAllBytes(), plain)).isTrue();
     }
+
+    @Test
+    void namesTheFormsOfAgeThatItDoesNotRead() {
+        assertThatThrownBy(
+                        () -> BackupKeys.of(Map.of(BackupKeys.VARIABLE, "AGE-SECRET-KEY-PQ-1XYZ")))
+                .hasMessageContaining("post-quantum")
+                .hasMessageNotContaining("XYZ");
+        byte[] armored = "-----BEGIN AGE ENCRYPTED FILE-----\n".getBytes(StandardCharsets.US_ASCII);
+        assertThatThrownBy(() -> BackupKeys.NONE.decrypted("a", new ByteArrayInputStream(armored)))
+                .hasMessageContaining("--armor");
+    }
 }
