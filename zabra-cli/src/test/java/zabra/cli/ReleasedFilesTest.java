@@ -9,13 +9,16 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import zabra.client.ZabraClient;
 import zabra.server.ZabraServer;
 
 /**
  * Files that release 18408dc wrote. A server with a limit and 30 znodes in /app was backed up,
  * exported, restored and backed up again. In {@code mixed-store}, an empty server came instead of
- * the restore.
+ * the restore. The directory {@code f83ddda} has files of that release: a server with four znodes
+ * in /app, its encrypted store with a merged log, and an encrypted archive.
  */
 final class ReleasedFilesTest {
     private static final String REAL_SERIES = "server-20261226T133845556Z";
@@ -25,10 +28,15 @@ final class ReleasedFilesTest {
 
     @BeforeEach
     void copyTheSample() throws Exception {
-        Path sample = Path.of(getClass().getResource("releases/18408dc").toURI());
+        copy("18408dc", home);
+    }
+
+    private void copy(String release, Path target) throws Exception {
+        Path sample = Path.of(getClass().getResource("releases/" + release).toURI());
+        Files.createDirectories(target);
         try (Stream<Path> files = Files.walk(sample)) {
             for (Path file : files.skip(1).toList()) {
-                Files.copy(file, home.resolve(sample.relativize(file).toString()));
+                Files.copy(file, target.resolve(sample.relativize(file).toString()));
             }
         }
     }
@@ -79,6 +87,31 @@ final class ReleasedFilesTest {
             assertThat(run(0, backup).out()).doesNotContain("Began", "different histories");
         }
         assertRestores("~/store", 31);
+    }
+
+    /** The server has its old files, or is restored from the store or from the archive. */
+    @ParameterizedTest
+    @ValueSource(strings = {"", "store --until end", "backup.zip.age"})
+    void anEncryptedStoreIsRestoredAndContinued(String source) throws Exception {
+        copy("f83ddda", home.resolve("f"));
+        String key = " --key-file ~/f/backup.key";
+        String data = source.isEmpty() ? "f/data" : "restored";
+        if (!source.isEmpty()) {
+            run(0, "restore ~/restored --log ~/restored --create --from ~/f/" + source + key);
+        }
+        try (ZabraServer server = start(data);
+                ZabraClient client = connect(server)) {
+            assertThat(client.countBelow("/app").await()).isEqualTo(4);
+            client.create("/app/new", null).await();
+            String backup = "backup ~/" + data + " --once --to ~/f/store -s 127.0.0.1:";
+            String said = run(0, backup + server.clientPort() + key).out();
+            assertThat(said).doesNotContain("different histories");
+            if (source.isEmpty()) {
+                assertThat(said).doesNotContain("Began");
+            }
+        }
+        run(0, "verify ~/f/store" + key);
+        assertRestores("~/f/store" + key, 5);
     }
 
     @Test
