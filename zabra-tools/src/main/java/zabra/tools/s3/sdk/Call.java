@@ -13,6 +13,7 @@ import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
 import software.amazon.awssdk.awscore.retry.AwsRetryStrategy;
 import software.amazon.awssdk.profiles.ProfileFile;
 import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.retries.DefaultRetryStrategy;
 import software.amazon.awssdk.retries.api.BackoffStrategy;
 import software.amazon.awssdk.retries.api.RefreshRetryTokenRequest;
 import software.amazon.awssdk.retries.api.RetryStrategy;
@@ -48,7 +49,8 @@ final class Call {
     static <B extends AwsClientBuilder<B, ?>> B configure(B client, Duration attemptTimeout) {
         BackoffStrategy pauses = attempt -> CURRENT.get().pause(PAUSES.computeDelay(attempt));
         RetryStrategy strategy =
-                AwsRetryStrategy.standardRetryStrategy().toBuilder()
+                AwsRetryStrategy.configure(DefaultRetryStrategy.standardStrategyBuilder())
+                        .useClientDefaults(false)
                         .maxAttempts(Integer.MAX_VALUE)
                         .circuitBreakerEnabled(false)
                         .backoffStrategy(pauses)

@@ -99,6 +99,17 @@ final class BucketTest extends WithFakeS3 {
         assertThat(ObjectStore.open("s3://b", environment).list("")).containsExactly("a/1", "a/2");
     }
 
+    /** The SDK takes the property in place of the variable of the real environment. */
+    @Test
+    void anEmptyVariableOfTheSdkDoesNoHarm() throws IOException {
+        System.setProperty("aws.maxAttempts", "");
+        try {
+            open().put("k", BYTES);
+        } finally {
+            System.clearProperty("aws.maxAttempts");
+        }
+    }
+
     @Test
     void asksForEncryption() throws IOException {
         environment.put("ZABRA_S3_SSE", "AES256");
