@@ -185,7 +185,10 @@ final class Call<T extends @Nullable Object> extends Request {
 
     @Override
     protected void onFailure(ErrorCode code, String reason, boolean sent) {
-        fail(new ClientException(op(), code, path, reason, sent && code != ErrorCode.AUTHFAILED));
+        ClientException failure =
+                new ClientException(op(), code, path, reason, sent && code != ErrorCode.AUTHFAILED);
+        failure.replyTooLong = code == ErrorCode.CONNECTIONLOSS && metLongReply();
+        fail(failure);
     }
 
     private void succeed(T value, WatchRegistry.Table kind) {

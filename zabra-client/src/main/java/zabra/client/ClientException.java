@@ -14,6 +14,9 @@ public class ClientException extends RuntimeException {
     private final @Nullable String path;
     private final boolean uncertain;
 
+    /** Set before the exception is thrown. */
+    boolean replyTooLong;
+
     ClientException(
             OpCode op, ErrorCode code, @Nullable String path, String message, boolean uncertain) {
         this(methodName(op), code, path, message, uncertain);
@@ -61,6 +64,14 @@ public class ClientException extends RuntimeException {
     /** Whether the request was sent and got no reply. A write may then have happened. */
     public boolean isUncertain() {
         return uncertain;
+    }
+
+    /**
+     * Whether the client closed the connection because the reply to this request, or to one before
+     * it, was longer than the client reads.
+     */
+    public boolean isReplyTooLong() {
+        return replyTooLong;
     }
 
     /**

@@ -1,7 +1,5 @@
 package zabra.storage;
 
-import static zabra.storage.StorageException.ADVICE;
-
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -162,10 +160,10 @@ final class LogHistory implements Closeable {
         opened.close();
         if (nextFile < files.size()) {
             throw new StorageException(
-                    disk.describe(name)
-                            + ": offset 0: the file is empty, but newer log files exist: its"
-                            + " transactions are lost"
-                            + ADVICE);
+                            disk.describe(name)
+                                    + ": offset 0: the file is empty, but newer log files exist:"
+                                    + " its transactions are lost")
+                    .withAdvice();
         }
         unfinished = name;
         return false;
@@ -192,17 +190,19 @@ final class LogHistory implements Closeable {
             // ZooKeeper leaves a gap in its log where it has received a state.
             boolean received = ends.isEmpty() && states.between(previous, zxid) >= 0;
             throw new StorageException(
-                    received ? StorageException.Kind.MISSING : StorageException.Kind.DAMAGED,
-                    where
-                            + ": transaction "
-                            + Zxid.toString(zxid)
-                            + " does not follow "
-                            + Zxid.toString(previous)
-                            + (zxid > previous
-                                    ? ": the transactions between them are missing"
-                                    : ": out of order")
-                            + ends
-                            + ADVICE);
+                            received
+                                    ? StorageException.Kind.MISSING
+                                    : StorageException.Kind.DAMAGED,
+                            where
+                                    + ": transaction "
+                                    + Zxid.toString(zxid)
+                                    + " does not follow "
+                                    + Zxid.toString(previous)
+                                    + (zxid > previous
+                                            ? ": the transactions between them are missing"
+                                            : ": out of order")
+                                    + ends)
+                    .withAdvice();
         }
         if (zxid != previous + 1) {
             checkNothingBetween(zxid);
@@ -217,16 +217,16 @@ final class LogHistory implements Closeable {
         long between = states.between(previous, zxid);
         if (between >= 0) {
             throw new StorageException(
-                    StorageException.Kind.MISSING,
-                    describePosition()
-                            + ": transaction "
-                            + Zxid.toString(zxid)
-                            + " does not follow "
-                            + Zxid.toString(previous)
-                            + ": a snapshot shows that transaction "
-                            + Zxid.toString(between)
-                            + " came between them, and the log does not have it"
-                            + ADVICE);
+                            StorageException.Kind.MISSING,
+                            describePosition()
+                                    + ": transaction "
+                                    + Zxid.toString(zxid)
+                                    + " does not follow "
+                                    + Zxid.toString(previous)
+                                    + ": a snapshot shows that transaction "
+                                    + Zxid.toString(between)
+                                    + " came between them, and the log does not have it")
+                    .withAdvice();
         }
     }
 
@@ -245,7 +245,8 @@ final class LogHistory implements Closeable {
     static void refuseDamage(TxnLogReader end, LogTail tail) {
         if (tail.kind() == LogTail.Kind.DAMAGED) {
             throw new StorageException(
-                    end.describe() + ": offset " + end.end() + ": " + tail.reason() + ADVICE);
+                            end.describe() + ": offset " + end.end() + ": " + tail.reason())
+                    .withAdvice();
         }
     }
 

@@ -52,12 +52,12 @@ final class SnapshotSearch {
         }
         StorageException newest = damaged.getFirst().reason();
         throw new StorageException(
-                "no snapshot in "
-                        + snapshots.describe("")
-                        + " can be read; the newest one: "
-                        + newest.getMessage()
-                        + StorageException.ADVICE,
-                newest);
+                        "no snapshot in "
+                                + snapshots.describe("")
+                                + " can be read; the newest one: "
+                                + newest.getMessage(),
+                        newest)
+                .withAdvice();
     }
 
     /**
@@ -72,15 +72,15 @@ final class SnapshotSearch {
         }
         Damaged newest = damaged.getFirst();
         throw new StorageException(
-                "the snapshot of "
-                        + Zxid.toString(newest.zxid())
-                        + " cannot be read ("
-                        + newest.reason().getMessage()
-                        + "), and the older ones and the log only reach "
-                        + Zxid.toString(lastZxid)
-                        + ": transactions would be lost"
-                        + StorageException.ADVICE,
-                newest.reason());
+                        "the snapshot of "
+                                + Zxid.toString(newest.zxid())
+                                + " cannot be read ("
+                                + newest.reason().getMessage()
+                                + "), and the older ones and the log only reach "
+                                + Zxid.toString(lastZxid)
+                                + ": transactions would be lost",
+                        newest.reason())
+                .withAdvice();
     }
 
     /** One line for each damaged snapshot that an older one took the place of, for people. */

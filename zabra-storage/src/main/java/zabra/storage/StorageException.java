@@ -19,7 +19,7 @@ public final class StorageException extends RuntimeException {
     }
 
     /** Ends the message about a damaged log or snapshot. */
-    static final String ADVICE =
+    private static final String ADVICE =
             ". Nothing was changed. If other servers of the ensemble are healthy, move this"
                 + " server's data directory aside (keep myid) and restart: it will copy their data."
                 + " If this is the only copy, restore a backup, or keep what lies before the"
@@ -27,6 +27,7 @@ public final class StorageException extends RuntimeException {
                 + " a single server";
 
     private final Kind kind;
+    private final String problem;
 
     public StorageException(String message) {
         this(Kind.DAMAGED, message, null);
@@ -41,8 +42,18 @@ public final class StorageException extends RuntimeException {
     }
 
     public StorageException(Kind kind, String message, Throwable cause) {
-        super(message, cause);
+        this(kind, message, "", cause);
+    }
+
+    private StorageException(Kind kind, String problem, String advice, Throwable cause) {
+        super(problem + advice, cause);
         this.kind = kind;
+        this.problem = problem;
+    }
+
+    /** The same failure, with the advice for a server that cannot start. */
+    StorageException withAdvice() {
+        return new StorageException(kind, problem, ADVICE, getCause());
     }
 
     public Kind kind() {
@@ -51,6 +62,6 @@ public final class StorageException extends RuntimeException {
 
     /** The message without the advice to replace the data by hand. */
     public String problem() {
-        return getMessage().replace(ADVICE, "");
+        return problem;
     }
 }

@@ -58,10 +58,10 @@ public final class TxnLogReader implements Closeable {
                 whole = isHeader(fill(0, LogFormat.HEADER_LENGTH));
                 if (!whole) {
                     throw new StorageException(
-                            disk.describe(name)
-                                    + ": offset 0: this is not a transaction log (its first bytes"
-                                    + " are damaged)"
-                                    + StorageException.ADVICE);
+                                    disk.describe(name)
+                                            + ": offset 0: this is not a transaction log (its first"
+                                            + " bytes are damaged)")
+                            .withAdvice();
                 }
             }
             usable = whole;

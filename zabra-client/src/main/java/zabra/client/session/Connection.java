@@ -78,6 +78,9 @@ final class Connection implements Driver.Receiver {
                 onFrame(frame, now);
             }
         } catch (MarshallingException e) {
+            if (input.wasTooLong()) {
+                session.onReplyTooLong();
+            }
             session.disconnect(
                     address.name() + " does not speak ZooKeeper's protocol: " + e.getMessage());
         }

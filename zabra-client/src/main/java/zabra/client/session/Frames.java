@@ -17,6 +17,7 @@ final class Frames {
     private final JuteWriter input = new JuteWriter();
     private final JuteReader reader = new JuteReader();
     private int start;
+    private boolean tooLong;
 
     static JuteWriter of(Consumer<JuteWriter> content) {
         JuteWriter out = new JuteWriter(USUAL_REQUEST_BYTES);
@@ -33,6 +34,11 @@ final class Frames {
         });
     }
 
+    /** Whether {@link #next} has failed because a frame is longer than the client reads. */
+    boolean wasTooLong() {
+        return tooLong;
+    }
+
     void add(byte[] bytes, int length) {
         input.writeBytes(bytes, 0, length);
     }
@@ -43,6 +49,7 @@ final class Frames {
         if (available >= Integer.BYTES) {
             int length = reader.wrap(input.array(), start, available).readInt();
             if (length < 0 || length > FRAME_BYTES_MAX) {
+                tooLong = length > 0;
                 throw new MarshallingException(
                         "a reply of "
                                 + length

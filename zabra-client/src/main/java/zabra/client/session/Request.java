@@ -17,6 +17,8 @@ public abstract class Request {
     int xid;
     long submittedMillis;
     int sends;
+
+    boolean replyTooLong;
     Lease.@Nullable Stamp stamp;
 
     protected Request(OpCode op, Consumer<JuteWriter> body) {
@@ -52,6 +54,11 @@ public abstract class Request {
 
     /** Reads the reply, and returns whether the operation succeeded. */
     protected abstract boolean onReply(int error, JuteReader body);
+
+    /** Whether a reply that was too long has broken a connection while this request waited. */
+    protected final boolean metLongReply() {
+        return replyTooLong;
+    }
 
     /** No reply will come. A request that was sent may have been executed. */
     protected abstract void onFailure(ErrorCode code, String reason, boolean sent);

@@ -148,6 +148,11 @@ final class RequestQueue {
         failOrRepeat(ErrorCode.CONNECTIONLOSS, reason, holdsBack);
     }
 
+    /** The requests behind the one with the long reply lose their replies, too. */
+    void onReplyTooLong() {
+        sent.forEach(request -> request.replyTooLong = true);
+    }
+
     /** No write moves to the next session, because it may rely on a lock of this one. */
     void onSessionReplaced(String reason) {
         failOrRepeat(ErrorCode.SESSIONEXPIRED, reason, true);

@@ -284,6 +284,10 @@ public final class SessionMachine {
         }
     }
 
+    void onReplyTooLong() {
+        requests.onReplyTooLong();
+    }
+
     private void closeConnection() {
         if (connection != null) {
             connection.close();

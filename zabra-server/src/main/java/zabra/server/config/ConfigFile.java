@@ -90,7 +90,12 @@ final class ConfigFile {
             String value = properties.getProperty(name).trim();
             entries.add(
                     new RawSetting(
-                            name.trim(), value, origin, note(logical, name, value), behindMark));
+                            name.trim(),
+                            value,
+                            origin,
+                            note(logical, name, value),
+                            behindMark,
+                            false));
         }
     }
 

@@ -70,12 +70,14 @@ public final class ConfigReader {
             checkAlone(file, config.dirs(), settings);
         }
         boolean updated = config.ensemble().isPresent() && isUpdated(file, settings, families);
+        List<AppliedSetting> applied = settings.applied();
         return new LoadedConfig(
                 updated ? updating(config, file) : config,
                 settings.warnings(),
-                settings.describe(),
+                applied.stream().map(AppliedSetting::line).toList(),
                 shown(file),
-                settings.risks());
+                settings.risks(),
+                applied);
     }
 
     /**
@@ -200,8 +202,7 @@ public final class ConfigReader {
             if (FOR_LOGBACK.contains(name)) {
                 continue;
             }
-            RawSetting given =
-                    new RawSetting(name, properties.getProperty(name).trim(), "-D" + name);
+            RawSetting given = RawSetting.ofFlag(name, properties.getProperty(name).trim());
             ConfigKey known = KeyCatalog.asProperty(name);
             if (known != null) {
                 settings.put(known, given);

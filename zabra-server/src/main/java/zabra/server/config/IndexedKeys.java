@@ -79,7 +79,7 @@ final class IndexedKeys {
      */
     void dropMembersFromProperties() {
         for (RawSetting line : membership()) {
-            if (line.origin().startsWith("-D")) {
+            if (line.isFlag()) {
                 membership.remove(line.name());
                 settings.warn(line.origin() + " has no effect, because dynamicConfigFile is set");
             }

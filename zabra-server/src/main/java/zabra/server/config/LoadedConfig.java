@@ -12,13 +12,15 @@ import java.util.Map;
  *     are left out
  * @param file the file's text without secrets; empty if there was none
  * @param risks by the text of their warnings
+ * @param applied the same as {@code settings}, for programs
  */
 public record LoadedConfig(
         ServerConfig config,
         List<String> warnings,
         List<String> settings,
         String file,
-        Map<String, ConfigRisk> risks) {
+        Map<String, ConfigRisk> risks,
+        List<AppliedSetting> applied) {
     static final String UNCHECKED_HOST_NAMES =
             "The host names of other servers are not checked, so every trusted certificate can join"
                     + " the ensemble; set ssl.quorum.hostnameVerification=true, or false to accept"
@@ -28,11 +30,12 @@ public record LoadedConfig(
         warnings = List.copyOf(warnings);
         settings = List.copyOf(settings);
         risks = Map.copyOf(risks);
+        applied = List.copyOf(applied);
     }
 
     public LoadedConfig(
             ServerConfig config, List<String> warnings, List<String> settings, String file) {
-        this(config, warnings, settings, file, Map.of());
+        this(config, warnings, settings, file, Map.of(), List.of());
     }
 
     /** The config of a server that can show operators its file. */

@@ -91,7 +91,8 @@ final class OtherSpellings {
                                 given.value(),
                                 given.origin(),
                                 given.note(),
-                                given.behindMark()))
+                                given.behindMark(),
+                                given.isFlag()))
                 : Optional.empty();
     }
 

@@ -6,10 +6,16 @@ package zabra.server.config;
  * @param origin for messages: {@code zoo.cfg:12}, {@code environment}
  * @param note a surprising property of this line; empty for none
  * @param behindMark whether a byte-order mark hides the key from ZooKeeper
+ * @param isFlag whether it is a system property of the JVM
  */
-record RawSetting(String name, String value, String origin, String note, boolean behindMark) {
+record RawSetting(
+        String name, String value, String origin, String note, boolean behindMark, boolean isFlag) {
     RawSetting(String name, String value, String origin) {
-        this(name, value, origin, "", false);
+        this(name, value, origin, "", false, false);
+    }
+
+    static RawSetting ofFlag(String name, String value) {
+        return new RawSetting(name, value, "-D" + name, "", false, true);
     }
 
     /** The value without passwords, for messages. */

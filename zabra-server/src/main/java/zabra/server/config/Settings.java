@@ -142,21 +142,20 @@ final class Settings {
         };
     }
 
-    /** Describes the applied settings, without secrets. */
-    List<String> describe() {
-        List<String> lines = new ArrayList<>();
+    /** The applied settings, without secrets. */
+    List<AppliedSetting> applied() {
+        List<AppliedSetting> all = new ArrayList<>();
         given.forEach((known, value) -> {
             if (known instanceof Applied<?> applied && isValid(applied, value)) {
-                lines.add(
-                        known.names().key()
-                                + " = "
-                                + value.shown()
-                                + "   ("
-                                + value.origin()
-                                + ")");
+                all.add(
+                        new AppliedSetting(
+                                known.names().key(),
+                                value.shown(),
+                                value.origin(),
+                                value.isFlag()));
             }
         });
-        return lines;
+        return all;
     }
 
     private static boolean isValid(Applied<?> key, RawSetting value) {

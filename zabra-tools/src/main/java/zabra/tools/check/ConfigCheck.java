@@ -192,7 +192,7 @@ final class ConfigCheck {
     }
 
     private void changedDefault(LoadedConfig loaded, String key, String difference) {
-        if (loaded.settings().stream().noneMatch(setting -> setting.startsWith(key + " = "))) {
+        if (loaded.applied().stream().noneMatch(setting -> setting.key().equals(key))) {
             report.warning("config-default", key + " is not set. " + difference, "");
         }
     }

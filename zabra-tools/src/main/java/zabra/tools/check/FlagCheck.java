@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
+import zabra.server.config.AppliedSetting;
 import zabra.server.config.AuthConfig;
 import zabra.server.config.ConfigException;
 import zabra.server.config.ConfigReader;
@@ -58,10 +59,13 @@ record FlagCheck(Path file, List<String> overrides, LoadedConfig ours, CheckRepo
 
     private List<String> missing(LoadedConfig theirs, Properties flags) {
         List<String> missing = new ArrayList<>();
-        List<String> own = ours.settings().stream().map(FlagCheck::withoutOrigin).toList();
-        for (String setting : theirs.settings()) {
-            if (setting.contains("(-D") && !own.contains(withoutOrigin(setting))) {
-                missing.add(setting.replaceAll("\\s+", " "));
+        for (AppliedSetting setting : theirs.applied()) {
+            if (setting.isFlag()
+                    && ours.applied().stream().noneMatch(own -> isSame(own, setting))) {
+                missing.add(
+                        "%s = %s (%s)"
+                                .formatted(setting.key(), setting.value(), setting.origin())
+                                .replaceAll("\\s+", " "));
             }
         }
         indexed(theirs.config().auth()).stream()
@@ -99,7 +103,7 @@ record FlagCheck(Path file, List<String> overrides, LoadedConfig ours, CheckRepo
         return all;
     }
 
-    private static String withoutOrigin(String setting) {
-        return setting.substring(0, setting.lastIndexOf("   ("));
+    private static boolean isSame(AppliedSetting one, AppliedSetting other) {
+        return one.key().equals(other.key()) && one.value().equals(other.value());
     }
 }

@@ -60,9 +60,7 @@ public final class LongChildList {
     /** Whether the server had no memory for a list, or the client refused its length. */
     private static boolean isTooLong(ClientException failure) {
         return failure.operation().equals("children")
-                && (failure.code() == ErrorCode.SYSTEMERROR
-                        || (failure.code() == ErrorCode.CONNECTIONLOSS
-                                && failure.getMessage().contains("a reply of ")));
+                && (failure.code() == ErrorCode.SYSTEMERROR || failure.isReplyTooLong());
     }
 
     private static List<String> readPages(ZabraClient client, String path)
