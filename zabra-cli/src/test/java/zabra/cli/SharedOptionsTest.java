@@ -120,6 +120,15 @@ final class SharedOptionsTest {
                 .doesNotContainKey("error");
     }
 
+    @Test
+    void anAuthFileMayHaveAByteOrderMarkAndAnEmptyOneIsNamed() throws IOException {
+        Path file = Files.writeString(home.resolve("marked"), "\uFEFFdigest:bob:secret\r\n");
+        json(0, "get /secret -s SERVER --auth-file ~/marked");
+        Files.writeString(file, "\uFEFF\n");
+        assertThat(run(1, "get /secret -s SERVER --auth-file ~/marked").err())
+                .containsOnlyOnce(file + " is empty");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "version, revision",

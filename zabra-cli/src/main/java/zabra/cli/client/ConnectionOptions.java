@@ -238,7 +238,16 @@ public final class ConnectionOptions {
             throw new IOException(authFile + ": is a directory");
         }
         try {
-            return Files.readAllLines(authFile);
+            // Some editors begin a file with a byte order mark.
+            String text = Files.readString(authFile).replaceFirst("^\\uFEFF", "");
+            if (text.isBlank()) {
+                command.commandLine()
+                        .getErr()
+                        .println(
+                                "warning: %s is empty, so it gives no login. It needs a line such as digest:super:PASSWORD"
+                                        .formatted(authFile));
+            }
+            return text.lines().toList();
         } catch (CharacterCodingException e) {
             throw new IOException(authFile + ": not UTF-8 text", e);
         }
