@@ -4,12 +4,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.MAP;
 
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -17,6 +17,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,6 +30,9 @@ import zabra.protocol.Acl;
 import zabra.protocol.Id;
 import zabra.protocol.Zxid;
 import zabra.tools.history.Accidents;
+import zabra.tools.history.Choice;
+import zabra.tools.history.DeleteSearch;
+import zabra.tools.history.Deletes;
 import zabra.tools.history.LogFilter;
 import zabra.tools.history.Mistake;
 import zabra.tools.history.Moment;
@@ -36,6 +41,7 @@ import zabra.tools.history.Scratch;
 import zabra.tools.history.SortedChanges;
 import zabra.tools.history.SortedTree;
 import zabra.tools.history.Source;
+import zabra.tools.history.Verdict;
 import zabra.tools.subtree.MergeRules;
 import zabra.tools.subtree.Plan;
 import zabra.tools.subtree.TakeBack;
@@ -126,7 +132,8 @@ final class UndoCommandTest {
         delete(app, waiting, "/queue", "/config", "");
         Run run = undo(0, "");
         assertThat(run.out()).contains("as digest:ann deleted 4 znodes at or below " + root);
-        assertThat(run.err()).contains("made more deletes", "may belong to the application");
+        assertThat(run.out()).contains("To take back: 4. Staying: 2.", "as listed above: 2.");
+        assertThat(run.err()).contains("may belong to the application");
         assertThat(server.tree(root)).isEqualTo(before);
     }
 
@@ -137,15 +144,100 @@ final class UndoCommandTest {
         delete(server.connect(), "/a/x", "/a");
         deleteAll();
         Run list = undo(1, "");
-        assertThat(list.out()).contains("deleted 2 znodes", "deleted 3 znodes").hasLineCount(3);
+        assertThat(list.out()).contains("deleted 2 znodes", "deleted 3 znodes").hasLineCount(4);
         assertThat(undo(1, "--json").out()).startsWith("{\"candidates\":[{").hasLineCount(2);
         assertThat(names()).isEmpty();
         assertThat(undo(1, "--accident 0x1").err()).contains("no run of deletes");
-        assertThat(undo(0, list.err().replaceFirst("(?s).*(--accident 0x\\w+).*", "$1")).out())
-                .contains("Other deletes, which stay");
+        Run newest = server.runOffered(list.err(), "2. Take back 3 deletes by 1 session");
+        assertThat(newest.out()).contains("Other deletes, which stay");
         assertThat(names()).containsExactly("", "/b", "/b/y");
-        undo(0, "--accident all");
+        server.runOffered(newest.out(), "To take back 2 more");
         assertThat(server.tree(root)).isEqualTo(before);
+        undo(0, "--accident all");
+    }
+
+    /** Deletes each znode in a session of its own. */
+    private void loop(List<String> names) throws InterruptedException {
+        for (String name : names) {
+            try (ZabraClient command = server.connect()) {
+                delete(command, name);
+            }
+        }
+    }
+
+    @Test
+    void cutListsAddUpAndTheOfferedMomentBringsBackAll() throws Exception {
+        List<String> names = List.of("/s", "/t", "/u", "/v", "/w", "/x", "/y", "/z", "");
+        create(app, names.reversed().toArray(String[]::new));
+        for (int i = 0; i < 7; i++) {
+            ZabraClient consumer = server.connect();
+            delete(consumer, next(""), next(""));
+        }
+        Map<String, Value> before = server.tree(root);
+        loop(names);
+        Run plan = undo(0, "--dry-run" + AS_ANN);
+        assertThat(plan.out())
+                .contains("and 4 more, by 4 sessions", "and 4 more, by 2 sessions")
+                .contains(": 23. To take back: 9. Staying: 14.")
+                .doesNotContain("ann:secret", "To take back 14");
+        assertThat(undo(0, "--dry-run --verbose").out()).doesNotContain("more, by");
+        assertThat(undo(0, "--dry-run --json").out())
+                .contains(
+                        "\"deletes\":{\"total\":23,\"taken\":9,\"staying\":14,\"unlisted\":4,\"needless\":0}");
+        String offered = undo(0, "").out();
+        assertThat(server.tree(root)).isEqualTo(before);
+        deleteAll();
+        server.runOffered(offered, "To bring back all");
+        assertThat(server.tree(root)).isEqualTo(before);
+    }
+
+    /** Starts a shell command in which {@code $UNDO} is this test's undo. */
+    private Process start(String command) throws IOException {
+        ProcessBuilder shell = new ProcessBuilder("sh", "-c", command).redirectErrorStream(true);
+        shell.environment().put("CLASSPATH", System.getProperty("java.class.path"));
+        shell.environment()
+                .put(
+                        "UNDO",
+                        "%s/bin/java -XX:TieredStopAtLevel=1 zabra.cli.Main undo %s %s/zoo.cfg"
+                                .formatted(System.getProperty("java.home"), root, home));
+        shell.environment().put("SHELL", "/bin/sh");
+        return shell.start();
+    }
+
+    private static void awaitLine(BufferedReader out, String text) {
+        assertThat(out.lines().anyMatch(line -> line.contains(text))).as(text).isTrue();
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void onATerminalItAsksEvenWithYes() throws Exception {
+        create(app, "");
+        loop(List.of(next(""), next(""), ""));
+        assertThat(undo(1, "").err()).contains("if none of them was a consumer");
+        Process undo = start("exec script -qec '$UNDO --yes' /dev/null");
+        try (BufferedReader out = undo.inputReader()) {
+            awaitLine(out, "Type the number");
+            undo.outputWriter().append("2\n").flush();
+            awaitLine(out, "Done.");
+            assertThat(undo.waitFor()).isZero();
+        } finally {
+            undo.destroy();
+        }
+        assertThat(names()).hasSize(3);
+    }
+
+    @Test
+    void anInterruptedUndoSaysWhatIsDone() throws Exception {
+        create(app, "");
+        deleteAll();
+        Process undo = start("exec $UNDO");
+        try (BufferedReader out = undo.inputReader()) {
+            awaitLine(out, "Type yes");
+            undo.toHandle().destroy();
+            awaitLine(out, "zabra: interrupted. Nothing was changed.");
+        } finally {
+            undo.destroy();
+        }
     }
 
     @Test
@@ -239,9 +331,10 @@ final class UndoCommandTest {
         Scratch room = Scratch.in(home);
         try (Source files = Source.open(home.resolve("data").toString(), null, home);
                 SortedChanges changes = new SortedChanges(root, room)) {
-            Accidents.Query all =
-                    new Accidents.Query(root, LogFilter.BEGINNING, Moment.END, Set.of());
-            Mistake mistake = Accidents.find(files, all, room, _ -> {}, _ -> {}).mistake();
+            Deletes facts =
+                    new DeleteSearch(root, LogFilter.BEGINNING, Moment.END, Choice.NONE)
+                            .read(files, room, _ -> {}, _ -> {});
+            Mistake mistake = ((Verdict.Sure) Accidents.decide(facts, Choice.NONE)).mistake();
             changes.load(files, mistake.selection().firstZxid(), _ -> {});
             Replay replay = new Replay(false, _ -> {}, _ -> {});
             try (SortedTree tree = files.sortedTreeAt(mistake.before(files), replay, room).tree()) {
@@ -265,11 +358,16 @@ final class UndoCommandTest {
     void aConsumerIsNoAccidentUnlessTheUserSaysSo() throws Exception {
         create(app, "", "/queue");
         assertThat(undo(1, "").err()).contains("Searched 0x1 ", "no client deleted a znode");
-        delete(server.connect(), next("/queue"), next("/queue"));
+        delete(server.connect(), next("/queue"), next("/queue"), next("/queue"));
+        delete(app, next("/queue"));
+        delete(app, next("/queue"));
         Run list = undo(1, "");
-        assertThat(list.err()).contains("ordinary work");
-        undo(0, list.err().replaceFirst("(?s).*(--accident 0x\\w+).*", "$1"));
+        assertThat(list.err()).contains("ordinary work").doesNotContain("--accident 0x");
+        undo(0, "--accident " + Zxid.toString(app.sessionId()));
         assertThat(names()).hasSize(4);
+        String json = undo(1, "--json").out();
+        undo(0, "--accident " + json.replaceFirst("(?s).*?zxid\":\"(\\w+).*", "$1"));
+        assertThat(names()).hasSize(7);
     }
 
     @Test
@@ -345,6 +443,16 @@ final class UndoCommandTest {
                 .isEqualTo(" /acl /between /both /data /gone /replaced /theirs");
         assertThat(List.of(data("/both"), data("/between"), data("/acl")))
                 .containsExactly("/both", "/between", "theirs");
+    }
+
+    @Test
+    void theUndoOfASessionCountsTheDeletesOfOthersUntilTheyAreUndone() throws Exception {
+        create(app, "", "/a");
+        loop(List.of("/a"));
+        String session = "--dry-run --session " + Zxid.toString(app.sessionId());
+        assertThat(undo(0, session).out()).contains("Other deletes, which stay", "Staying: 1.");
+        undo(0, "");
+        assertThat(undo(0, session).out()).contains("Staying: 0. Of znodes that are back");
     }
 
     @Test

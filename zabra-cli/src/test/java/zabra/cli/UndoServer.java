@@ -53,16 +53,26 @@ final class UndoServer implements AutoCloseable {
     }
 
     /** {@code ~} is the test's directory, and {@code LIVE} names the server. */
+    Run run(String line) {
+        return Run.of(
+                Stream.of(line.split(" ", -1))
+                        .map(word ->
+                                word.replace("~", home.toString())
+                                        .replace("LIVE", "--server=" + address()))
+                        .toArray(String[]::new));
+    }
+
     Run run(int code, String line) {
-        Run run =
-                Run.of(
-                        Stream.of(line.split(" ", -1))
-                                .map(word ->
-                                        word.replace("~", home.toString())
-                                                .replace("LIVE", "--server=" + address()))
-                                .toArray(String[]::new));
+        Run run = run(line);
         assertThat(run.code()).as("%s: %s", line, run).isEqualTo(code);
         return run;
+    }
+
+    /** Runs the command in the line after the one that begins with {@code offer}. */
+    Run runOffered(String output, String offer) {
+        List<String> lines = output.lines().dropWhile(line -> !line.startsWith(offer)).toList();
+        assertThat(lines).as("%s in %s", offer, output).isNotEmpty();
+        return run(0, lines.get(1).replaceFirst("^  zabra ", "") + " --yes");
     }
 
     /** Returns null if the znode does not exist. */

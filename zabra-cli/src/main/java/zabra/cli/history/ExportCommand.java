@@ -11,6 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import zabra.cli.client.ConnectionOptions;
+import zabra.cli.terminal.InterruptNotice;
 import zabra.cli.terminal.StandardOutput;
 import zabra.cli.terminal.Subcommand;
 import zabra.cli.terminal.TerminalWriter;
@@ -133,7 +134,15 @@ public final class ExportCommand extends Subcommand {
 
     private Export.Summary write(Export export) throws IOException, InterruptedException {
         if (output != null) {
-            return export.write(output, resume);
+            try (InterruptNotice _ =
+                    new InterruptNotice(
+                            report,
+                            () ->
+                                    Export.partial(output)
+                                            + " has a part of the export. Add --resume to finish"
+                                            + " it.")) {
+                return export.write(output, resume);
+            }
         }
         if (report.out() instanceof TerminalWriter terminal) {
             return export.write(

@@ -9,6 +9,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import zabra.cli.client.ConnectionOptions;
+import zabra.cli.terminal.InterruptNotice;
 import zabra.cli.terminal.Subcommand;
 import zabra.json.JsonObject;
 import zabra.tools.subtree.Import;
@@ -46,6 +47,12 @@ public final class ImportCommand extends Subcommand {
 
     @Override
     protected int run() throws IOException, InterruptedException {
+        try (InterruptNotice _ = merge.interruptNotice(report)) {
+            return importFile();
+        }
+    }
+
+    private int importFile() throws IOException, InterruptedException {
         boolean piped = file.toString().equals("-");
         if (!piped && Files.isRegularFile(file)) {
             return run(file, file.toString());
@@ -72,7 +79,7 @@ public final class ImportCommand extends Subcommand {
             Import work = new Import(client, export, name, target, merge.rules(), report::progress);
             Plan plan = merge.plan(work, servers, report);
             work.notes().forEach(report::say);
-            return merge.apply(work, plan, new JsonObject().put("notes", work.notes()), report);
+            return merge.apply(work, plan, new JsonObject().put("notes", work.notes()), 0, report);
         });
     }
 }

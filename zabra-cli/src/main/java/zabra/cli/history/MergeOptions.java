@@ -2,6 +2,7 @@ package zabra.cli.history;
 
 import java.io.IOException;
 import picocli.CommandLine.Option;
+import zabra.cli.terminal.InterruptNotice;
 import zabra.cli.terminal.Report;
 import zabra.json.JsonObject;
 import zabra.tools.subtree.Merge;
@@ -48,8 +49,27 @@ final class MergeOptions {
 
     @Option(
             names = {"-v", "--verbose"},
-            description = "List every znode of the plan.")
+            description = "List every znode of the plan, and cut no other list.")
     private boolean verbose;
+
+    /** The plan that is being applied; null before that. */
+    private volatile Plan running;
+
+    boolean isVerbose() {
+        return verbose;
+    }
+
+    InterruptNotice interruptNotice(Report report) {
+        return new InterruptNotice(
+                report,
+                () -> {
+                    Plan plan = running;
+                    return plan == null
+                            ? "Nothing was changed."
+                            : "At least %d of %d changes of znodes are made, and clients see them. Run the same command again to finish."
+                                    .formatted(plan.made(), plan.changes());
+                });
+    }
 
     MergeRules rules() {
         return new MergeRules(overwrite, delete, !noSequences, sequencesMax);
@@ -74,14 +94,15 @@ final class MergeOptions {
         return plan;
     }
 
-    /** Returns the exit code. */
-    int apply(Merge merge, Plan plan, JsonObject json, Report report)
+    /** Returns the exit code. {@code staying} counts the deletes that an undo leaves alone. */
+    int apply(Merge merge, Plan plan, JsonObject json, long staying, Report report)
             throws IOException, InterruptedException {
         boolean applied = plan.writes() && !dryRun;
         if (applied) {
             if (!yes) {
                 report.confirm();
             }
+            running = plan;
             merge.apply(report::warn);
         }
         long lower = plan.count(Step.Action.KEEP_SEQUENCE);
@@ -98,6 +119,9 @@ final class MergeOptions {
                 () -> json.put("plan", plan.json()).put("applied", applied),
                 () ->
                         (applied ? "Done." : "Nothing was changed.")
+                                + (staying == 0
+                                        ? ""
+                                        : " Deletes that stay, as listed above: " + staying + ".")
                                 + (kept == 0
                                         ? ""
                                         : " Znodes that keep other data or another ACL: "

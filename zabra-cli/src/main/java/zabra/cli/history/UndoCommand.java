@@ -6,6 +6,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import zabra.cli.client.ConnectionOptions;
+import zabra.cli.terminal.InterruptNotice;
 import zabra.cli.terminal.Subcommand;
 import zabra.json.JsonObject;
 import zabra.tools.history.Mistake;
@@ -25,9 +26,10 @@ import zabra.tools.subtree.Undo;
         description = {
             "Takes back a delete, or other changes, in a running ensemble.",
             "",
-            "It finds the accident in the log, and brings back the znodes that it took. With"
-                    + " --session it takes back what one session changed. With --at it puts a past"
-                    + " subtree back. The zoo.cfg gives it the files, the server and the rights.",
+            "It finds the accident in the log, and brings back the znodes that it took. It lists"
+                + " the deletes that stay. If it is unsure, it asks, or fails without a terminal."
+                + " With --session it takes back what one session changed. With --at it puts a past"
+                + " subtree back. The zoo.cfg gives it the files, the server and the rights.",
             "",
             "It shows its plan and asks first. What other sessions have changed since stays, unless"
                 + " you give --overwrite or --delete. It never creates or changes an ephemeral. If"
@@ -63,7 +65,8 @@ public final class UndoCommand extends Subcommand {
         if (at == null && !choice.isSession() && merge.rules().delete()) {
             throw report.usage("--delete needs --at or --session");
         }
-        try (SourceOptions source = place.find(connection, at != null, report)) {
+        try (InterruptNotice _ = merge.interruptNotice(report);
+                SourceOptions source = place.find(connection, at != null, report)) {
             return at == null ? takeBack(source) : putBack(source);
         }
     }
@@ -74,7 +77,8 @@ public final class UndoCommand extends Subcommand {
         return merge(
                 servers,
                 client -> new Undo(client, past, subtree.path(), merge.rules(), report::progress),
-                new JsonObject().put("moment", past.point().json()));
+                new JsonObject().put("moment", past.point().json()),
+                0);
     }
 
     private int takeBack(SourceOptions source) throws IOException, InterruptedException {
@@ -82,7 +86,8 @@ public final class UndoCommand extends Subcommand {
         String root = subtree.path();
         try (Source files = source.open(report);
                 SortedChanges changes = new SortedChanges(root, SourceOptions.room(files))) {
-            Mistake mistake = choice.find(files, root, report);
+            MistakeOptions.Found found = choice.find(files, root, merge.isVerbose(), report);
+            Mistake mistake = found.mistake();
             PastTree<SortedTree> tree = source.treeAt(files, mistake.before(files), report);
             Optional<String> gap =
                     changes.load(files, mistake.selection().firstZxid(), report::progress);
@@ -104,15 +109,17 @@ public final class UndoCommand extends Subcommand {
                         }
                         return new TakeBack(client, past, merge.rules(), report::progress);
                     },
-                    choice.json(mistake).put("moment", tree.point().json()));
+                    found.json().put("moment", tree.point().json()),
+                    found.text().account().staying());
         }
     }
 
-    private int merge(String servers, ConnectionOptions.Work<Merge> work, JsonObject json)
+    private int merge(
+            String servers, ConnectionOptions.Work<Merge> work, JsonObject json, long staying)
             throws IOException, InterruptedException {
         return connection.run(client -> {
             Merge undo = work.run(client);
-            return merge.apply(undo, merge.plan(undo, servers, report), json, report);
+            return merge.apply(undo, merge.plan(undo, servers, report), json, staying, report);
         });
     }
 }

@@ -92,13 +92,23 @@ public final class Report implements AutoCloseable {
         note(json ? object.toString() : text);
     }
 
-    /** Fails unless the user answers yes. */
-    public void confirm() throws IOException {
-        note("Type yes to continue:");
+    /** Whether a person reads the output and can answer. */
+    public boolean canAsk() {
+        return !json && TerminalWriter.isTerminal(0) && TerminalWriter.isTerminal(2);
+    }
+
+    /** Returns the answer, which is empty at the end of the input. */
+    public String ask(String question) throws IOException {
+        note(question);
         String answer =
                 new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset()))
                         .readLine();
-        if (answer == null || !answer.strip().matches("(?i)y|yes")) {
+        return answer == null ? "" : answer.strip();
+    }
+
+    /** Fails unless the user answers yes. */
+    public void confirm() throws IOException {
+        if (!ask("Type yes to continue:").matches("(?i)y|yes")) {
             throw new IOException("nothing was changed. Answer yes, or use --yes");
         }
     }

@@ -1,175 +1,312 @@
 package zabra.tools.history;
 
-import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.SequencedSet;
 import java.util.Set;
-import java.util.function.Consumer;
-import java.util.stream.Collectors;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import zabra.protocol.Zxid;
+import zabra.tools.history.Verdict.Offer;
+import zabra.tools.history.Verdict.Reason;
 
-/** The deletes inside a subtree that may be accidents, and the user's choice among them. */
+/** Decides which deletes an undo takes back. It reads no file and no clock. */
 public final class Accidents {
-    private static final int OTHERS_MAX = 5;
+    /** A command that is repeated within this time continues the same accident. */
+    private static final long REPEAT_MILLIS = 60_000;
 
-    private final AccidentSearch search;
-    private final String root;
-    private final List<DeleteRun> candidates;
+    /** Deletes that are further from an accident than this have nothing to do with it. */
+    private static final long RELATED_MILLIS = 3_600_000;
 
-    private Accidents(AccidentSearch search, String root, List<DeleteRun> candidates) {
-        this.search = search;
-        this.root = root;
-        this.candidates = candidates;
+    private static final int OFFERS_MAX = 3;
+
+    /** The most runs that an offered command adds, so that the user can still paste it. */
+    private static final int WIDER_MAX = 100;
+
+    private final Deletes facts;
+    private final NavigableSet<Long> suspectStarts = new TreeSet<>();
+
+    /** The accidents that the user may mean, the oldest first. Each is a list of runs. */
+    private final List<List<DeleteRun>> accidents = new ArrayList<>();
+
+    /** Runs near an accident that may be attempts at it, or the work of consumers. */
+    private final List<DeleteRun> doubtful = new ArrayList<>();
+
+    private Accidents(Deletes facts) {
+        this.facts = facts;
+        facts.runs().stream()
+                .filter(DeleteRun::isSuspect)
+                .forEach(run -> suspectStarts.add(run.firstZxid()));
+        group();
+        dropOldAccidents();
+        dropDistantDoubts();
     }
 
-    /**
-     * Where to search.
-     *
-     * @param zxids the first transactions of the runs that the user has chosen; empty for a search
-     */
-    public record Query(String root, Moment since, Moment until, Set<Long> zxids) {}
+    /** The facts must have been read for this choice, or be those that an offer came from. */
+    public static Verdict decide(Deletes facts, Choice choice) {
+        return new Accidents(facts).decide(choice);
+    }
 
-    public static Accidents find(
-            Source source,
-            Query query,
-            Scratch room,
-            Consumer<String> warnings,
-            Consumer<String> progress)
-            throws IOException {
-        AccidentSearch search = new AccidentSearch(source, query.root(), progress);
-        search.run(query.since(), query.until(), query.zxids(), warnings);
-        if (search.first().isEmpty()) {
-            throw new IOException(LogSearch.nothingBetween(source, query.since(), query.until()));
-        }
-        Accidents found =
-                new Accidents(
-                        search,
-                        query.root(),
-                        query.zxids().isEmpty() ? search.candidates(room) : search.named());
-        for (long zxid : query.zxids()) {
-            if (found.candidates().stream().noneMatch(run -> run.first().zxid() == zxid)) {
-                throw new IOException(
-                        "no run of deletes at or below "
-                                + query.root()
-                                + " begins at "
-                                + Zxid.toString(zxid)
-                                + ". "
-                                + found.searched()
-                                + " Without --accident the command lists the runs");
+    /** Accounts for the deletes if all changes of one session are taken back. */
+    public static Account ofSession(Deletes facts, long session) {
+        return new Accidents(facts)
+                .account(
+                        facts.runs().stream()
+                                .filter(run -> run.changes().session() == session)
+                                .toList());
+    }
+
+    /** Joins the attempts of a command, and the sessions of a loop. */
+    private void group() {
+        // Where a consumer is known, a run that looks like its work is never sure to be a repeat.
+        Set<DeleteRun.Deleter> consumers = new HashSet<>();
+        boolean shortConsumers = false;
+        for (DeleteRun run : facts.runs()) {
+            boolean repeats = !accidents.isEmpty() && repeats(accidents.getLast().getLast(), run);
+            if (run.isSuspect() && !repeats) {
+                accidents.add(new ArrayList<>(List.of(run)));
+            } else if (run.isSuspect()) {
+                accidents.getLast().add(run);
+            } else if (!mayBeAttempt(run)) {
+                consumers.add(run.deleter());
+            } else if (repeats && !shortConsumers && !consumers.contains(run.deleter())) {
+                accidents.getLast().add(run);
+            } else if (!isUndone(run)) {
+                doubtful.add(run);
+                consumers.add(run.deleter());
+                shortConsumers |= run.deleter().isShort();
             }
         }
-        return found;
     }
 
-    /** Says what was searched, so that the result cannot mislead. */
-    public String searched() {
-        return "Searched " + search.first().orElseThrow() + " to " + search.last() + ".";
+    private static boolean repeats(DeleteRun earlier, DeleteRun run) {
+        return run.generation() == earlier.generation()
+                && run.changes().firstMillis() - earlier.changes().lastMillis() < REPEAT_MILLIS
+                && (run.isSuspect() || run.firstZxid() > earlier.lastZxid())
+                && (run.deleter() == earlier.deleter()
+                        ? !run.deleter().works
+                        : run.deleter().isShort() && earlier.deleter().isShort());
     }
 
-    /** The oldest comes first. */
-    public List<ChangeRun> candidates() {
-        return changes(candidates);
+    /** Attempts follow each other. A consumer goes on while another session begins to delete. */
+    private boolean mayBeAttempt(DeleteRun run) {
+        Long next = suspectStarts.higher(run.firstZxid());
+        return !run.deleter().works && (next == null || next > run.lastZxid());
     }
 
-    /** Whether there were too many suspects to keep, and the candidates may be among those. */
-    public boolean isIncomplete() {
-        return search.suspectCount() > AccidentSearch.SUSPECTS_MAX
-                && search.named().isEmpty()
-                && candidates.contains(
-                        search.suspects().stream()
-                                .filter(run -> !run.tookRoot())
-                                .findFirst()
-                                .orElse(candidates.getFirst()));
+    private boolean isUndone(DeleteRun run) {
+        return facts.undone().contains(run.firstZxid());
     }
 
-    /** The largest runs that look like the application's own work. */
-    public List<ChangeRun> ordinary() {
-        return changes(search.ordinary());
+    /** The newest accident stays even if it is undone, so that a second run means the same one. */
+    private void dropOldAccidents() {
+        if (accidents.isEmpty()) {
+            return;
+        }
+        List<DeleteRun> newest = accidents.removeLast();
+        long horizon =
+                Stream.concat(accidents.stream(), Stream.of(newest))
+                        .filter(Accidents::tookRoot)
+                        .mapToLong(runs -> runs.getFirst().changes().firstMillis() - RELATED_MILLIS)
+                        .max()
+                        .orElse(Long.MIN_VALUE);
+        accidents.removeIf(runs ->
+                runs.stream().allMatch(this::isUndone)
+                        || (!tookRoot(runs) && runs.getLast().changes().lastMillis() < horizon));
+        accidents.add(newest);
+    }
+
+    private static boolean tookRoot(List<DeleteRun> runs) {
+        return runs.stream().anyMatch(DeleteRun::tookRoot);
+    }
+
+    /** Without an accident, the newest short sessions may be a loop that stayed in a queue. */
+    private void dropDistantDoubts() {
+        if (doubtful.isEmpty()) {
+            return;
+        }
+        DeleteRun first =
+                accidents.isEmpty() ? doubtful.getLast() : accidents.getFirst().getFirst();
+        DeleteRun last = accidents.isEmpty() ? first : accidents.getLast().getLast();
+        doubtful.removeIf(run ->
+                run.changes().lastMillis() < first.changes().firstMillis() - RELATED_MILLIS
+                        || run.changes().firstMillis()
+                                > last.changes().lastMillis() + RELATED_MILLIS
+                        || (last.tookRoot() && run.firstZxid() > last.lastZxid()));
+    }
+
+    private Verdict decide(Choice choice) {
+        List<DeleteRun> sure = accidents.stream().flatMap(List::stream).toList();
+        List<DeleteRun> candidates = inOrder(sure, doubtful);
+        boolean open = choice.equals(Choice.NONE);
+        if (candidates.isEmpty() && choice.ids().isEmpty()) {
+            return new Verdict.NoAccident(account(candidates));
+        }
+        boolean incomplete =
+                !candidates.isEmpty()
+                        && facts.rest().droppedMillis()
+                                > candidates.getFirst().changes().firstMillis() - RELATED_MILLIS;
+        if (incomplete && (open || choice.all())) {
+            return new Verdict.Unsure(Reason.TOO_MANY_RUNS, account(candidates), List.of());
+        }
+        if (open && (accidents.size() > 1 || !doubtful.isEmpty())) {
+            return new Verdict.Unsure(
+                    accidents.size() > 1 ? Reason.SEVERAL_ACCIDENTS : Reason.ATTEMPTS_OR_CONSUMERS,
+                    account(candidates),
+                    offers(sure, candidates));
+        }
+        Set<Long> ids = Set.copyOf(choice.ids());
+        Set<Long> unknown = new LinkedHashSet<>(choice.ids());
+        List<DeleteRun> named = new ArrayList<>();
+        for (DeleteRun run : facts.runs()) {
+            if (ids.contains(run.firstZxid()) || ids.contains(run.changes().session())) {
+                named.add(run);
+                unknown.remove(run.firstZxid());
+                unknown.remove(run.changes().session());
+            }
+        }
+        if (!unknown.isEmpty()) {
+            return new Verdict.UnknownId(unknown.iterator().next());
+        }
+        boolean all = open || choice.all();
+        return sure(inOrder(named, all ? candidates : List.of()), new Choice(all, choice.ids()));
+    }
+
+    private static List<DeleteRun> inOrder(List<DeleteRun> some, List<DeleteRun> more) {
+        return Stream.concat(some.stream(), more.stream())
+                .distinct()
+                .sorted(Comparator.comparingLong(DeleteRun::firstZxid))
+                .toList();
+    }
+
+    private List<Offer> offers(List<DeleteRun> sure, List<DeleteRun> candidates) {
+        List<List<DeleteRun>> parts =
+                new ArrayList<>(
+                        accidents.subList(
+                                Math.max(0, accidents.size() - OFFERS_MAX), accidents.size()));
+        if (accidents.size() > 1 && !doubtful.isEmpty()) {
+            parts.add(sure);
+        }
+        List<Offer> offers = new ArrayList<>();
+        for (List<DeleteRun> runs : parts) {
+            Choice choice = new Choice(false, runs.stream().map(DeleteRun::firstZxid).toList());
+            offers.add(new Offer(choice, changes(runs), false));
+        }
+        offers.add(
+                new Offer(new Choice(true, List.of()), changes(candidates), !doubtful.isEmpty()));
+        return offers;
+    }
+
+    private Verdict sure(List<DeleteRun> taken, Choice choice) {
+        for (DeleteRun run : taken) {
+            if (run.mayBeCut()) {
+                return new Verdict.CutOff(run.changes());
+            }
+        }
+        Mistake mistake =
+                new Mistake(
+                        new Selection(changes(taken).stream().map(Selection.Part::of).toList()),
+                        changes(taken),
+                        doubts(taken),
+                        facts.isOrdinary());
+        List<DeleteRun> more =
+                left(taken).reversed().stream()
+                        .filter(run -> run.isSuspect() && !isUndone(run))
+                        .filter(run -> !run.mayBeCut() && run.firstZxid() >= facts.oldestZxid())
+                        .limit(WIDER_MAX)
+                        .toList();
+        Choice wider =
+                new Choice(
+                        choice.all(),
+                        Stream.concat(
+                                        choice.ids().stream(),
+                                        more.stream().map(DeleteRun::firstZxid))
+                                .toList());
+        return new Verdict.Sure(
+                account(taken),
+                mistake,
+                choice,
+                more.isEmpty() ? null : new Offer(wider, changes(more), false));
+    }
+
+    private SequencedSet<DeleteRun> left(List<DeleteRun> taken) {
+        SequencedSet<DeleteRun> left = new LinkedHashSet<>(facts.runs());
+        taken.forEach(left::remove);
+        return left;
+    }
+
+    private Account account(List<DeleteRun> taken) {
+        List<ChangeRun> unusual = new ArrayList<>();
+        Map<Long, ChangeRun> sums = new LinkedHashMap<>();
+        facts.rest().sums().forEach(sum -> sums.put(sum.session(), sum));
+        long needless = facts.rest().automatic();
+        for (DeleteRun run : left(taken)) {
+            if (isUndone(run)) {
+                needless += run.changes().count();
+            } else if (run.isSuspect()) {
+                unusual.add(run.changes());
+            } else {
+                sums.merge(run.changes().session(), run.changes(), ChangeRun::plus);
+            }
+        }
+        return new Account(
+                facts.total(),
+                changes(taken),
+                unusual.reversed(),
+                sums.values().stream()
+                        .sorted(Comparator.comparingLong(ChangeRun::count).reversed())
+                        .toList(),
+                facts.rest().unnamed(),
+                needless);
     }
 
     private static List<ChangeRun> changes(List<DeleteRun> runs) {
         return runs.stream().map(DeleteRun::changes).toList();
     }
 
-    /** Takes all candidates together. Fails if the files may lack the beginning of one. */
-    public Mistake mistake() throws IOException {
-        List<String> doubts = new ArrayList<>();
-        for (DeleteRun run : candidates) {
-            if (run.mayBeCut()) {
-                throw Mistake.tooShort(
-                        "the log lacks the time directly before "
-                                + run.changes().first()
-                                + ", so "
-                                + session(run)
-                                + " may have begun to delete earlier",
-                        run.changes().first().zxid());
+    /** Why the runs may be more or less than the accident. */
+    private List<String> doubts(List<DeleteRun> taken) {
+        Set<String> doubts = new LinkedHashSet<>();
+        DeleteRun first = taken.getFirst();
+        if (first.deleter().isShort()
+                && !LogWalk.isFirstOfEnsemble(facts.first().zxid())
+                && first.changes().firstMillis() - facts.first().timeMillis().orElseThrow()
+                        < REPEAT_MILLIS) {
+            doubts.add(
+                    "the search begins less than a minute before the accident, so it may have"
+                        + " missed earlier attempts. If the files begin there, give a backup with"
+                        + " --from");
+        }
+        long outside = taken.stream().mapToLong(DeleteRun::outside).sum();
+        if (outside > 0) {
+            doubts.add(
+                    "the accident also deleted znodes outside %s: %d. They stay deleted. To get them back, give a higher path"
+                            .formatted(facts.root(), outside));
+        }
+        for (DeleteRun run : taken) {
+            ChangeRun changes = run.changes();
+            String session = "session " + Zxid.toString(changes.session());
+            boolean lasted = changes.lastMillis() - changes.firstMillis() > REPEAT_MILLIS;
+            if (run.ordinary() > 0
+                    && (run.deleter().works || (lasted && !run.deleter().isShort()))) {
+                doubts.add(
+                        "%s may belong to the application, and %d of these deletes look like its ordinary work. Check the plan. --since and --until narrow the run"
+                                .formatted(session, run.ordinary()));
             }
-            addDoubts(run, doubts);
+            long rest = facts.last().timeMillis().orElseThrow() - changes.lastMillis();
+            if (!run.tookRoot() && !run.deleter().closed && rest < ChangeRun.PAUSE_MILLIS) {
+                doubts.add(
+                        session
+                                + " is still open where the search ends, so it may have gone on"
+                                + " deleting");
+            }
         }
-        if (search.named().isEmpty()) {
-            search.attemptBefore(candidates().getFirst())
-                    .ifPresent(run -> doubts.add(attempt(run)));
-        }
-        List<DeleteRun> others = new ArrayList<>(search.suspects().reversed());
-        others.removeAll(candidates);
-        others = new ArrayList<>(others.subList(0, Math.min(OTHERS_MAX, others.size())));
-        search.ordinary().stream()
-                .filter(run -> run.changes().count() > 1 && !candidates.contains(run))
-                .limit(1)
-                .forEach(others::add);
-        return new Mistake(
-                new Selection(candidates().stream().map(Selection.Part::of).toList()),
-                candidates(),
-                changes(others),
-                doubts.stream().distinct().toList(),
-                search.habits()::isOrdinary);
-    }
-
-    private String attempt(DeleteRun run) {
-        return "%s deleted %d znodes until %s, and then ended. They stay deleted, because that looks like a consumer. If it was a first attempt, run the command again with --accident %s"
-                .formatted(
-                        session(run),
-                        run.changes().count(),
-                        run.changes().last(),
-                        Stream.concat(Stream.of(run), candidates.stream())
-                                .map(each -> Zxid.toString(each.changes().first().zxid()))
-                                .collect(Collectors.joining(",")));
-    }
-
-    private static String session(DeleteRun run) {
-        return "session " + Zxid.toString(run.changes().session());
-    }
-
-    private void addDoubts(DeleteRun run, List<String> doubts) {
-        DeleteRuns.Writer writer = run.writer();
-        long left =
-                writer.deletes
-                        - candidates.stream()
-                                .filter(each -> each.changes().session() == run.changes().session())
-                                .mapToLong(each -> each.changes().count())
-                                .sum();
-        if (run.outside() > 0) {
-            doubts.add(
-                    "%s also deleted znodes outside %s: %d. They stay deleted. To get them back, give a higher path"
-                            .formatted(session(run), root, run.outside()));
-        }
-        if (left > 0) {
-            doubts.add(
-                    "%s made more deletes at or below %s before or after this run: %d. Those znodes stay deleted. --session takes back all that it did"
-                            .formatted(session(run), root, left));
-        }
-        if (run.ordinary() > 0 && (writer.works || left > 0)) {
-            doubts.add(
-                    "%s may belong to the application, and %d of these deletes look like its ordinary work. Check the plan. --since and --until narrow the run"
-                            .formatted(session(run), run.ordinary()));
-        }
-        long rest = search.last().timeMillis().orElseThrow() - run.changes().lastMillis();
-        if (!run.tookRoot() && !writer.closed && rest < ChangeRun.PAUSE_MILLIS) {
-            doubts.add(
-                    session(run)
-                            + " is still open where the search ends, so it may have gone on"
-                            + " deleting");
-        }
+        return List.copyOf(doubts);
     }
 }

@@ -27,11 +27,22 @@ public record ChangeRun(
     }
 
     ChangeRun and(Change change) {
+        return plus(of(change));
+    }
+
+    /** The sum with other changes of the same session and kind. */
+    ChangeRun plus(ChangeRun other) {
         String common = path;
-        while (!Paths.isIn(change.path(), common)) {
+        while (!Paths.isIn(other.path, common)) {
             common = Paths.parent(common);
         }
-        return new ChangeRun(session, kind, first, Point.of(change.txn()), count + 1, common);
+        return new ChangeRun(
+                session,
+                kind,
+                other.first.zxid() < first.zxid() ? other.first : first,
+                other.last.zxid() > last.zxid() ? other.last : last,
+                count + other.count,
+                common);
     }
 
     long firstMillis() {

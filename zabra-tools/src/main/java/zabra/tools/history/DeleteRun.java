@@ -3,44 +3,79 @@ package zabra.tools.history;
 /**
  * A run of deletes inside a subtree, and what speaks for an accident.
  *
+ * @param deleter its session
  * @param ordinary how many are of the kind that the application itself makes
- * @param backwards how many more steps led to a lower sequence number than two times those to a
- *     higher one. Consumers go up, and a recursive delete often goes down
+ * @param backwards rises by one for each step to a lower sequence number, and falls by two for each
+ *     step to a higher one. Consumers go up, and a recursive delete often goes down
  * @param tookRoot whether it deleted the root of the subtree
  * @param outside the deletes of the same run outside the subtree
  * @param mayBeCut whether it may have begun in a part of the log that the files lack
+ * @param generation how often a deleted lasting znode was created again before the run began
  */
-record DeleteRun(
+public record DeleteRun(
         ChangeRun changes,
-        DeleteRuns.Writer writer,
+        Deleter deleter,
         long ordinary,
         long backwards,
         boolean tookRoot,
         long outside,
-        boolean mayBeCut) {
+        boolean mayBeCut,
+        long generation) {
     private static final int BACKWARDS_MIN = 3;
+
+    /** What one session did inside the subtree. It changes until the whole log is read. */
+    public static final class Deleter {
+        /** A command may take this long to connect and to list, and then this for each delete. */
+        private static final long START_MILLIS = 10_000;
+
+        private static final long DELETE_MILLIS = 10;
+
+        long openedMillis;
+        long lastDeleteMillis;
+        long deletes;
+
+        /** Whether it has also created or changed znodes. */
+        boolean works;
+
+        boolean closed;
+
+        /** Whether it only deleted, without waiting, and then ended, as a command does. */
+        boolean isShort() {
+            return closed
+                    && !works
+                    && lastDeleteMillis - openedMillis < START_MILLIS + deletes * DELETE_MILLIS;
+        }
+    }
 
     boolean isSuspect() {
         return ordinary < changes.count() || backwards >= BACKWARDS_MIN;
     }
 
-    /** Whether its session has ended, and did nothing else inside the subtree. */
-    boolean isWholeSession() {
-        return writer.closed && !writer.works && writer.deletes == changes.count();
+    long firstZxid() {
+        return changes.first().zxid();
     }
 
-    DeleteRun and(Change delete, boolean isOrdinary, int direction, boolean isRoot) {
-        return new DeleteRun(
-                changes.and(delete),
-                writer,
-                ordinary + (isOrdinary ? 1 : 0),
-                backwards + (direction < 0 ? 1 : -2L * direction),
-                isRoot,
-                outside,
-                mayBeCut);
+    long lastZxid() {
+        return changes.last().zxid();
+    }
+
+    /** Joins a later run of the same session. {@code earlier} may be null. */
+    static DeleteRun join(DeleteRun earlier, DeleteRun later) {
+        return earlier == null
+                ? later
+                : new DeleteRun(
+                        earlier.changes.plus(later.changes),
+                        earlier.deleter,
+                        earlier.ordinary + later.ordinary,
+                        earlier.backwards + later.backwards,
+                        later.tookRoot,
+                        earlier.outside + later.outside,
+                        earlier.mayBeCut,
+                        earlier.generation);
     }
 
     DeleteRun withOutside(long count) {
-        return new DeleteRun(changes, writer, ordinary, backwards, tookRoot, count, mayBeCut);
+        return new DeleteRun(
+                changes, deleter, ordinary, backwards, tookRoot, count, mayBeCut, generation);
     }
 }

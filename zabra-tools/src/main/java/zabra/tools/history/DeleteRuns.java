@@ -1,8 +1,10 @@
 package zabra.tools.history;
 
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedSet;
 import java.util.function.Consumer;
 import zabra.protocol.OpCode;
 import zabra.protocol.Paths;
@@ -16,28 +18,25 @@ import zabra.protocol.txn.Txn;
  * unless it is a suspect and goes on with a lasting znode: the threads of an application share a
  * session.
  *
- * <p>It keeps some numbers for each open session.
+ * <p>Each delete inside the subtree ends up in one run, or counts as {@link #automatic}. It keeps
+ * some numbers for each open session.
  */
 final class DeleteRuns {
     /** A client waits for a new leader, so a pause across an election may be longer. */
     private static final long ELECTION_MILLIS = 120_000;
 
-    /** What one session did. */
-    static final class Writer {
-        /** Its deletes inside the subtree, in all runs. */
-        long deletes;
+    private static final int REMEMBERED_MAX = 10_000;
 
-        /** Whether it has also created or changed znodes there. */
-        boolean works;
-
-        boolean closed;
+    /** An open session. */
+    private static final class Writer {
+        private final DeleteRun.Deleter deleter = new DeleteRun.Deleter();
 
         /** The number of gaps in the log before the session opened; -1 if that was not seen. */
         private int openedAfterGaps = -1;
 
         private DeleteRun run;
 
-        /** The run as it was at another write. It ends there, unless a lasting znode follows. */
+        /** The run before another write. It ends there, unless a lasting znode follows. */
         private DeleteRun settled;
 
         private long outside;
@@ -54,6 +53,13 @@ final class DeleteRuns {
     private final Habits habits;
     private final Consumer<DeleteRun> found;
     private final Map<Long, Writer> writers = new LinkedHashMap<>();
+
+    /** The lasting znodes that were deleted last, in this generation. */
+    private final SequencedSet<String> taken = new LinkedHashSet<>();
+
+    private long generation;
+    private long total;
+    private long automatic;
     private int gaps;
     private boolean afterGap = true;
     private long completeFromMillis;
@@ -82,15 +88,43 @@ final class DeleteRuns {
             completeFromMillis = txn.timeMillis();
         }
         long session = txn.sessionId();
+        List<Change> changes = Change.of(txn);
+        long deletes =
+                changes.stream()
+                        .filter(each -> each.kind() == Change.Kind.DELETE && isInside(each.path()))
+                        .count();
+        total += deletes;
         if (txn.txn() instanceof Txn.CloseSession) {
+            automatic += deletes;
             Writer writer = writers.remove(session);
             if (writer != null) {
-                writer.closed = true;
+                writer.deleter.closed = true;
                 end(writer);
             }
-        } else if (session != 0 && txn.txn().op() != OpCode.DELETE_CONTAINER) {
-            visit(writers.computeIfAbsent(session, _ -> new Writer()), Change.of(txn));
+        } else if (session == 0 || txn.txn().op() == OpCode.DELETE_CONTAINER) {
+            automatic += deletes;
+        } else {
+            visit(writers.computeIfAbsent(session, _ -> firstSeenAt(txn)), changes);
         }
+    }
+
+    private static Writer firstSeenAt(LoggedTxn txn) {
+        Writer writer = new Writer();
+        writer.deleter.openedMillis = txn.timeMillis();
+        return writer;
+    }
+
+    /** The number of deletes inside the subtree. */
+    long total() {
+        return total;
+    }
+
+    /**
+     * The deletes of ephemerals at the end of their sessions, of empty containers and TTL znodes,
+     * and of the children by which undo and import raise a sequence number.
+     */
+    long automatic() {
+        return automatic;
     }
 
     private void visit(Writer writer, List<Change> changes) {
@@ -102,11 +136,18 @@ final class DeleteRuns {
         for (Change change : changes) {
             switch (change.kind()) {
                 case OPEN -> writer.openedAfterGaps = gaps;
-                case CREATE -> created = change.path();
+                case CREATE -> {
+                    created = change.path();
+                    if (taken.contains(created)) {
+                        taken.clear();
+                        generation++;
+                    }
+                }
                 case DELETE -> {
-                    // That is how undo and import raise a sequence number.
                     if (!change.path().equals(created)) {
                         delete(writer, change);
+                    } else if (isInside(created)) {
+                        automatic++;
                     }
                 }
                 default -> {}
@@ -126,11 +167,15 @@ final class DeleteRuns {
     }
 
     private void interrupt(Writer writer) {
-        writer.works = true;
+        writer.deleter.works = true;
+        if (writer.settled != null) {
+            return;
+        }
         if (writer.run == null || !writer.run.isSuspect() || writer.run.tookRoot()) {
             end(writer);
-        } else if (writer.settled == null) {
+        } else {
             writer.settled = writer.run;
+            writer.run = null;
         }
     }
 
@@ -138,14 +183,15 @@ final class DeleteRuns {
         LoggedTxn txn = change.txn();
         String path = change.path();
         long epoch = Zxid.epoch(txn.zxid());
-        boolean elected = writer.run != null && epoch != writer.lastDeleteEpoch;
+        boolean running = writer.run != null || writer.settled != null;
+        boolean elected = running && epoch != writer.lastDeleteEpoch;
         writer.lastDeleteEpoch = epoch;
         if (txn.timeMillis() - writer.lastDeleteMillis
                         >= (elected ? ELECTION_MILLIS : ChangeRun.PAUSE_MILLIS)
                 || (writer.settled != null && writer.settled.changes().hasPausedAt(txn))) {
             end(writer);
         }
-        if (writer.run == null && writer.outside == 0) {
+        if (writer.run == null && writer.settled == null && writer.outside == 0) {
             writer.firstDeleteMillis = txn.timeMillis();
         }
         writer.lastDeleteMillis = txn.timeMillis();
@@ -157,24 +203,34 @@ final class DeleteRuns {
             end(writer);
             writer.firstDeleteMillis = txn.timeMillis();
         }
-        writer.deletes++;
+        add(writer, change);
+    }
+
+    private void add(Writer writer, Change delete) {
+        String path = delete.path();
+        writer.deleter.deletes++;
+        writer.deleter.lastDeleteMillis = writer.lastDeleteMillis;
         boolean ordinary = habits.isOrdinary(path);
         int direction = direction(writer, path);
-        if (writer.run == null) {
-            writer.run =
-                    new DeleteRun(
-                            ChangeRun.of(change),
-                            writer,
-                            ordinary ? 1 : 0,
-                            0,
-                            path.equals(root),
-                            0,
-                            mayBeCut(writer));
-        } else {
-            writer.run = writer.run.and(change, ordinary, direction, path.equals(root));
-        }
+        writer.run =
+                DeleteRun.join(
+                        writer.run,
+                        new DeleteRun(
+                                ChangeRun.of(delete),
+                                writer.deleter,
+                                ordinary ? 1 : 0,
+                                direction < 0 ? 1 : -2L * direction,
+                                path.equals(root),
+                                0,
+                                mayBeCut(writer),
+                                generation));
         if (!ordinary) {
+            writer.run = DeleteRun.join(writer.settled, writer.run);
             writer.settled = null;
+            taken.add(path);
+            if (taken.size() > REMEMBERED_MAX) {
+                taken.removeFirst();
+            }
         }
     }
 
@@ -197,9 +253,11 @@ final class DeleteRuns {
     }
 
     private void end(Writer writer) {
-        DeleteRun run = writer.settled == null ? writer.run : writer.settled;
-        if (run != null) {
-            found.accept(run.withOutside(writer.outside));
+        if (writer.settled != null) {
+            found.accept(writer.settled.withOutside(writer.outside));
+        }
+        if (writer.run != null) {
+            found.accept(writer.run.withOutside(writer.settled == null ? writer.outside : 0));
         }
         writer.run = null;
         writer.settled = null;

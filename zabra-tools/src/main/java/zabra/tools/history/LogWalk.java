@@ -81,6 +81,10 @@ final class LogWalk {
                 .isEmpty();
     }
 
+    static boolean isFirstOfEnsemble(long zxid) {
+        return zxid == 1 || zxid == Zxid.of(1, 1);
+    }
+
     private void gap(StorageException gap) {
         damaged |= gap.kind() != StorageException.Kind.MISSING;
         gaps.accept(gap.getMessage());
@@ -96,7 +100,7 @@ final class LogWalk {
                             + Point.of(txn)
                             + ", after "
                             + since
-                            + (txn.zxid() == 1 || txn.zxid() == Zxid.of(1, 1)
+                            + (isFirstOfEnsemble(txn.zxid())
                                     ? ". That is the first transaction of the ensemble"
                                     : ". Earlier changes were not searched: a backup or another"
                                             + " server may still have them"));

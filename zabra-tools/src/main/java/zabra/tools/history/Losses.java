@@ -11,24 +11,39 @@ import zabra.protocol.Slice;
 import zabra.tools.text.TreeOrder;
 
 /**
- * Tells which runs of deletes are not undone. Such a run took a znode that nobody has created
- * again, or data that its znode has not had since: an application may write its defaults there.
+ * Tells which runs of deletes are undone. Any other run took a znode that nobody has created again,
+ * or data that its znode has not had since: an application may write its defaults there.
  */
 record Losses(Source source, String root, Habits habits, Consumer<String> progress) {
-    /** The runs that are not undone. The oldest run must come first. */
-    Set<DeleteRun> of(List<DeleteRun> runs, Scratch room) throws IOException {
-        long first = runs.getFirst().changes().first().zxid();
+    /**
+     * The first zxids of the runs that are undone.
+     *
+     * @param runs the oldest must come first
+     * @param oldestZxid no snapshot has the data from before this transaction
+     */
+    Set<Long> undone(List<DeleteRun> runs, long oldestZxid, Scratch room) throws IOException {
+        long first = runs.getFirst().firstZxid();
+        Set<Long> undone = new HashSet<>();
         try (SortedChanges changes = new SortedChanges(root, room)) {
             if (changes.load(source, first, progress).isPresent()) {
-                return Set.copyOf(runs);
+                return undone;
             }
-            try (SortedTree tree = treeBefore(first, room)) {
-                return of(runs, changes.read(), tree == null ? () -> null : tree.read(root));
+            runs.forEach(run -> undone.add(run.firstZxid()));
+            try (SortedTree tree = treeBefore(Math.max(first, oldestZxid), room)) {
+                undone.removeAll(
+                        missed(
+                                new Selection(
+                                        runs.stream()
+                                                .map(run -> Selection.Part.of(run.changes()))
+                                                .toList()),
+                                changes.read(),
+                                tree == null ? () -> null : tree.read(root)));
             }
         }
+        return undone;
     }
 
-    /** Returns null if no snapshot is that old. Only the data in the log counts then. */
+    /** Returns null if the files give no such tree. Only the data in the log counts then. */
     private SortedTree treeBefore(long zxid, Scratch room) {
         Moment before = new Moment(Moment.Kind.BEFORE_ZXID, zxid);
         try {
@@ -38,10 +53,9 @@ record Losses(Source source, String root, Habits habits, Consumer<String> progre
         }
     }
 
-    private Set<DeleteRun> of(
-            List<DeleteRun> runs, SortedChanges.Cursor changes, SortedTree.Cursor znodes)
+    private Set<Long> missed(Selection runs, SortedChanges.Cursor changes, SortedTree.Cursor znodes)
             throws IOException {
-        Set<DeleteRun> missed = new HashSet<>();
+        Set<Long> missed = new HashSet<>();
         SortedTree.Entry znode = znodes.next();
         for (SortedChanges.Entry change = changes.next(); change != null; ) {
             String path = change.path();
@@ -49,7 +63,7 @@ record Losses(Source source, String root, Habits habits, Consumer<String> progre
                 znode = znodes.next();
             }
             Slice data = znode != null && znode.path().equals(path) ? znode.data() : null;
-            Map<DeleteRun, Slice> taken = new HashMap<>();
+            Map<Long, Slice> taken = new HashMap<>();
             for (; change != null && change.path().equals(path); change = changes.next()) {
                 data = follow(change, data, runs, taken);
             }
@@ -62,15 +76,10 @@ record Losses(Source source, String root, Habits habits, Consumer<String> progre
 
     /** Updates what each run has taken from one path. Returns the data after the change. */
     private static Slice follow(
-            SortedChanges.Entry change,
-            Slice data,
-            List<DeleteRun> runs,
-            Map<DeleteRun, Slice> taken) {
+            SortedChanges.Entry change, Slice data, Selection runs, Map<Long, Slice> taken) {
         return switch (change.kind()) {
             case DELETE -> {
-                runs.stream()
-                        .filter(run -> Selection.Part.of(run.changes()).includes(change))
-                        .forEach(run -> taken.putIfAbsent(run, data));
+                runs.partOf(change).ifPresent(run -> taken.putIfAbsent(run.firstZxid(), data));
                 yield null;
             }
             case CREATE, SET -> {

@@ -2,7 +2,6 @@ package zabra.tools.history;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 import zabra.protocol.Zxid;
 
@@ -10,25 +9,19 @@ import zabra.protocol.Zxid;
  * What an undo has found in the log, and takes back.
  *
  * @param runs sum up the changes for the user
- * @param others runs that the undo leaves alone, and that the user should see
  * @param doubts why the changes may be more or less than the user means
  * @param isConsumed whether a later delete of a znode by another session also ends all below it
  */
 public record Mistake(
         Selection selection,
         List<ChangeRun> runs,
-        List<ChangeRun> others,
         List<String> doubts,
         Predicate<String> isConsumed) {
 
     /** The moment whose tree the undo needs. Fails if no snapshot is old enough for it. */
     public Moment before(Source source) throws IOException {
         long zxid = selection.firstZxid();
-        long oldest = Long.MAX_VALUE;
-        for (History history : source.histories()) {
-            Optional<Point> first = history.first();
-            oldest = Math.min(oldest, first.map(Point::zxid).orElse(Long.MAX_VALUE));
-        }
+        long oldest = oldestZxid(source);
         if (oldest == Long.MAX_VALUE) {
             throw new IOException(source.histories().getFirst().range());
         }
@@ -42,8 +35,17 @@ public record Mistake(
         return new Moment(Moment.Kind.BEFORE_ZXID, zxid);
     }
 
+    /** The first transaction that can be taken back; {@code Long.MAX_VALUE} without one. */
+    static long oldestZxid(Source source) throws IOException {
+        long oldest = Long.MAX_VALUE;
+        for (History history : source.histories()) {
+            oldest = Math.min(oldest, history.first().map(Point::zxid).orElse(Long.MAX_VALUE));
+        }
+        return oldest;
+    }
+
     /** The failure for files that have only the part from {@code zxid} on. */
-    static IOException tooShort(String reason, long zxid) {
+    public static IOException tooShort(String reason, long zxid) {
         return new IOException(
                 "the files do not reach back far enough: "
                         + reason

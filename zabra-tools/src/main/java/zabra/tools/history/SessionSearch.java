@@ -69,7 +69,7 @@ public final class SessionSearch {
                         .toList();
         Selection.Part all =
                 new Selection.Part(session, runs.getFirst().first().zxid(), last.zxid(), false);
-        return new Mistake(new Selection(List.of(all)), runs, List.of(), doubts, _ -> true);
+        return new Mistake(new Selection(List.of(all)), runs, doubts, _ -> true);
     }
 
     private void gap(String reason, Consumer<String> warnings) {

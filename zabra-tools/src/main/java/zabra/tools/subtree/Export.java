@@ -97,6 +97,7 @@ public final class Export {
         } else if (!resume) {
             throw new IOException(partial + " exists. Continue it with --resume, or delete it");
         }
+        ExportReader.checkReadable(partial);
         Summary summary;
         try (FileChannel channel = FileChannel.open(partial, StandardOpenOption.WRITE)) {
             long kept = channel.size() == 0 ? 0 : reread(partial);

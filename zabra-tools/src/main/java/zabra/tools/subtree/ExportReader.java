@@ -3,6 +3,7 @@ package zabra.tools.subtree;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.zip.CRC32C;
@@ -35,9 +36,19 @@ final class ExportReader implements Nodes, Closeable {
         this(file, file.toString());
     }
 
+    /** An export has secrets, so one that root has written is closed to the server's user. */
+    static void checkReadable(Path file) throws IOException {
+        if (Files.exists(file) && !Files.isReadable(file)) {
+            throw new IOException(
+                    "%s: permission denied. The file belongs to %s. Run the command as that user, or change the owner with chown"
+                            .formatted(file, Files.getOwner(file).getName()));
+        }
+    }
+
     /** {@code name} stands for the file in messages. */
     ExportReader(Path file, String name) throws IOException {
         this.name = name;
+        checkReadable(file);
         in = EditedLines.open(file);
         try {
             header = readLine(NO_EXPORT + ", which has one JSON object on each line");

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
 import zabra.json.JsonObject;
 import zabra.tools.subtree.Step.Action;
 
@@ -13,6 +14,7 @@ public final class Plan implements Step.Visitor {
     private final Map<Action, Long> counts = new EnumMap<>(Action.class);
     private final Map<Action, List<Example>> examples = new EnumMap<>(Action.class);
     private final List<String> warnings = new ArrayList<>();
+    private final AtomicLong made = new AtomicLong();
     private long raised;
 
     private record Example(String path, String detail) {}
@@ -58,6 +60,23 @@ public final class Plan implements Step.Visitor {
 
     public long count(Action action) {
         return counts.getOrDefault(action, 0L);
+    }
+
+    /** The number of writes, without those that only raise a sequence number. */
+    public long changes() {
+        return counts.keySet().stream()
+                .filter(action -> action.writes() && action != Action.RAISE_SEQUENCE)
+                .mapToLong(this::count)
+                .sum();
+    }
+
+    /** How many of the {@link #changes} the servers have confirmed. Any thread may ask. */
+    public long made() {
+        return made.get();
+    }
+
+    void onMade(long count) {
+        made.addAndGet(count);
     }
 
     public boolean writes() {

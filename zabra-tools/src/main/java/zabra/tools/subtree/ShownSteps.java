@@ -10,9 +10,11 @@ import java.util.stream.LongStream;
  */
 final class ShownSteps {
     private final LongStream.Builder added = LongStream.builder();
+    private Plan plan;
 
     /** Passes steps on to a plan, and remembers them. */
     Step.Visitor record(Plan plan) {
+        this.plan = plan;
         return step -> {
             plan.visit(step);
             if (isGuarded(step)) {
@@ -26,6 +28,7 @@ final class ShownSteps {
      * shown.
      */
     Step.Visitor guard(StepWriter writer) {
+        writer.countIn(plan);
         long[] sorted = added.build().sorted().toArray();
         return step -> {
             if (isGuarded(step) && Arrays.binarySearch(sorted, hash(step)) < 0) {

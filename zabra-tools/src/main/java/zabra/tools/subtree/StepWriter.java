@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import zabra.client.ClientException;
 import zabra.client.CreateMode;
 import zabra.client.MultiException;
@@ -43,6 +44,7 @@ final class StepWriter implements Step.Visitor {
     private Reply<?> reply;
     private long bytes;
     private long written;
+    private LongConsumer made = _ -> {};
     private boolean skipsExisting;
 
     /** The last optional child that the server has refused. */
@@ -57,6 +59,11 @@ final class StepWriter implements Step.Visitor {
     /** Goes on if another client has just created a znode, and warns of it. */
     void skipExisting() {
         skipsExisting = true;
+    }
+
+    /** Tells the plan of each confirmed change. */
+    void countIn(Plan plan) {
+        made = plan::onMade;
     }
 
     @Override
@@ -166,6 +173,7 @@ final class StepWriter implements Step.Visitor {
         }
         reply = null;
         written += sent.size();
+        made.accept(sent.stream().filter(each -> !raisesSequence(each.path())).count());
         progress.accept("Made " + written + " writes");
     }
 
@@ -200,16 +208,17 @@ final class StepWriter implements Step.Visitor {
             }
             refused = path;
             sent.removeIf(each -> each.path().equals(path));
-        } else if (skipsExisting
-                && e.code() == ErrorCode.NODEEXISTS
-                && !name.equals(SEQUENCE_CHILD)
-                && !name.equals(OPTIONAL_CHILD)) {
+        } else if (skipsExisting && e.code() == ErrorCode.NODEEXISTS && !raisesSequence(path)) {
             warnings.accept(
                     path + " stays as another client has just created it (see --overwrite)");
             sent.remove(e.index());
         } else {
             throw e;
         }
+    }
+
+    private static boolean raisesSequence(String path) {
+        return Paths.name(path).equals(SEQUENCE_CHILD) || Paths.name(path).equals(OPTIONAL_CHILD);
     }
 
     private static String reason(ClientException e) {

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -35,6 +36,7 @@ final class AccidentsTest {
     private static final long OPERATOR = 2;
     private static final long OTHER = 3;
     private static final long MINUTE = 60_000;
+    private static final int KEPT_MAX = 20;
 
     @TempDir Path home;
     private final DataTree tree = new DataTree(PastTree.OPTIONS);
@@ -104,28 +106,140 @@ final class AccidentsTest {
     }
 
     /** It has no heap, so that all sorting goes through the file. */
-    private Accidents find() throws IOException {
-        return Accidents.find(
-                source(),
-                new Accidents.Query("/app", since, Moment.END, Set.of()),
-                new Scratch(home, 0),
-                warnings::add,
-                _ -> {});
+    private Deletes facts(Choice choice) throws IOException {
+        return new DeleteSearch("/app", since, Moment.END, choice, KEPT_MAX)
+                .read(source(), new Scratch(home, 0), warnings::add, _ -> {});
     }
 
-    private List<String> candidates() throws IOException {
-        return find().candidates().stream().map(run -> run.session() + ":" + run.count()).toList();
+    private Verdict decide(Choice choice) throws IOException {
+        return Accidents.decide(facts(choice), choice);
+    }
+
+    private Verdict.Sure sure() throws IOException {
+        return verdict(Verdict.Sure.class);
+    }
+
+    private Verdict.Unsure unsure() throws IOException {
+        return verdict(Verdict.Unsure.class);
+    }
+
+    private <T extends Verdict> T verdict(Class<T> kind) throws IOException {
+        Verdict verdict = decide(Choice.NONE);
+        assertThat(verdict).isInstanceOf(kind);
+        return kind.cast(verdict);
+    }
+
+    /** Each run as its session and its count. */
+    private static List<String> text(List<ChangeRun> runs) {
+        return runs.stream().map(run -> run.session() + ":" + run.count()).toList();
+    }
+
+    /** Deletes in a session of its own, as a command does. */
+    private void command(long session, String... names) throws IOException {
+        commit(session, new Txn.CreateSession(30_000));
+        delete(session, names);
+        commit(session, new Txn.CloseSession(null));
+        time += 1000;
+    }
+
+    private void jobs(int count) throws IOException {
+        for (int i = 1; i <= count; i++) {
+            create(APP, job(i));
+        }
+    }
+
+    private static String job(int number) {
+        return "/n%010d".formatted(number);
     }
 
     @Test
-    void aPauseDividesTheDeletesOfASession() throws IOException {
+    void aPauseDividesARunAndALongOneTheAccident() throws IOException {
         delete(OPERATOR, "/a");
         time += 9_000;
         delete(OPERATOR, "/b");
         time += 10_000;
-        delete(OPERATOR, "/c", "/d", "");
-        assertThat(candidates()).containsExactly("2:2", "2:3");
-        assertThat(find().mistake().doubts()).isEmpty();
+        delete(OPERATOR, "/c");
+        assertThat(text(sure().account().taken())).containsExactly("2:2", "2:1");
+        time += MINUTE;
+        delete(OPERATOR, "/d", "");
+        assertThat(unsure().offers())
+                .extracting(offer -> Account.count(offer.runs()))
+                .containsExactly(3L, 2L, 5L);
+    }
+
+    @Test
+    void aLoopOfShortSessionsIsOneAccident() throws IOException {
+        long session = 10;
+        for (String name : List.of("/a", "/b", "/c", "/d", "")) {
+            command(session++, name);
+        }
+        assertThat(sure().account().taken()).hasSize(5);
+        assertThat(sure().mistake().doubts()).isEmpty();
+    }
+
+    @Test
+    void attemptsAfterAFailedOneAreOneAccidentAndTheConsumerStays() throws IOException {
+        jobs(7);
+        delete(OTHER, job(1));
+        command(10, "/a", job(2));
+        command(11, job(3), job(4));
+        delete(OTHER, job(5));
+        command(12, job(6));
+        commit(OTHER, new Txn.CloseSession(null));
+        Verdict.Sure sure = sure();
+        assertThat(text(sure.account().taken())).containsExactly("10:2", "11:2", "12:1");
+        assertThat(text(sure.account().ordinary())).containsExactly("3:2");
+        assertThat(sure.wider()).isNull();
+    }
+
+    @Test
+    void afterShortConsumersNoAttemptInAQueueIsSure() throws IOException {
+        jobs(2);
+        command(10, job(1));
+        time += 61 * MINUTE;
+        command(11, "/a");
+        command(12, job(2));
+        assertThat(unsure().offers())
+                .extracting(offer -> text(offer.runs()))
+                .containsExactly(List.of("11:1"), List.of("11:1", "12:1"));
+    }
+
+    @Test
+    void aZnodeThatIsCreatedAgainEndsTheAccident() throws IOException {
+        command(10, "/a");
+        create(APP, "/a");
+        command(11, "/b");
+        Account account = sure().account();
+        assertThat(text(account.taken())).containsExactly("11:1");
+        assertThat(account.needless()).isEqualTo(1);
+    }
+
+    @Test
+    void aSlowSessionThatHasEndedIsAConsumer() throws IOException {
+        jobs(4);
+        commit(10, new Txn.CreateSession(30_000));
+        for (int i = 1; i <= 4; i++) {
+            time += 5000;
+            delete(10, job(i));
+        }
+        commit(10, new Txn.CloseSession(null));
+        assertThat(text(verdict(Verdict.NoAccident.class).account().ordinary()))
+                .containsExactly("10:4");
+    }
+
+    @Test
+    void theDeletesOfTheServersAndOfAnUndoAreCounted() throws IOException {
+        commit(OTHER, new Txn.Create(OpCode.CREATE, "/app/lock", null, Acl.OPEN, true, -1));
+        commit(OTHER, new Txn.CloseSession(List.of("/app/lock")));
+        commit(0, new Txn.Delete(OpCode.DELETE_CONTAINER, "/app/a"));
+        commit(
+                APP,
+                new Txn.Multi(
+                        List.of(
+                                new Txn.Create(OpCode.CREATE, "/app/x", null, Acl.OPEN, false, -1),
+                                new Txn.Delete(OpCode.DELETE, "/app/x"))));
+        assertThat(verdict(Verdict.NoAccident.class).account())
+                .isEqualTo(new Account(3, List.of(), List.of(), List.of(), 0, 3));
     }
 
     @Test
@@ -135,7 +249,7 @@ final class AccidentsTest {
         time += 20_000;
         zxid = Zxid.of(1, 0);
         delete(OPERATOR, "/a", "/b", "/c", "/d", "");
-        assertThat(candidates()).containsExactly("2:7");
+        assertThat(text(sure().account().taken())).containsExactly("2:7");
     }
 
     @Test
@@ -146,7 +260,7 @@ final class AccidentsTest {
             create(APP, "/user-1" + i);
         }
         delete(OPERATOR, "/a", "/b", "/c", "/d", "");
-        assertThat(candidates()).containsExactly("3:4", "2:5");
+        assertThat(text(unsure().account().taken())).containsExactly("3:4", "2:5");
     }
 
     @ParameterizedTest
@@ -159,22 +273,21 @@ final class AccidentsTest {
                 time += pause;
             }
         }
-        assertThat(candidates()).isEmpty();
+        verdict(Verdict.NoAccident.class);
     }
 
     @Test
-    void aFirstAttemptThatStoppedInAQueueIsNamed() throws IOException {
-        for (int i = 1; i <= 5; i++) {
-            create(APP, "/n000000000" + i);
-        }
-        delete(APP, "/n0000000001", "/n0000000002", "/n0000000003");
-        delete(OTHER, "/n0000000004", "/n0000000005");
-        delete(OPERATOR, "/a", "/b", "/c", "/d", "");
-        commit(OTHER, new Txn.CloseSession(null));
-        assertThat(find().mistake().doubts())
-                .singleElement()
-                .asString()
-                .contains("session 0x3", "--accident 0x11,0x13");
+    void attemptsThatStoppedInAQueueAreOfferedTogether() throws IOException {
+        jobs(5);
+        delete(APP, job(1));
+        command(10, job(2), job(3));
+        command(11, job(4));
+        assertThat(text(unsure().account().taken())).containsExactly("10:2", "11:1");
+        command(12, job(5), "/a", "/b", "/c", "/d", "");
+        assertThat(unsure().reason()).isEqualTo(Verdict.Reason.ATTEMPTS_OR_CONSUMERS);
+        assertThat(unsure().offers())
+                .extracting(offer -> text(offer.runs()))
+                .containsExactly(List.of("12:6"), List.of("10:2", "11:1", "12:6"));
     }
 
     @Test
@@ -197,15 +310,15 @@ final class AccidentsTest {
     }
 
     @Test
-    void oldAndSingleDeletesAreShownButDoNotCompeteWithTheRoot() throws IOException {
+    void oldDeletesStayButASingleOneCompetesWithTheRoot() throws IOException {
         delete(OTHER, "/a", "/b");
         time += 61 * MINUTE;
         delete(APP, "/c");
         delete(OPERATOR, "/d", "");
-        assertThat(candidates()).containsExactly("2:2");
-        assertThat(find().mistake().others())
-                .extracting(ChangeRun::session)
-                .containsExactly(APP, OTHER);
+        assertThat(text(unsure().account().taken())).containsExactly("1:1", "2:2");
+        Verdict.Sure all = (Verdict.Sure) decide(new Choice(true, List.of()));
+        assertThat(text(all.account().unusual())).containsExactly("3:2");
+        assertThat(((Verdict.Sure) decide(all.wider().choice())).account().staying()).isZero();
     }
 
     @Test
@@ -216,7 +329,8 @@ final class AccidentsTest {
         delete(APP, "/n0000000007", "/b");
         create(APP, "/n0000000009");
         delete(APP, "/n0000000008");
-        assertThat(candidates()).containsExactly("1:3");
+        assertThat(text(sure().account().taken())).containsExactly("1:3");
+        assertThat(text(sure().account().ordinary())).containsExactly("1:1");
     }
 
     @Test
@@ -225,7 +339,7 @@ final class AccidentsTest {
         snapshot();
         delete(APP, "/leader");
         remove("snapshot.0", "log.1");
-        assertThat(candidates()).isEmpty();
+        verdict(Verdict.NoAccident.class);
     }
 
     @Test
@@ -234,16 +348,15 @@ final class AccidentsTest {
         snapshot();
         delete(OPERATOR, "/c", "/d", "");
         remove("snapshot.0");
-        assertThatThrownBy(() -> find().mistake().before(source()))
+        assertThatThrownBy(() -> sure().mistake().before(source()))
                 .hasMessageContainingAll("do not reach back", "no snapshot", "--since 0xb");
         remove("log.1");
-        assertThatThrownBy(() -> find().mistake())
-                .hasMessageContainingAll("do not reach back", "--since 0xb");
+        assertThat(verdict(Verdict.CutOff.class).run().first().zxid()).isEqualTo(0xb);
         since = new Moment(Moment.Kind.TIME, 5);
-        assertThatThrownBy(() -> find().mistake()).hasMessageContaining("do not reach back");
+        verdict(Verdict.CutOff.class);
         assertThat(warnings).singleElement().asString().startsWith("the files begin at 0xb ");
         since = new Moment(Moment.Kind.ZXID, 0xb);
-        assertThat(find().mistake().before(source())).hasToString("before:0xb");
+        assertThat(sure().mistake().before(source())).hasToString("before:0xb");
     }
 
     @Test
@@ -253,13 +366,26 @@ final class AccidentsTest {
         time += MINUTE;
         delete(OPERATOR, "/a", "/b");
         remove("snapshot.0", "log.1");
-        assertThat(find().mistake().before(source())).hasToString("before:0xa");
+        assertThat(sure().mistake().before(source())).hasToString("before:0xa");
         SessionSearch whole = new SessionSearch(OPERATOR, "/app", since, Moment.END);
         assertThatThrownBy(() -> whole.find(source(), _ -> {}, _ -> {}))
                 .hasMessageContainingAll("whole life of session 0x2", "--since 0x9");
         SessionSearch part =
                 new SessionSearch(OPERATOR, "/app", new Moment(Moment.Kind.ZXID, 9), Moment.END);
         assertThat(part.find(source(), _ -> {}, _ -> {}).runs()).hasSize(1);
+    }
+
+    @Test
+    void aLoopWhoseBeginningMayBePurgedGivesAWarning() throws IOException {
+        command(10, "/a");
+        snapshot();
+        command(11, "/b");
+        assertThat(sure().mistake().doubts()).isEmpty();
+        remove("snapshot.0", "log.1");
+        assertThat(sure().mistake().doubts())
+                .singleElement()
+                .asString()
+                .contains("earlier attempts");
     }
 
     @Test
@@ -271,7 +397,7 @@ final class AccidentsTest {
         time += MINUTE;
         delete(OPERATOR, "/c", "/d", "");
         remove("log.a");
-        assertThatThrownBy(() -> find().mistake()).hasMessageContaining("do not reach back");
+        assertThat(decide(new Choice(true, List.of()))).isInstanceOf(Verdict.CutOff.class);
         try (SortedChanges changes = new SortedChanges("/app", Scratch.in(home))) {
             assertThat(changes.load(source(), 9, _ -> {})).isPresent();
         }
@@ -281,16 +407,20 @@ final class AccidentsTest {
     }
 
     @Test
-    void tooManyCandidatesAreNeverTakenForAll() throws IOException {
-        for (int i = 0; i <= AccidentSearch.SUSPECTS_MAX; i++) {
-            create(APP, "/" + "x".repeat(i + 1));
-            delete(OTHER, "/" + "x".repeat(i + 1));
-            time += MINUTE;
+    void tooManyCandidatesAreNeverTakenForAllAndStillCounted() throws IOException {
+        int count = 2 * KEPT_MAX + 7;
+        List<String> names = IntStream.range(0, count).mapToObj(i -> "/user-" + i).toList();
+        create(APP, names.toArray(String[]::new));
+        for (int i = 0; i < count; i++) {
+            command(10 + i, names.get(i));
         }
-        assertThat(find().isIncomplete()).isTrue();
+        Verdict.Unsure all = (Verdict.Unsure) decide(new Choice(true, List.of()));
+        assertThat(all.reason()).isEqualTo(Verdict.Reason.TOO_MANY_RUNS);
+        assertThat(all.account().unnamed()).isEqualTo(7);
+        assertThat(all.account().total()).isEqualTo(count);
+        time += 61 * MINUTE;
         delete(OPERATOR, "/a", "/b", "/c", "/d", "");
-        assertThat(find().isIncomplete()).isFalse();
-        assertThat(candidates()).containsExactly("2:5");
+        assertThat(text(sure().account().taken())).containsExactly("2:5");
     }
 
     @Test
