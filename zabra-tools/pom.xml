@@ -20,6 +20,11 @@
         </dependency>
         <dependency>
             <groupId>io.zabra</groupId>
+            <artifactId>zabra-recovery</artifactId>
+            <version>${project.version}</version>
+        </dependency>
+        <dependency>
+            <groupId>io.zabra</groupId>
             <artifactId>zabra-client</artifactId>
             <version>${project.version}</version>
         </dependency>

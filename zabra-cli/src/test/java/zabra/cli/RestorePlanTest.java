@@ -14,6 +14,8 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import zabra.protocol.Acl;
 import zabra.protocol.JuteWriter;
 import zabra.protocol.OpCode;
@@ -161,8 +163,9 @@ final class RestorePlanTest {
 
         assertThat(plan)
                 .containsPattern("after transaction 0x100000003 \\(\\d{4}-")
-                .containsPattern("replaces ends at 0x100000005 \\(\\d{4}-.*newer. Znodes: 9\\.")
-                .contains("The restored tree: Znodes: 7.");
+                .startsWith("This discards 2 transactions of the last 60 minutes, and 2 znodes.")
+                .containsPattern("this server ends at 0x100000005 \\(\\d{4}-")
+                .contains("Znodes afterwards: 7.");
         assertThat(one.resolve("saved-1")).doesNotExist();
         String first = succeeded(type(one, plan));
         String second = succeeded(type(two, plan));
@@ -177,7 +180,7 @@ final class RestorePlanTest {
         Path other = member("other", "/b", 5);
         Path behind = member("behind", "/a", 2);
 
-        assertThat(refused(type(other, plan))).contains("has another tree at 0x100000003");
+        assertThat(refused(type(other, plan))).contains("has another tree at that moment");
         assertThat(refused(type(behind, plan)))
                 .contains("do not have the moment", "a copy of the saved-N")
                 .doesNotContain("'end'");
@@ -214,10 +217,7 @@ final class RestorePlanTest {
 
     @Test
     void aSecondRestoreOfOneBackupGetsAHigherEpoch() throws IOException {
-        Path archive = home.resolve("backup.zip");
-        try (OutputStream out = Files.newOutputStream(archive)) {
-            BackupTool.write(new DataLocation(one, null), out, _ -> {});
-        }
+        Path archive = archiveOf(one);
         String first = succeeded(restore(two, "--plan", "--from", archive.toString()));
         succeeded(type(two, first));
         setEpochs(two, epochOf(first) + 5000, epochOf(first) + 5000);
@@ -234,7 +234,7 @@ final class RestorePlanTest {
 
         Run back = goBack(one, restored);
         assertThat(succeeded(back)).contains("ends at 0x100000005");
-        assertThat(back.err()).contains("start it only when they serve again");
+        assertThat(back.err()).isEmpty();
 
         assertThat(epochs(one)).containsExactly(1L, 1L);
         assertThat(znodes(one)).isEqualTo(9);
@@ -243,7 +243,7 @@ final class RestorePlanTest {
     }
 
     @Test
-    void goingBackLaterKeepsEachLogAndGivesAllOneEpoch() throws IOException {
+    void goingBackLaterKeepsEachLogAndItsEpochAndRaisesTheAcceptedOne() throws IOException {
         String plan = plan(one);
         long epoch = epochOf(plan);
         String restored = succeeded(type(one, plan));
@@ -254,7 +254,7 @@ final class RestorePlanTest {
         assertThat(goBack(one, restored).err()).isEmpty();
         succeeded(goBack(two, restored));
 
-        assertThat(epochs(one)).containsExactly(epoch + 1000, epoch + 1000).isEqualTo(epochs(two));
+        assertThat(epochs(one)).containsExactly(epoch + 1000, 1L).isEqualTo(epochs(two));
         assertThat(List.of(znodes(one), znodes(two))).containsExactly(9, 8);
         String log = "version-2/log.100000001";
         assertThat(Files.isSameFile(one.resolve(log), one.resolve("saved-1/" + log))).isFalse();
@@ -290,8 +290,7 @@ final class RestorePlanTest {
         assertThat(refused(goBack(two, restored))).contains("has no record of a restore");
 
         succeeded(restore(two, "--replace", "--from", two.toString(), "--at", "0x100000002"));
-        assertThat(refused(goBack(two, restored)))
-                .contains("was left out", "move its version-2 away");
+        assertThat(refused(goBack(two, restored))).contains("was left out", "start it as it is");
         assertThat(refused(restore(two, "--back"))).contains("nothing was changed", "--back 0x7d0");
         assertThat(znodes(two)).isEqualTo(6);
     }
@@ -360,5 +359,97 @@ final class RestorePlanTest {
         assertThat(succeeded(Run.of("rescue", config, "--yes", "--at", "0x100000003")))
                 .contains("zabra server " + config);
         assertThat(znodes(one)).isEqualTo(7);
+    }
+
+    private Path archiveOf(Path data) throws IOException {
+        Path archive = home.resolve(data.getFileName() + ".zip");
+        try (OutputStream out = Files.newOutputStream(archive)) {
+            BackupTool.write(new DataLocation(data, null), out, _ -> {});
+        }
+        return archive;
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "--plan",
+                "--replace",
+                "--replace --mode exact",
+                "--replace --mode exact --dry-run"
+            })
+    void anotherClusterIsTheFirstAndTheLastWarningAndStopsNoScript(String options)
+            throws IOException {
+        Path staging = member("staging", "/s", 3);
+        Files.writeString(staging.resolve("cluster"), "staging\n");
+        Files.writeString(one.resolve("cluster"), "prod\n");
+
+        Run run = restore(one, (options + " --json --from " + archiveOf(staging)).split(" ", -1));
+
+        assertThat(succeeded(run))
+                .contains("\"sourceCluster\":\"staging\"", "\"serverCluster\":\"prod\"");
+        List<String> lines = run.err().lines().toList();
+        assertThat(List.of(lines.getFirst(), lines.getLast()))
+                .allMatch(line -> line.matches("warning: .*ANOTHER CLUSTER.* staging,.* prod"));
+        assertThat(lines.get(1)).startsWith("This discards all data of this server");
+    }
+
+    @Test
+    void aPlanNamesItsOwnClusterAndWarnsOfAForeignTreeWithoutAName() throws IOException {
+        Files.writeString(one.resolve("cluster"), "prod\n");
+        Run own = restore(one, "--plan", "--from", archiveOf(one).toString());
+        assertThat(succeeded(own))
+                .startsWith("The backup and this server belong to the cluster prod.");
+        assertThat(own.err()).isEmpty();
+
+        Run foreign =
+                restore(one, "--plan", "--from", archiveOf(member("other", "/b", 2)).toString());
+        assertThat(foreign.err()).contains("shares no znode with this server");
+        assertThat(succeeded(foreign)).contains("discards all data of this server, with 5 znodes");
+    }
+
+    @Test
+    void aServerThatHasCopiedTheRestoredTreeGivesItUpOnlyOnRequest() throws IOException {
+        String plan = plan(one);
+        String restored = succeeded(type(one, plan));
+        setEpochs(two, epochOf(plan) + 1, epochOf(plan) + 1);
+
+        String refusal = refused(goBack(two, restored));
+        assertThat(refusal).contains("was left out");
+        assertThat(succeeded(type(two, refusal))).contains("then has no data");
+
+        assertThat(DataLocation.holds(two.resolve("version-2"), "snapshot.")).isFalse();
+        assertThat(epochs(two)).containsExactly(epochOf(plan) + 1, 0L);
+        assertThat(znodes(two.resolve("saved-1"))).isEqualTo(8);
+    }
+
+    /** Scripts of the releases read these fields. */
+    @Test
+    void theJsonHasTheReleasedFields() throws IOException {
+        String tree =
+                "moment source verified lastZxid epoch tree znodes sessions ephemerals applied"
+                        + " command replaced";
+        assertFields(restore(one, "--plan", "--at", "0x100000003", "--json"), tree);
+        Run applied = restore(one, "--replace", "--from", two.toString(), "--json");
+        assertFields(applied, tree + " saved backCommand");
+        assertFields(
+                restore(one, "--json", "--back", find("--back (\\w+)", applied.out())),
+                "command applied source end replaced saved");
+        assertFields(
+                restore(
+                        one,
+                        "--json",
+                        "--replace",
+                        "--mode",
+                        "exact",
+                        "--from",
+                        archiveOf(two).toString()),
+                "snapshotZxid lastZxid transactions end saved replaced backCommand");
+    }
+
+    private static void assertFields(Run run, String names) {
+        assertThat(succeeded(run)).hasLineCount(1);
+        for (String name : names.split(" ", -1)) {
+            assertThat(run.out()).containsPattern("\"" + name + "\":(?!null)");
+        }
     }
 }

@@ -13,11 +13,11 @@ import zabra.house.bad.Nondeterministic;
 /** What must give the same result for the same calls does nothing that could differ. */
 final class DeterminismTest {
     /** No thread, lock, clock, socket, file, random source, logger or system property. */
-    private static final Set<String> PURE = Set.of("protocol", "consensus", "tree");
+    private static final Set<String> PURE = Set.of("protocol", "consensus", "tree", "recovery");
 
     /** As the pure ones, but the world, threads too, comes to it through ports. */
     private static final Set<String> REPLAYABLE =
-            Set.of("protocol", "consensus", "tree", "peer", "simulator");
+            Set.of("protocol", "consensus", "tree", "recovery", "peer", "simulator");
 
     /** Classes whose documentation says why they hold a lock. */
     private static final Set<String> LOCKS =

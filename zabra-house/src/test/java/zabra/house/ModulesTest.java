@@ -26,6 +26,13 @@ final class ModulesTest {
                     Map.entry("tree", List.of("zabra.protocol", "javax.security.auth.x500")),
                     Map.entry("storage", List.of("zabra.protocol", "org.xerial.snappy")),
                     Map.entry(
+                            "recovery",
+                            List.of(
+                                    "zabra.protocol",
+                                    "zabra.consensus",
+                                    "zabra.tree",
+                                    "zabra.storage")),
+                    Map.entry(
                             "peer",
                             List.of(
                                     "zabra.protocol",
@@ -101,6 +108,7 @@ final class ModulesTest {
                             "simulator",
                             List.of(
                                     "zabra.client",
+                                    "zabra.recovery",
                                     "zabra.protocol",
                                     "zabra.consensus",
                                     "zabra.tree",
@@ -109,6 +117,7 @@ final class ModulesTest {
                     Map.entry(
                             "tools",
                             List.of(
+                                    "zabra.recovery",
                                     "zabra.protocol",
                                     "zabra.consensus",
                                     "zabra.tree",
@@ -127,6 +136,7 @@ final class ModulesTest {
                             "cli",
                             List.of(
                                     "zabra.tools",
+                                    "zabra.recovery",
                                     "zabra.protocol",
                                     "zabra.consensus",
                                     "zabra.tree",

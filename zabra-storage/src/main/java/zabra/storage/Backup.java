@@ -38,8 +38,18 @@ public final class Backup {
      * @param snapshotZxid the snapshot's
      * @param lastZxid the last transaction in snapshot or log
      * @param txnCount transactions in the log
+     * @param cluster the {@code cluster.name} of the server; empty if it is unknown
      */
-    public record Summary(long snapshotZxid, long lastZxid, long txnCount) {
+    public record Summary(long snapshotZxid, long lastZxid, long txnCount, String cluster) {
+        /** Of an unknown cluster. */
+        public Summary(long snapshotZxid, long lastZxid, long txnCount) {
+            this(snapshotZxid, lastZxid, txnCount, "");
+        }
+
+        private Summary of(String name) {
+            return new Summary(snapshotZxid, lastZxid, txnCount, name);
+        }
+
         private String text() {
             return Zxid.toString(snapshotZxid) + " " + Zxid.toString(lastZxid) + " " + txnCount;
         }
@@ -52,6 +62,9 @@ public final class Backup {
         default void txn(LogHistory at) {}
     }
 
+    /** What the last entry of an archive says. */
+    private record Claim(String summary, String cluster) {}
+
     private static final String SUMMARY = "backup";
     private static final int SUMMARY_MAX = 256;
 
@@ -63,11 +76,17 @@ public final class Backup {
      * @param snapshots where snapshots and epochs are
      * @param logs where logs are; may be the same
      * @param running whether a server may be using the directories
+     * @param cluster the server's {@code cluster.name}; empty if it has none
      * @param warnings is told of each damaged snapshot that an older one took the place of
      * @throws StorageException where files are damaged, or there is no state of this server's own
      */
     public static Summary write(
-            Disk snapshots, Disk logs, boolean running, OutputStream out, Consumer<String> warnings)
+            Disk snapshots,
+            Disk logs,
+            boolean running,
+            String cluster,
+            OutputStream out,
+            Consumer<String> warnings)
             throws IOException {
         DamagedData.refuseUnfinished(snapshots);
         if (UnfinishedCopy.isBegun(snapshots)) {
@@ -93,7 +112,7 @@ public final class Backup {
                             + ": the server started to follow a new leader during the backup, and"
                             + " may have removed transactions that were already copied: try again");
         }
-        return finish(zip, summary);
+        return finish(zip, summary.of(cluster));
     }
 
     /** As {@link #write}, for the server itself. It compresses less, because the server waits. */
@@ -135,7 +154,9 @@ public final class Backup {
     }
 
     private static Summary finish(ZipOutputStream zip, Summary summary) throws IOException {
-        zip.putNextEntry(entry(SUMMARY));
+        ZipEntry last = entry(SUMMARY);
+        ClusterField.write(last, summary.cluster());
+        zip.putNextEntry(last);
         zip.write(summary.text().getBytes(StandardCharsets.US_ASCII));
         zip.closeEntry();
         zip.finish();
@@ -206,16 +227,16 @@ public final class Backup {
                 throw new IllegalArgumentException(disk.describe("") + " is not empty");
             }
         }
-        String claimed = unpack(in, snapshots, logs);
+        Claim claimed = unpack(in, snapshots, logs);
         snapshots.syncDirectory();
         logs.syncDirectory();
         Recovery.Recovered found =
                 new Recovery(snapshots, logs, RecoveryOptions.DEFAULT).recover(new Check());
         Summary summary = new Summary(found.snapshotZxid(), found.lastZxid(), found.txnCount());
-        if (!summary.text().equals(claimed)) {
+        if (!summary.text().equals(claimed.summary())) {
             throw new StorageException(
                     "the backup says it holds \""
-                            + claimed
+                            + claimed.summary()
                             + "\" (snapshot, last transaction, transactions), but it holds "
                             + summary.text()
                             + ": it was changed, use another backup");
@@ -225,11 +246,10 @@ public final class Backup {
                     "the backup holds an empty database. It was made from a new server, or without"
                             + " the server's transaction log: use another backup");
         }
-        return summary;
+        return summary.of(claimed.cluster());
     }
 
-    /** What the last entry says. */
-    private static String unpack(InputStream in, Disk snapshots, Disk logs) throws IOException {
+    private static Claim unpack(InputStream in, Disk snapshots, Disk logs) throws IOException {
         List<String> names = new ArrayList<>();
         try {
             // The caller has the stream.
@@ -244,7 +264,9 @@ public final class Backup {
                 }
                 String name = entry.getName();
                 if (name.equals(SUMMARY)) {
-                    return new String(zip.readNBytes(SUMMARY_MAX), StandardCharsets.US_ASCII);
+                    return new Claim(
+                            new String(zip.readNBytes(SUMMARY_MAX), StandardCharsets.US_ASCII),
+                            ClusterField.read(entry));
                 }
                 if (!name.matches("(snapshot|log)\\.[0-9a-f]{1,16}(\\.gz|\\.snappy)?")
                         || names.contains(name)) {

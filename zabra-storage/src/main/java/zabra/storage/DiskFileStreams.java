@@ -5,18 +5,18 @@ import java.io.InputStream;
 import java.io.OutputStream;
 
 /** A {@link DiskFile} from its begin to its end as a stream; closing a stream leaves it open. */
-final class DiskFileStreams {
+public final class DiskFileStreams {
     private DiskFileStreams() {}
 
     /**
      * From the file's begin on. What was written is synced piece by piece: a sync of all at once
      * would keep the device busy for so long that the log, if it is on the same, stands still.
      */
-    static OutputStream output(DiskFile file) {
+    public static OutputStream output(DiskFile file) {
         return new Output(file);
     }
 
-    static InputStream input(DiskFile file) {
+    public static InputStream input(DiskFile file) {
         return new Input(file);
     }
 

@@ -86,6 +86,17 @@ public final class EpochFiles {
         return snapshots.exists(CURRENT) || snapshots.exists(ACCEPTED);
     }
 
+    public static boolean isName(String file) {
+        return file.equals(CURRENT) || file.equals(ACCEPTED);
+    }
+
+    /** Writes both files into a directory that no server uses yet; durable when this returns. */
+    public static void create(Disk snapshots, Epochs epochs) throws IOException {
+        EpochFiles files = new EpochFiles(snapshots);
+        files.write(ACCEPTED, epochs.accepted());
+        files.write(CURRENT, epochs.current());
+    }
+
     /** What is durable; {@link #load} comes first. */
     public Epochs epochs() {
         if (epochs == null) {

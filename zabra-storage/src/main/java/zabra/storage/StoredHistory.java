@@ -43,6 +43,11 @@ public record StoredHistory(Disk snapshotDisk, Disk logDisk) {
         return UnfinishedCopy.isBegun(snapshotDisk);
     }
 
+    /** Whether a state of a leader has arrived, and has not replaced the other files yet. */
+    public boolean hasReceivedState() throws IOException {
+        return snapshotDisk.list().stream().anyMatch(StorageNames::isReceived);
+    }
+
     /** The first transaction of a log file; empty if there is none that can be read. */
     public Optional<LoggedTxn> firstTxn(String log) throws IOException {
         try (TxnLogReader reader = new TxnLogReader(logDisk, log)) {

@@ -34,7 +34,7 @@ class BackupTest {
     private static byte[] backup(Disk disk, String... warnings) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         List<String> warned = new ArrayList<>();
-        Backup.write(disk, disk, true, out, warned::add);
+        Backup.write(disk, disk, true, "", out, warned::add);
         assertThat(warned).containsExactly(warnings);
         return out.toByteArray();
     }
@@ -175,7 +175,9 @@ class BackupTest {
         epochs.load(25);
         epochs.writeAccepted(3);
         assertThatThrownBy(() -> backup(disk)).hasMessageContaining("try again");
-        assertThat(Backup.write(disk, disk, false, new ByteArrayOutputStream(), _ -> {}).lastZxid())
+        assertThat(
+                        Backup.write(disk, disk, false, "", new ByteArrayOutputStream(), _ -> {})
+                                .lastZxid())
                 .as("after the server has stopped")
                 .isEqualTo(25);
         epochs.writeCurrent(3);

@@ -42,7 +42,7 @@ final class LiveLogTest {
     void aBackupFindsNoDamage(int seed) throws IOException {
         Disk live = startServer(seed);
         Backup.Summary summary =
-                Backup.write(live, live, true, OutputStream.nullOutputStream(), _ -> {});
+                Backup.write(live, live, true, "", OutputStream.nullOutputStream(), _ -> {});
         assertThat(summary.lastZxid()).isGreaterThanOrEqualTo(FIRST_WRITES);
     }
 
@@ -64,7 +64,8 @@ final class LiveLogTest {
                     .hasMessageContaining("a damaged record");
         }
         assertThatThrownBy(() ->
-                        Backup.write(live, live, true, OutputStream.nullOutputStream(), _ -> {}))
+                        Backup.write(
+                                live, live, true, "", OutputStream.nullOutputStream(), _ -> {}))
                 .hasMessageContaining("a damaged record");
         assertThat(LastWrite.in(live, live).orElseThrow().damaged()).isTrue();
     }
@@ -99,6 +100,7 @@ final class LiveLogTest {
                                                     live,
                                                     live,
                                                     true,
+                                                    "",
                                                     OutputStream.nullOutputStream(),
                                                     _ -> {})
                                             .lastZxid())

@@ -6,36 +6,23 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import zabra.cli.terminal.Report;
 import zabra.json.JsonObject;
-import zabra.storage.LastWrite;
+import zabra.recovery.LaterWrites;
 import zabra.tools.data.RestoreTool;
-import zabra.tools.history.Replay;
 import zabra.tools.recovery.WayBack;
 
-/** Runs {@code zabra restore --back}. */
-record BackRun(Report report, RestoreText text, RestoreTool tool) {
+/** Prints {@code zabra restore --back}. */
+record BackRun(Report report, RestoreText text, RestoreTool tool, RestoreOptions options) {
     /**
-     * @param name the zxid of the restore, or empty. Without it, a server that was left out would
-     *     undo an older restore
+     * @param zxid of the restore. Without it, a server that was left out would undo an older one
      */
-    void run(String name, boolean dryRun, Replay replay) throws IOException {
-        boolean applies = !dryRun && !name.isEmpty();
+    void run(OptionalLong zxid) throws IOException {
+        boolean applies = options.applies() && zxid.isPresent();
         if (applies) {
             tool.putBack();
             tool.check();
         }
-        WayBack way = new WayBack(tool);
-        if (!name.isEmpty() && !name.equalsIgnoreCase(way.name())) {
-            throw new IOException(
-                    "the last restore of this server was to "
-                            + way.name()
-                            + ", not to "
-                            + name
-                            + ". Nothing was changed. "
-                            + WayBack.LEFT_OUT
-                            + ". If"
-                            + " it was restored differently, --back without a zxid shows its way");
-        }
-        String command = text.backCommand(tool).orElseThrow();
+        WayBack way = new WayBack(tool, zxid, options.replace);
+        String command = text.backCommand(way.zxid());
         JsonObject json = new JsonObject().put("command", command).put("applied", applies);
         if (way.isDone()) {
             if (applies) {
@@ -45,43 +32,49 @@ record BackRun(Report report, RestoreText text, RestoreTool tool) {
             return;
         }
         describe(way, json);
-        if (way.keepsEpoch()) {
-            report.warn(
-                    "this server has never served the restored tree. If others have, start it only"
-                            + " when they serve again. Otherwise their election may lose the last"
-                            + " writes from before the restore");
-        }
         if (applies) {
-            Optional<Path> saved = way.apply(replay);
+            text.beginReplacing();
+            Optional<Path> saved = way.apply(options.replay(report));
             saved.ifPresent(text::saySaved);
             report.result(
                     () -> json.put("saved", saved.orElse(null)),
                     () ->
-                            "Gone back. Before you start any server, run this on all others:\n  "
+                            "Gone back. Run this on all other servers, and start them all:\n  "
                                     + command);
             return;
         }
         String advice = "Stop all servers, and run this on each one:\n  " + command;
-        if (!dryRun) {
+        if (options.applies()) {
             throw new IOException("nothing was changed, because --back has no zxid. " + advice);
         }
         report.result(() -> json, () -> "Nothing was changed. " + advice);
     }
 
     private void describe(WayBack way, JsonObject json) throws IOException {
-        Optional<LastWrite> end = way.end();
-        json.put("source", way.source());
-        end.ifPresent(last -> json.put("end", RestoreText.point(last).json()));
+        LaterWrites later = way.discarded();
+        report.say(
+                "This discards what was written after the restore: "
+                        + RestoreText.transactions(later)
+                        + ".");
+        json.put("discarded", RestoreText.json(later));
+        way.replaced()
+                .ifPresent(present -> {
+                    json.put("replaced", RestoreText.point(present).json());
+                    text.sayReplaced(present);
+                });
+        json.put("source", way.source().orElse(null));
+        way.end().ifPresent(last -> json.put("end", RestoreText.point(last).json()));
+        if (way.source().isEmpty()) {
+            report.say(
+                    "This server then has no data. It votes again when it has copied the tree of a"
+                            + " leader.");
+            return;
+        }
         report.say(
                 "The data from before the restore is in "
-                        + way.source()
-                        + end.map(last -> ", and ends at " + RestoreText.point(last) + ".")
+                        + way.source().get()
+                        + way.end()
+                                .map(last -> ", and ends at " + RestoreText.point(last) + ".")
                                 .orElse(", and has no transaction."));
-        Optional<LastWrite> present = tool.present();
-        if (present.isPresent()) {
-            json.put("replaced", RestoreText.point(present.get()).json());
-            text.compare(
-                    present.get(), end.map(LastWrite::timeMillis).orElse(0L), OptionalLong.empty());
-        }
     }
 }

@@ -137,6 +137,7 @@ public final class BackupCommand extends Subcommand {
         return new JsonObject()
                 .put("snapshotZxid", Zxid.toString(summary.snapshotZxid()))
                 .put("lastZxid", Zxid.toString(summary.lastZxid()))
-                .put("transactions", summary.txnCount());
+                .put("transactions", summary.txnCount())
+                .put("cluster", summary.cluster().isEmpty() ? null : summary.cluster());
     }
 }

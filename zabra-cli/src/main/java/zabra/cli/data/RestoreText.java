@@ -2,19 +2,31 @@ package zabra.cli.data;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
+import zabra.cli.terminal.InterruptNotice;
 import zabra.cli.terminal.Report;
+import zabra.json.JsonObject;
 import zabra.protocol.Zxid;
+import zabra.recovery.LaterWrites;
 import zabra.storage.LastWrite;
 import zabra.storage.RestoreMark;
-import zabra.tools.data.DataLocation;
 import zabra.tools.data.RestoreTool;
 import zabra.tools.history.Point;
 import zabra.tools.recovery.ShellLine;
 
 /** The lines that all kinds of restore print. */
-record RestoreText(Report report, DataLocation location) {
+final class RestoreText {
+    private final Report report;
+    private final RestoreTool tool;
+    private volatile boolean replacing;
+
+    RestoreText(Report report, RestoreTool tool) {
+        this.report = report;
+        this.tool = tool;
+    }
+
     static Point point(LastWrite write) {
         return new Point(
                 write.zxid(),
@@ -23,42 +35,92 @@ record RestoreText(Report report, DataLocation location) {
                         : OptionalLong.of(write.timeMillis()));
     }
 
-    /**
-     * @param restoredMillis 0 if it is unknown
-     */
-    void compare(LastWrite old, long restoredMillis, OptionalLong znodes) {
-        boolean newer = restoredMillis > 0 && old.timeMillis() > restoredMillis;
-        report.say(
-                "The data that it replaces ends at "
-                        + point(old)
-                        + (newer ? ", which is newer." : ".")
-                        + (znodes.isPresent() ? " Znodes: " + znodes.getAsLong() + "." : ""));
+    static String count(long number, String noun) {
+        return number + " " + noun + (number == 1 ? "" : "s");
+    }
+
+    /** For example {@code 420 transactions of the last 3 minutes}. */
+    static String transactions(LaterWrites later) {
+        if (later.count() == 0) {
+            return later.isComplete() ? "no transaction" : "an unknown number of transactions";
+        }
+        return (later.isComplete() ? "" : "at least ")
+                + count(later.count(), "transaction")
+                + " of the last "
+                + period(Duration.ofMillis(later.lastMillis() - later.firstMillis()));
+    }
+
+    /** Rounds up, so that the loss does not seem smaller than it is. */
+    private static String period(Duration length) {
+        long seconds = Math.ceilDiv(length.toMillis(), 1000);
+        if (seconds <= 1) {
+            return "second";
+        } else if (seconds <= 120) {
+            return seconds + " seconds";
+        } else if (length.toMinutes() < 120) {
+            return Math.ceilDiv(seconds, 60) + " minutes";
+        }
+        return length.toDays() < 2
+                ? Math.ceilDiv(seconds, 3600) + " hours"
+                : Math.ceilDiv(seconds, 86_400) + " days";
+    }
+
+    static JsonObject json(LaterWrites later) {
+        return new JsonObject()
+                .put("transactions", later.count())
+                .put("complete", later.isComplete());
+    }
+
+    void sayReplaced(LastWrite old) {
+        report.say("The present data of this server ends at " + point(old) + ".");
         if (old.damaged()) {
             report.warn(
                     "this server's log is damaged after "
                             + Zxid.toString(old.zxid())
-                            + ". It may hold later transactions, which only the saved files keep");
+                            + ". The log may hold later transactions, which only the saved copy"
+                            + " keeps");
         }
+    }
+
+    void sayNothingReplaced() throws IOException {
+        report.say(
+                "This server has no data that it would replace, in "
+                        + tool.location().dirs().data().toAbsolutePath()
+                        + ".");
     }
 
     void saySaved(Path directory) {
         report.say("The old files are in " + directory + ".");
     }
 
-    void sayWayBack(String command) {
-        report.say("To go back, stop all servers, and run this on each one:\n  " + command);
+    /** The command that undoes the restore with this zxid. */
+    String backCommand(long zxid) {
+        return ShellLine.restore(tool.location()).add("--back", Zxid.toString(zxid)).toString();
     }
 
-    /** The beginning of a command for the same directories. */
-    ShellLine restoreLine() {
-        ShellLine line = new ShellLine("restore").add(location.place());
-        return location.log() == null ? line : line.add("--log", location.log());
+    /** Prints the command that undoes the last restore, unless the server had no data before. */
+    void sayWayBack(JsonObject json) throws IOException {
+        Optional<RestoreMark> mark = tool.facts().data().mark();
+        if (mark.isPresent() && !mark.get().saved().equals(RestoreMark.NOTHING)) {
+            String command = backCommand(mark.get().zxid());
+            report.say("To go back, stop all servers, and run this on each one:\n  " + command);
+            json.put("backCommand", command);
+        }
     }
 
-    /** The command that undoes the last restore; empty if the server had no data before. */
-    Optional<String> backCommand(RestoreTool tool) throws IOException {
-        return tool.mark()
-                .filter(mark -> !mark.saved().equals(RestoreMark.NOTHING))
-                .map(mark -> restoreLine().add("--back", Zxid.toString(mark.zxid())).toString());
+    /** From now on the server's files may change. */
+    void beginReplacing() {
+        replacing = true;
+    }
+
+    InterruptNotice noticeOnInterrupt() {
+        return new InterruptNotice(
+                report,
+                () ->
+                        replacing
+                                ? "This server has either its old data or the new data, and the old"
+                                      + " files are kept in both cases. Run the same command again"
+                                      + " before you start the server"
+                                : "Nothing was changed. You can run the same command again");
     }
 }

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import zabra.cli.terminal.InterruptNotice;
 import zabra.cli.terminal.Subcommand;
 import zabra.json.JsonObject;
 import zabra.protocol.Zxid;
@@ -27,6 +28,10 @@ import zabra.tools.recovery.Rescue;
         },
         footer = {"", "Example:", "  zabra rescue zoo.cfg --dry-run"})
 public final class RescueCommand extends Subcommand {
+    private static final String INTERRUPTED =
+            "The rescue is not complete, and the old files are kept. Run the same command again"
+                    + " before you start the server";
+
     @Parameters(paramLabel = "zoo.cfg", description = "The survivor's configuration.")
     private Path file;
 
@@ -61,7 +66,7 @@ public final class RescueCommand extends Subcommand {
         rescue.plan().forEach(report::say);
         rescue.check();
         JsonObject json =
-                rescue.start().json().put("removed", rescue.removed()).put("applied", !dryRun);
+                rescue.tree().json().put("removed", rescue.removed()).put("applied", !dryRun);
         rescue.damage().ifPresent(damage -> json.put("damage", damage));
         if (dryRun) {
             report.result(() -> json, () -> "Nothing was changed.");
@@ -73,9 +78,12 @@ public final class RescueCommand extends Subcommand {
             throw new IOException(
                     "the log is damaged, and nobody was asked. Nothing was changed. To accept the"
                             + " loss, add --at "
-                            + Zxid.toString(rescue.start().past().point().zxid()));
+                            + Zxid.toString(rescue.tree().past().point().zxid()));
         }
-        Path saved = rescue.apply();
+        Path saved;
+        try (InterruptNotice _ = new InterruptNotice(report, () -> INTERRUPTED)) {
+            saved = rescue.apply();
+        }
         json.put("saved", saved)
                 .put("startCommand", rescue.startCommand())
                 .put("addCommands", rescue.addCommands());

@@ -2,6 +2,7 @@ package zabra.cli.terminal;
 
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
@@ -99,16 +100,24 @@ public final class Report implements AutoCloseable {
 
     /** Returns the answer, which is empty at the end of the input. */
     public String ask(String question) throws IOException {
+        return ask(question, System.in);
+    }
+
+    private String ask(String question, InputStream in) throws IOException {
         note(question);
         String answer =
-                new BufferedReader(new InputStreamReader(System.in, Charset.defaultCharset()))
-                        .readLine();
+                new BufferedReader(new InputStreamReader(in, Charset.defaultCharset())).readLine();
         return answer == null ? "" : answer.strip();
     }
 
     /** Fails unless the user answers yes. */
     public void confirm() throws IOException {
-        if (!ask("Type yes to continue:").matches("(?i)y|yes")) {
+        confirm(System.in);
+    }
+
+    /** The same with the answer from another input. */
+    public void confirm(InputStream in) throws IOException {
+        if (!ask("Type yes to continue:", in).matches("(?i)y|yes")) {
             throw new IOException("nothing was changed. Answer yes, or use --yes");
         }
     }

@@ -162,7 +162,7 @@ final class RestoreJob implements Job {
         History.in(other.toString()).at(1000).commit(1).snapshot().commit(2);
         Disk disk = new FileSystemDisk(new DataDirs(other, other, false).snapshotFiles(), false);
         try (OutputStream out = Files.newOutputStream(Path.of(ARCHIVE))) {
-            Backup.write(disk, disk, false, out, _ -> {});
+            Backup.write(disk, disk, false, "", out, _ -> {});
         }
     }
 

@@ -120,7 +120,7 @@ class BackupAndRestoreTest {
         assertThat(names(data)).containsExactly("saved-1", "version-2");
         assertThat(out.toString())
                 .containsPattern("The backup ends at 0x\\w+ \\(\\d{4}-")
-                .containsPattern("replaces ends at 0x\\w+ \\(\\d{4}-.*, which is newer")
+                .containsPattern("This discards \\d transactions of the last")
                 .contains("The old files are in " + data.resolve("saved-1"));
         try (ZabraServer server = server(data.resolve("saved-1"))) {
             out.getBuffer().setLength(0);

@@ -380,6 +380,11 @@ public final class Election {
         return roster.quorums().voters().size() - (roster.isVoter(sid) ? 1 : 0);
     }
 
+    /** Whether this server waits for the result of a round. */
+    public boolean isElecting() {
+        return phase == Phase.ELECTING;
+    }
+
     private boolean isLooking() {
         return phase == Phase.ELECTING || phase == Phase.LEAVING;
     }

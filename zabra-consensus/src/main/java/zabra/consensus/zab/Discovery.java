@@ -1,20 +1,24 @@
 package zabra.consensus.zab;
 
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import zabra.consensus.quorum.Roster;
 import zabra.protocol.Zxid;
+import zabra.protocol.quorum.Exclusion;
+import zabra.protocol.quorum.HistoryEnd;
 import zabra.protocol.quorum.QuorumMessage.AckEpoch;
 
 /**
  * How a new leader gets its epoch. The epoch is greater than all that a quorum has accepted before,
  * a quorum accepts it, and no server in that quorum has a newer history than the leader. Servers
- * without a vote do not count.
+ * without a vote do not count, nor do those that a restore has excluded.
  */
 final class Discovery {
     private final Roster roster;
     private final long ownEpoch;
     private final long ownZxid;
+    private final Optional<Exclusion> exclusion;
     private final Set<Long> reported = new TreeSet<>();
     private final Set<Long> promised = new TreeSet<>();
     private long greatest;
@@ -27,6 +31,7 @@ final class Discovery {
         roster = member.roster();
         ownEpoch = history.currentEpoch();
         ownZxid = history.lastLogged();
+        exclusion = history.exclusion();
         this.greatest = Math.max(greatest, history.acceptedEpoch());
         reported.add(member.options().sid());
     }
@@ -73,7 +78,8 @@ final class Discovery {
                             + " in epoch "
                             + ack.currentEpoch());
         }
-        if (ack.lastZxid() >= 0) {
+        HistoryEnd theirs = new HistoryEnd(ack.currentEpoch(), ack.lastZxid());
+        if (ack.lastZxid() >= 0 && exclusion.filter(each -> each.excludes(theirs)).isEmpty()) {
             promised.add(learner.sid());
         }
     }

@@ -85,6 +85,9 @@ public interface EnsembleEffects extends Effects, HandoverEffects {
     /** For operators: this server does not join a leader that lacks its committed history. */
     default void leaderRefused(long leader, String why) {}
 
+    /** For operators: after a restore, this server elects no leader with that one. */
+    default void serverExcluded(long sid) {}
+
     // ---- durable steps
 
     /**

@@ -1,10 +1,13 @@
 package zabra.consensus.zab;
 
 import java.util.ArrayDeque;
+import java.util.Optional;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.quorum.Roster;
 import zabra.consensus.zab.handover.Server;
 import zabra.protocol.Zxid;
+import zabra.protocol.quorum.Exclusion;
+import zabra.protocol.quorum.HistoryEnd;
 import zabra.protocol.quorum.QuorumMessage.Proposal;
 import zabra.protocol.txn.MembershipTxn;
 
@@ -44,6 +47,7 @@ final class History implements Server.Log {
     private long currentEpoch;
     private boolean voting;
     private final boolean mayBegin;
+    private final Optional<Exclusion> exclusion;
 
     /** The installed state may contain parts of later transactions. */
     private boolean blurred;
@@ -65,6 +69,7 @@ final class History implements Server.Log {
         currentEpoch = recovered.currentEpoch();
         voting = lastLogged >= 0;
         mayBegin = recovered.mayBegin();
+        exclusion = recovered.exclusion();
         window =
                 new Window(
                         lastLogged,
@@ -85,6 +90,12 @@ final class History implements Server.Log {
      */
     boolean isVoting() {
         return voting;
+    }
+
+    /** The exclusion of the last restore, as long as this history is the one that it has left. */
+    Optional<Exclusion> exclusion() {
+        return exclusion.filter(
+                each -> each.own().equals(new HistoryEnd(currentEpoch, lastLogged)));
     }
 
     /** Whether this server has transactions of its own that a leader could lack. */

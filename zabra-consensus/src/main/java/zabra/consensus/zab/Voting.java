@@ -23,6 +23,7 @@ final class Voting {
     private final PhaseContext member;
     private final Election election;
     private final Candidacy candidacy = new Candidacy();
+    private final RestoredQuorum restored;
 
     /** The last vote of each server. */
     private final Map<Long, Notification> early = new TreeMap<>();
@@ -32,6 +33,7 @@ final class Voting {
 
     Voting(PhaseContext member) {
         this.member = member;
+        restored = new RestoredQuorum(member);
         election =
                 new Election(
                         member.options().sid(),
@@ -136,7 +138,7 @@ final class Voting {
     void look() {
         History history = member.history();
         long vote =
-                history.isVoting()
+                history.isVoting() && restored.isHeard()
                         ? candidacy.zxid(
                                 member.options().sid(),
                                 history.lastLogged(),
@@ -146,7 +148,19 @@ final class Voting {
         election.look(vote, history.currentEpoch(), member.now());
         Map<Long, Notification> votes = new TreeMap<>(early);
         early.clear();
-        votes.forEach((from, notification) -> election.receive(from, notification, member.now()));
+        votes.forEach(this::receive);
+    }
+
+    /** Passes a vote to the election. */
+    void receive(long from, Notification notification) {
+        boolean waited = !restored.isHeard();
+        if (election.isElecting() && restored.ignores(from, notification)) {
+            return;
+        }
+        if (waited && restored.isHeard()) {
+            look();
+        }
+        election.receive(from, notification, member.now());
     }
 
     /**

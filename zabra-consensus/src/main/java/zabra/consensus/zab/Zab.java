@@ -100,7 +100,7 @@ public final class Zab implements Consensus {
             roles.voting().keep(from, notification);
             return;
         }
-        election.receive(from, notification, pace.now());
+        roles.voting().receive(from, notification);
         roles.takeDecision();
     }
 

@@ -2,6 +2,7 @@ package zabra.consensus.zab;
 
 import java.util.Optional;
 import zabra.consensus.quorum.Membership;
+import zabra.protocol.quorum.Exclusion;
 
 /**
  * What a member has on its disk when it starts.
@@ -14,6 +15,7 @@ import zabra.consensus.quorum.Membership;
  * @param mayBegin whether a server with {@code lastLogged} -1 may begin with an empty database when
  *     every voter has said that it has no data either
  * @param proposed a change of the membership that is in the log, and was not known to be committed
+ * @param exclusion what the last restore has left; it may have ended
  */
 public record ZabState(
         long lastLogged,
@@ -21,7 +23,26 @@ public record ZabState(
         long acceptedEpoch,
         long currentEpoch,
         boolean mayBegin,
-        Optional<Membership> proposed) {
+        Optional<Membership> proposed,
+        Optional<Exclusion> exclusion) {
+
+    /** The state of a server that was never restored. */
+    public ZabState(
+            long lastLogged,
+            long applied,
+            long acceptedEpoch,
+            long currentEpoch,
+            boolean mayBegin,
+            Optional<Membership> proposed) {
+        this(
+                lastLogged,
+                applied,
+                acceptedEpoch,
+                currentEpoch,
+                mayBegin,
+                proposed,
+                Optional.empty());
+    }
 
     /** The state of a server that does not begin with an empty database by agreement. */
     public ZabState(long lastLogged, long applied, long acceptedEpoch, long currentEpoch) {

@@ -3,7 +3,7 @@ package zabra.interop.manual;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Checks one row of "A server was left out" in recovery.md. */
+/** Starts servers in an unlucky order after a restore, and after going back. */
 final class LeftOutQuorumTest extends ServersToRestore {
     @Test
     void theOnlyRestoredServerStaysOutOfAnOldQuorumUntilItGoesBack() throws Exception {
@@ -18,5 +18,36 @@ final class LeftOutQuorumTest extends ServersToRestore {
         start(1);
 
         assertServe(List.of("a", "b", "c", "new"), 1, 2, 3);
+    }
+
+    @Test
+    void theOnlyRestoredServerElectsNoLeaderWithAServerThatHasLaterWrites() throws Exception {
+        restore(first, 1);
+        start(2, 3);
+        create(2, "/new");
+        stopAll();
+
+        start(1, 2);
+        assertStaysOut(1, "Server 2 was not restored like this server");
+        start(3);
+
+        assertServe(List.of("a", "b", "c", "new"), 2, 3);
+    }
+
+    @Test
+    void goingBackKeepsTheLastWritesInAnyOrderOfStarts() throws Exception {
+        start(2, 3);
+        create(2, "/last");
+        stopAll();
+        String back = printed("--back", restore(first, 1, 2, 3));
+        start(1, 2);
+        create(1, "/new");
+        stopAll();
+        onEach(back, 1, 2, 3);
+
+        // Server 1 has the shortest log, and server 3 has never served the restored tree.
+        start(1, 3);
+
+        assertServe(List.of("a", "b", "c", "last"), 1, 3);
     }
 }

@@ -19,15 +19,13 @@ final class PartialRestoreTest extends ServersToRestore {
     }
 
     @Test
-    void serversThatWereLeftOutCopyTheRestoredTreeAndSaySo() throws Exception {
-        restore(first, 1);
-        start(1, 2);
-        assertServe(List.of("a"), 1, 2);
-        start(3);
-        assertServe(List.of("a"), 3);
+    void aServerThatWasLeftOutCopiesTheRestoredTreeAndSaysSo() throws Exception {
+        restore(first, 1, 2);
+        start(1, 2, 3);
+        assertServe(List.of("a"), 1, 2, 3);
 
-        Await.until("both say so", TIMEOUT, () -> logged(JOINED) == 2);
-        shell.type(home, "ls 2/data/replaced-1-*.zip 3/data/replaced-1-*.zip");
+        Await.until("it says so", TIMEOUT, () -> logged(JOINED) == 1);
+        shell.type(home, "ls 3/data/replaced-1-*.zip");
     }
 
     @Test
@@ -66,13 +64,10 @@ final class PartialRestoreTest extends ServersToRestore {
     void ofTwoPlansThatOfTheQuorumServes() throws Exception {
         restore(first, 1, 2);
         restore(second, 3);
-        // The later plan wins this election.
         start(3, 1);
-        assertStaysOut(1, ALONE);
         start(2);
 
         assertServe(List.of("a"), 1, 2);
-        log.clear();
         assertStaysOut(3, ALONE);
     }
 

@@ -101,6 +101,9 @@ public interface PeerEvents {
     /** This member does not join a leader that lacks its committed history. */
     default void leaderRefused(long leader, String why) {}
 
+    /** See {@link zabra.consensus.zab.EnsembleEffects#serverExcluded}. */
+    default void serverExcluded(long sid) {}
+
     /** A vote came from that server. A server without data only asks who leads. */
     default void voted(long sid, boolean hasData) {}
 

@@ -421,6 +421,11 @@ public final class ZabAdapter implements EnsembleEffects {
     }
 
     @Override
+    public void serverExcluded(long sid) {
+        events.serverExcluded(sid);
+    }
+
+    @Override
     public void failoverTimeoutRaised(long millis) {
         events.failoverTimeoutRaised(millis);
     }

@@ -95,6 +95,22 @@ public final class ConfigReader {
         return dirs;
     }
 
+    /** The value of {@code cluster.name}; empty if there is none. Other keys may be wrong. */
+    public String readClusterName(Path file) throws ConfigException {
+        return gather(file).get(OwnKeys.CLUSTER_NAME);
+    }
+
+    /** Whether the servers log in to each other. It needs no JAAS file. */
+    public boolean readQuorumLogins(Path file) throws ConfigException {
+        return gather(file).get(QuorumSaslKeys.ENABLED);
+    }
+
+    private Settings gather(Path file) throws ConfigException {
+        Settings settings = new Settings();
+        gather(file, List.of(), settings, new IndexedKeys(settings));
+        return settings;
+    }
+
     private void gather(Path file, List<String> overrides, Settings settings, IndexedKeys families)
             throws ConfigException {
         fromProperties(settings, families);

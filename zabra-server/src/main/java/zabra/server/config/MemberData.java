@@ -18,9 +18,7 @@ import zabra.storage.StoredHistory;
  * @param members the file of the stored members, if there is one
  */
 record MemberData(Path dataDir, Optional<String> members) {
-    /**
-     * Empty for a new directory, for a restored archive, and for the directory of a single server.
-     */
+    /** Empty for a new directory, also with a restored archive, and for that of a single server. */
     static Optional<MemberData> in(Path dataDir) {
         Path files = new DataDirs(dataDir, dataDir, false).snapshotFiles();
         if (!Files.isDirectory(files)) {

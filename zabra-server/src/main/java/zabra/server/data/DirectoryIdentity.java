@@ -66,6 +66,12 @@ public final class DirectoryIdentity {
         owner.verifyMember(identity);
     }
 
+    /** The cluster that has used the directory; empty if that is unknown. */
+    public static String cluster(DataDirs dirs) throws IOException {
+        String known = new DirectoryIdentity(dirs).read(CLUSTER);
+        return known == null ? "" : known;
+    }
+
     private void verifyMember(IdentityConfig identity) throws IOException {
         OptionalLong member = identity.member();
         if (member.isEmpty()) {

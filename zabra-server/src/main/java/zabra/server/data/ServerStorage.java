@@ -37,6 +37,7 @@ import zabra.server.run.StartException;
 import zabra.storage.DamagedData;
 import zabra.storage.Disk;
 import zabra.storage.EpochFiles;
+import zabra.storage.ExclusionFile;
 import zabra.storage.MembershipFiles;
 import zabra.storage.Recovery;
 import zabra.storage.ReplacedData;
@@ -110,7 +111,7 @@ public final class ServerStorage {
                         snapshotDisk,
                         logDisk,
                         disk(config.dirs().log()),
-                        config.storage().recovery());
+                        ExclusionFile.restrict(config.storage().recovery(), snapshotDisk));
         files = new Snapshots(snapshotDisk, logDisk, config.storage().compression(), digests);
         recovered = recoverOrAwaitRepair(recovery, replaced, events);
         durable.set(recovered.lastZxid());
@@ -273,7 +274,8 @@ public final class ServerStorage {
                         Math.max(found.accepted(), epoch),
                         found.current(),
                         member.mayBegin() && !damaged,
-                        proposed);
+                        proposed,
+                        ExclusionFile.read(snapshotDisk));
         restores.begin(state, RestoreMark.read(snapshotDisk));
         return state;
     }

@@ -23,16 +23,24 @@ public final class RestoreLog {
     /** Null unless this server has a restored state that it has never served. */
     private RestoreMark unused;
 
+    /** Whether this server has gone back, and has not served since. */
+    private boolean wentBack;
+
     RestoreLog() {}
 
     /** Call it before the member starts. */
     public void begin(ZabState state, Optional<RestoreMark> mark) {
         epoch = state.currentEpoch();
         unused = mark.filter(each -> each.isUnused(state.lastLogged(), epoch)).orElse(null);
+        wentBack =
+                mark.filter(each -> each.saved().equals(RestoreMark.UNDONE)).isPresent()
+                        && state.exclusion()
+                                .filter(each -> each.own().epoch() == epoch)
+                                .isPresent();
     }
 
     void serving(long now) {
-        if (epoch > 0 && now - epoch >= SKIPPED_EPOCHS) {
+        if (epoch > 0 && now - epoch >= SKIPPED_EPOCHS && !wentBack) {
             LOG.warn(
                     "This server was probably left out of a restore: it was in epoch {}, and the"
                         + " ensemble is in epoch {}. It now has the leader's data. If that restore"
@@ -42,6 +50,26 @@ public final class RestoreLog {
         }
         epoch = now;
         unused = null;
+        wentBack = false;
+    }
+
+    void excluded(long sid) {
+        if (wentBack) {
+            LOG.warn(
+                    "Server {} still has the restored tree, and this server has gone back. This"
+                        + " server waits for a quorum of other servers. Stop server {}, and run the"
+                        + " same zabra restore --back there. See \"Go back\" in docs/recovery.md",
+                    sid,
+                    sid);
+        } else {
+            LOG.warn(
+                    "Server {} was not restored like this server, and has writes that this server's"
+                        + " restore has not counted. This server waits for a quorum of other"
+                        + " servers. Stop server {}, and run the same zabra restore there. See \"A"
+                        + " server was left out\" in docs/recovery.md",
+                    sid,
+                    sid);
+        }
     }
 
     void refused(long leader, String why) {

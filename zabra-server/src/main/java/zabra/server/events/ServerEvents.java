@@ -271,6 +271,11 @@ public final class ServerEvents implements PeerEvents {
     }
 
     @Override
+    public void serverExcluded(long sid) {
+        restores.excluded(sid);
+    }
+
+    @Override
     public void clientsDisconnected(String why) {
         LOG.info("Disconnecting the clients that waited for a leader: {}", why);
     }

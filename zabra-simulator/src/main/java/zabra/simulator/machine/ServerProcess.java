@@ -37,6 +37,7 @@ import zabra.simulator.world.Socket;
 import zabra.simulator.world.VirtualTime;
 import zabra.storage.Disk;
 import zabra.storage.EpochFiles;
+import zabra.storage.ExclusionFile;
 import zabra.storage.HistoryLocator;
 import zabra.storage.MembershipFiles;
 import zabra.storage.Recovery;
@@ -114,7 +115,8 @@ final class ServerProcess {
         logs = oneDirectory ? data : tampering.disk(fuse.on(machine.logDisk()));
 
         tree = newTree();
-        Recovery recovery = new Recovery(data, logs, machine.recovery());
+        Recovery recovery =
+                new Recovery(data, logs, ExclusionFile.restrict(machine.recovery(), data));
         Snapshots snapshots = new Snapshots(data, logs, options.compression());
         EpochFiles epochs = new EpochFiles(data);
         Found found = recoverOrAwaitRepair(recovery, snapshots, epochs);
@@ -222,14 +224,15 @@ final class ServerProcess {
                 alone ? null : membership::everybody);
     }
 
-    private ZabState state(EpochFiles.Epochs stored, Memberships memberships) {
+    private ZabState state(EpochFiles.Epochs stored, Memberships memberships) throws IOException {
         return new ZabState(
                 durable,
                 tree.lastZxid(),
                 stored.accepted(),
                 stored.current(),
                 false,
-                memberships.proposed());
+                memberships.proposed(),
+                ExclusionFile.read(data));
     }
 
     private Peer peer(Ensemble ensemble, Journal journal, SimulatedSnapshots saving) {

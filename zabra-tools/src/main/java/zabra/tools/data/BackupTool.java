@@ -21,7 +21,12 @@ public final class BackupTool {
             DataLocation location, OutputStream out, Consumer<String> warnings) throws IOException {
         StoredHistory files = location.history();
         return Backup.write(
-                files.snapshotDisk(), files.logDisk(), mayRun(location.dirs()), out, warnings);
+                files.snapshotDisk(),
+                files.logDisk(),
+                mayRun(location.dirs()),
+                location.cluster(),
+                out,
+                warnings);
     }
 
     /** ZooKeeper takes no lock, so only a directory that Zabra has used can be known to be idle. */
@@ -52,7 +57,7 @@ public final class BackupTool {
     public static Backup.Summary verify(Path file) throws IOException {
         try (InputStream stored = Files.newInputStream(file)) {
             InputStream in = BackupKeys.of(System.getenv()).decrypted(file.toString(), stored);
-            return RestoreTool.inspect(in, Path.of(System.getProperty("java.io.tmpdir"))).summary();
+            return Archive.inspect(in, Path.of(System.getProperty("java.io.tmpdir"))).summary();
         }
     }
 }

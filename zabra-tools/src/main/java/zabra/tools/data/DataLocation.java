@@ -13,6 +13,7 @@ import zabra.server.config.ConfigException;
 import zabra.server.config.ConfigReader;
 import zabra.server.config.DataDirs;
 import zabra.server.config.ServerConfig;
+import zabra.server.data.DirectoryIdentity;
 import zabra.storage.DirectoryLock;
 import zabra.storage.FileSystemDisk;
 import zabra.storage.StoredHistory;
@@ -169,6 +170,26 @@ public record DataLocation(Path place, Path log) {
     public ServerConfig config() throws IOException {
         try {
             return ConfigReader.ofThisProcess().read(place, WITHOUT_QUORUM_LOGIN).config();
+        } catch (ConfigException e) {
+            throw invalid(e);
+        }
+    }
+
+    /** The server's {@code cluster.name}; empty if it has none. */
+    public String cluster() throws IOException {
+        try {
+            String configured =
+                    isConfigured() ? ConfigReader.ofThisProcess().readClusterName(place) : "";
+            return configured.isEmpty() ? DirectoryIdentity.cluster(dirs()) : configured;
+        } catch (ConfigException e) {
+            throw invalid(e);
+        }
+    }
+
+    /** Whether the configuration lets the servers log in to each other. */
+    public boolean hasQuorumLogins() throws IOException {
+        try {
+            return ConfigReader.ofThisProcess().readQuorumLogins(place);
         } catch (ConfigException e) {
             throw invalid(e);
         }

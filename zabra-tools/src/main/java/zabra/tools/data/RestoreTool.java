@@ -1,30 +1,27 @@
 package zabra.tools.data;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.io.PushbackInputStream;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import zabra.recovery.Facts;
+import zabra.recovery.Install;
+import zabra.recovery.LaterWrites;
+import zabra.recovery.StoredData;
 import zabra.server.config.DataDirs;
 import zabra.server.data.OwnerProcess;
-import zabra.storage.Backup;
 import zabra.storage.DirectoryLock;
 import zabra.storage.Disk;
 import zabra.storage.DurableFiles;
 import zabra.storage.FileAccess;
 import zabra.storage.FileSystemDisk;
-import zabra.storage.LastWrite;
-import zabra.storage.RestoreMark;
-import zabra.storage.StorageException;
 import zabra.storage.StoredHistory;
 
 /**
- * Restores a backup into the directories of a stopped server.
+ * Reads, locks and replaces the directories of a stopped server.
  *
  * @param replace whether existing data may be replaced
  * @param create whether missing directories are created
@@ -34,8 +31,8 @@ public record RestoreTool(DataLocation location, boolean replace, boolean create
     public static final String UNPACKED = "zabra-unpacked";
 
     /** Writes a new state into empty directories, durably. */
-    public interface Content<T> {
-        T write(Disk snapshots, Disk logs) throws IOException;
+    public interface Content {
+        void write(Install install) throws IOException;
     }
 
     /** Runs when the old files are saved, and before they are replaced. */
@@ -43,93 +40,40 @@ public record RestoreTool(DataLocation location, boolean replace, boolean create
         void accept(Path directory) throws IOException;
     }
 
-    /**
-     * The result of a restore.
-     *
-     * @param saved the directory that has the old files; empty if there were none
-     */
-    public record Installed<T>(T result, Optional<Path> saved) {}
-
-    /** What an archive holds. */
-    public record Archive(Backup.Summary summary, Optional<LastWrite> end) {}
-
-    /** Keeps the old data if the backup is damaged. */
-    public Installed<Archive> restore(InputStream in) throws IOException {
-        return install(
-                (snapshots, logs) -> {
-                    Archive archive = receive(in, snapshots, logs);
-                    nextMark(archive.summary().lastZxid()).write(snapshots);
-                    return archive;
-                },
-                _ -> {});
-    }
-
-    /** The record of the server's last restore. */
-    public Optional<RestoreMark> mark() throws IOException {
-        Path files = location.dirs().snapshotFiles();
-        return Files.isDirectory(files)
-                ? RestoreMark.read(FileSystemDisk.forReading(files))
-                : Optional.empty();
-    }
-
-    /**
-     * The record for a restore to this zxid. Call it inside {@link #install}. The way back skips a
-     * restored state that has never served, so a repeated command does not change it.
-     */
-    public RestoreMark nextMark(long zxid) throws IOException {
-        Optional<RestoreMark> last = mark();
+    /** Reads what the rules need to know. It changes nothing, so the server may run. */
+    public Facts facts() throws IOException {
         DataDirs dirs = location.dirs();
-        if (last.isPresent() && isUnused(last.get())) {
-            String saved = last.get().saved();
-            // The name of a deleted copy may soon be that of other files.
-            boolean exists = Files.isDirectory(dirs.data().resolve(saved));
-            if (exists || saved.equals(RestoreMark.NOTHING)) {
-                return new RestoreMark(zxid, saved);
-            }
-        }
-        return new RestoreMark(
-                zxid,
-                DataLocation.holds(dirs.snapshotFiles(), "snapshot.")
-                        ? SavedFiles.nextName(dirs)
-                        : RestoreMark.NOTHING);
+        Optional<StoredHistory> files = files();
+        StoredData data =
+                files.isPresent()
+                        ? StoredData.read(files.get().snapshotDisk(), files.get().logDisk())
+                        : StoredData.NONE;
+        // The name of a deleted copy may soon be that of other files.
+        boolean hasWayBack =
+                data.mark()
+                        .filter(mark -> Files.isDirectory(dirs.data().resolve(mark.saved())))
+                        .isPresent();
+        return new Facts(data, hasWayBack, SavedFiles.nextName(dirs));
     }
 
-    /** Whether the server still has the state of its last restore, and has never served it. */
-    public boolean isUnused(RestoreMark mark) throws IOException {
-        Disk files = FileSystemDisk.forReading(location.dirs().snapshotFiles());
-        try {
-            return mark.isUnused(
-                    present().map(LastWrite::zxid).orElse(0L),
-                    new StoredHistory(files, files).currentEpoch());
-        } catch (StorageException e) {
-            // A damaged epoch file must not prevent the restore that replaces it.
-            return false;
-        }
+    /** The transactions that the server has after this one. */
+    public LaterWrites laterWrites(long zxid) throws IOException {
+        Optional<StoredHistory> files = files();
+        return files.isPresent() ? LaterWrites.in(files.get(), zxid) : LaterWrites.NONE;
     }
 
-    /** Unpacks a backup into a temporary directory in {@code scratch}, and deletes that again. */
-    public static Archive inspect(InputStream in, Path scratch) throws IOException {
-        Path temporary = Files.createTempDirectory(scratch, UNPACKED);
-        try {
-            Disk disk = new FileSystemDisk(temporary, false);
-            return receive(in, disk, disk);
-        } finally {
-            DirectorySwap.delete(temporary);
-        }
-    }
-
-    /** The end of the server's present data; empty if it has none that can be read. */
-    public Optional<LastWrite> present() throws IOException {
+    private Optional<StoredHistory> files() throws IOException {
         DataDirs dirs = location.dirs();
         if (!Files.isDirectory(dirs.snapshotFiles())) {
             return Optional.empty();
         }
         Disk snapshots = FileSystemDisk.forReading(dirs.snapshotFiles());
-        return LastWrite.in(
-                snapshots,
-                Files.isDirectory(dirs.logFiles())
-                        ? FileSystemDisk.forReading(dirs.logFiles())
-                        : snapshots);
+        return Optional.of(
+                new StoredHistory(
+                        snapshots,
+                        Files.isDirectory(dirs.logFiles())
+                                ? FileSystemDisk.forReading(dirs.logFiles())
+                                : snapshots));
     }
 
     /**
@@ -188,8 +132,26 @@ public record RestoreTool(DataLocation location, boolean replace, boolean create
         }
     }
 
-    /** Saves and replaces the server's files. Keeps the old ones if writing the new ones fails. */
-    public <T> Installed<T> install(Content<T> content, Saved saved) throws IOException {
+    /** The same as {@link #install(Content, Saved)}, for a plan that was made from these facts. */
+    public Optional<Path> install(Facts planned, Content content, Saved saved) throws IOException {
+        return install(
+                install -> {
+                    if (!facts().equals(planned)) {
+                        throw new IOException(
+                                "the server's files have changed since the plan was made. Nothing"
+                                        + " was changed. Run the command again");
+                    }
+                    content.write(install);
+                },
+                saved);
+    }
+
+    /**
+     * Saves and replaces the server's files. Keeps the old ones if writing the new ones fails.
+     *
+     * @return the saved copy; empty if the server had no files
+     */
+    public Optional<Path> install(Content content, Saved saved) throws IOException {
         return locked(swap -> {
             for (Path version : swap.directories()) {
                 refuseToReplace(version);
@@ -275,32 +237,18 @@ public record RestoreTool(DataLocation location, boolean replace, boolean create
         }
     }
 
-    private static Archive receive(InputStream in, Disk snapshots, Disk logs) throws IOException {
-        PushbackInputStream bytes = new PushbackInputStream(in);
-        int first = bytes.read();
-        if (first < 0) {
-            throw new IOException("standard input is empty, expected a backup");
-        }
-        bytes.unread(first);
-
-        Backup.Summary summary = Backup.restore(bytes, snapshots, logs);
-        // Read the rest of the archive, so that the sender does not get a broken pipe.
-        bytes.transferTo(OutputStream.nullOutputStream());
-        return new Archive(summary, LastWrite.in(snapshots, logs));
-    }
-
-    private <T> Installed<T> fill(Content<T> content, Saved saved, DirectorySwap swap)
+    private Optional<Path> fill(Content content, Saved saved, DirectorySwap swap)
             throws IOException {
         boolean done = false;
         try {
-            T result = content.write(swap.snapshots(), swap.logs());
+            content.write(new Install(swap.snapshots(), swap.logs()));
             Optional<Path> old = SavedFiles.save(location.dirs());
             if (old.isPresent()) {
                 saved.accept(old.get());
             }
             swap.finish();
             done = true;
-            return new Installed<>(result, old);
+            return old;
         } finally {
 
             if (!done) {

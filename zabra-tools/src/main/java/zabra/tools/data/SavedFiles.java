@@ -12,7 +12,9 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import zabra.server.config.DataDirs;
 import zabra.storage.DirectoryLock;
+import zabra.storage.Disk;
 import zabra.storage.DurableFiles;
+import zabra.storage.FileSystemDisk;
 
 /**
  * Keeps the files of a stopped server before they are replaced, in a data directory {@code saved-N}
@@ -41,12 +43,24 @@ public final class SavedFiles {
         return number == 0 ? Optional.empty() : Optional.of(dirs.data().resolve(PREFIX + number));
     }
 
+    /** The files of a saved copy; empty if there is no such copy. */
+    public static Optional<Disk> open(Path copy) throws IOException {
+        Path files = copy.resolve("version-2");
+        FileSystemDisk.checkReachable(files);
+        return Files.isDirectory(files)
+                ? Optional.of(FileSystemDisk.forReading(files))
+                : Optional.empty();
+    }
+
     /** The name that the next copy gets. */
     static String nextName(DataDirs dirs) throws IOException {
         return PREFIX + (lastNumber(dirs) + 1);
     }
 
     private static int lastNumber(DataDirs dirs) throws IOException {
+        if (!Files.isDirectory(dirs.data())) {
+            return 0;
+        }
         try (Stream<Path> listed = Files.list(dirs.data())) {
             return listed.map(path -> path.getFileName().toString())
                     .filter(name -> name.matches(NUMBERED))

@@ -19,6 +19,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import zabra.protocol.Zxid;
+import zabra.recovery.SourceFacts;
 import zabra.server.config.ConfigException;
 import zabra.storage.Backup;
 import zabra.storage.Disk;
@@ -53,6 +54,7 @@ public final class Source implements Closeable {
     private PieceStore store;
     private Path unpacked;
     private Path directory;
+    private String cluster = "";
 
     private interface Opener {
         void open(Source source) throws IOException;
@@ -139,7 +141,8 @@ public final class Source implements Closeable {
                 try (InputStream in = Files.newInputStream(path)) {
                     unpack(place, keys.decrypted(place, in));
                 } catch (StorageException e) {
-                    throw e.getMessage().startsWith(place)
+                    // The decryption names the file itself.
+                    throw !keys.isEmpty()
                             ? e
                             : new StorageException(e.kind(), place + ": " + e.getMessage(), e);
                 }
@@ -178,6 +181,7 @@ public final class Source implements Closeable {
 
     private void addServer(DataLocation location) throws IOException {
         addFiles(location.dirs().snapshotFiles(), location.history());
+        cluster = location.cluster();
     }
 
     private void addFiles(Path path, StoredHistory files) throws IOException {
@@ -202,6 +206,7 @@ public final class Source implements Closeable {
         List<Series> all = new ArrayList<>();
         found.all().forEach(all::addAll);
         all.addAll(found.empty());
+        cluster = found.cluster(all);
         for (Series one : all) {
             String name = store.describe(one.name());
             if (keys.isEmpty() || !one.keyId().isEmpty()) {
@@ -241,7 +246,7 @@ public final class Source implements Closeable {
                     new History(name, SingleFiles.snapshot(file, SnapshotReader.extension(head))));
         } else {
             Disk disk = new FileSystemDisk(unpacked, false);
-            Backup.restore(in, disk, disk);
+            cluster = Backup.restore(in, disk, disk).cluster();
             in.transferTo(OutputStream.nullOutputStream());
             histories.add(new History(name, new StoredHistory(disk, disk)));
         }
@@ -296,6 +301,11 @@ public final class Source implements Closeable {
         return found == null ? Optional.empty() : Inventory.completeAt(store, found);
     }
 
+    /** The {@code cluster.name} of the server that had this data; empty if it is unknown. */
+    public String cluster() {
+        return cluster;
+    }
+
     /** The snapshot directory, if the source is a server's data. */
     public Optional<Path> directory() {
         return Optional.ofNullable(directory);
@@ -339,12 +349,11 @@ public final class Source implements Closeable {
                 reasons.add(e.getMessage());
             }
         }
-        throw new IOException(
-                "the files do not have the moment "
-                        + moment
-                        + ": "
-                        + String.join("; ", reasons)
-                        + advice(moment));
+        String problem =
+                moment.equals(Moment.END)
+                        ? "the files give no tree: "
+                        : "the files do not have the moment " + moment + ": ";
+        throw new MissingMomentException(problem + String.join("; ", reasons), advice(moment));
     }
 
     private String advice(Moment moment) {
@@ -366,8 +375,13 @@ public final class Source implements Closeable {
                         : "");
     }
 
+    /** What the rules of a restore need to know of a tree of this source. */
+    public SourceFacts facts(PastTree<DataTree> past) throws IOException {
+        return new SourceFacts(past.point().zxid(), past.tree().digest(), epoch());
+    }
+
     /** The newest epoch that the files show. */
-    public long epoch() throws IOException {
+    private long epoch() throws IOException {
         History history = histories.getFirst();
         StoredHistory files = history.files();
         AtomicLong zxid =

@@ -7,9 +7,10 @@ import java.util.List;
 import java.util.Optional;
 import zabra.consensus.quorum.Member;
 import zabra.server.config.EnsembleConfig;
+import zabra.tools.data.DataLocation;
 
 /** The members of an ensemble, without the server whose files a command changes. */
-record OtherMembers(List<Member> all) {
+public record OtherMembers(List<Member> all) {
     private static final int CONNECT_TIMEOUT_MILLIS = 2000;
 
     static OtherMembers of(EnsembleConfig ensemble) {
@@ -17,6 +18,18 @@ record OtherMembers(List<Member> all) {
                 ensemble.membership().members().values().stream()
                         .filter(member -> member.sid() != ensemble.sid())
                         .toList());
+    }
+
+    /** Names another member that runs, if the server's configuration shows one. */
+    public static Optional<String> runningBeside(DataLocation server) {
+        try {
+            return server.isConfigured()
+                    ? server.config().ensemble().flatMap(each -> of(each).running())
+                    : Optional.empty();
+        } catch (IOException e) {
+            // A restore needs only the directories of the configuration.
+            return Optional.empty();
+        }
     }
 
     /** Names the first one that listens at its election port. */

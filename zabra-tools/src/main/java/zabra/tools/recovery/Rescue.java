@@ -1,24 +1,29 @@
 package zabra.tools.recovery;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.protocol.Zxid;
+import zabra.recovery.Facts;
+import zabra.recovery.Install;
+import zabra.recovery.LaterWrites;
+import zabra.recovery.Plan;
+import zabra.recovery.Request;
+import zabra.recovery.Rules;
+import zabra.recovery.SourceFacts;
 import zabra.server.config.ConfigUpdate;
 import zabra.server.config.EnsembleConfig;
 import zabra.server.config.ServerConfig;
 import zabra.server.ensemble.StoredMembership;
 import zabra.storage.DurableFiles;
 import zabra.storage.FileSystemDisk;
-import zabra.storage.LastWrite;
-import zabra.storage.MembershipFiles;
 import zabra.tools.data.DataLocation;
 import zabra.tools.data.RestoreTool;
 import zabra.tools.history.Moment;
@@ -43,11 +48,12 @@ public final class Rescue {
     /** With Kerberos, and with some certificates, a server accepts only the hosts of members. */
     private final boolean checksHosts;
 
-    private final Optional<LastWrite> present;
-    private final NewStart start;
+    private final Facts facts;
+    private final Plan decided;
+    private final NewTree tree;
     private final long acceptedEpoch;
     private final Optional<String> damage;
-    private final Optional<LaterWrites> discarded;
+    private final LaterWrites discarded;
 
     /**
      * Reads the server's files, and changes nothing.
@@ -67,9 +73,9 @@ public final class Rescue {
                                                 + " describes a standalone server, which needs no"
                                                 + " quorum"));
         others = OtherMembers.of(ensemble);
-        checksHosts = ensemble.ports().tls().isPresent() || hasQuorumLogins(file);
+        checksHosts = ensemble.ports().tls().isPresent() || location.hasQuorumLogins();
         target = new RestoreTool(location, true, false);
-        present = target.present();
+        facts = target.facts();
         try (Source source = Source.open(file.toString(), null, null)) {
             Optional<ReadableEnd> readable = Optional.empty();
             PastTree<DataTree> past;
@@ -89,34 +95,25 @@ public final class Rescue {
                 }
             }
             damage = readable.map(ReadableEnd::damage);
-            discarded = LaterWrites.in(location, past.point().zxid());
-            acceptedEpoch = source.epoch();
-            start =
-                    NewStart.of(
-                            past,
-                            NewStart.epochAfter(
-                                    Math.max(
-                                            acceptedEpoch,
-                                            Zxid.epoch(ensemble.membership().version()))));
+            discarded = target.laterWrites(past.point().zxid());
+            SourceFacts found = source.facts(past);
+            acceptedEpoch = found.newestEpoch();
+            Request request = new Request.Rescue(found, ensemble.membership().version());
+            decided =
+                    RefusedException.require(Rules.decide(facts, request), location, past.source());
+            tree = NewTree.of(past, decided);
         }
-    }
-
-    /** The tools read a configuration without these logins, so that they need no JAAS file. */
-    private static boolean hasQuorumLogins(Path file) throws IOException {
-        return Files.readAllLines(file, StandardCharsets.ISO_8859_1).stream()
-                .anyMatch(
-                        line -> line.matches("(?i)\\s*quorum\\.auth\\.enableSasl[\\s=:]+true\\s*"));
     }
 
     /** Whether the files are the result of a rescue, and the server has logged nothing since. */
     private boolean isRescued() throws IOException {
         return others.all().isEmpty()
-                && present.map(LastWrite::zxid).equals(Optional.of(ensemble.membership().version()))
-                && !DataLocation.holds(target.location().dirs().logFiles(), "log.");
+                && facts.data().lastZxid() == ensemble.membership().version()
+                && !facts.data().hasLog();
     }
 
-    public NewStart start() {
-        return start;
+    public NewTree tree() {
+        return tree;
     }
 
     /** Why the log cannot be read to its end; empty if it can. */
@@ -131,7 +128,7 @@ public final class Rescue {
 
     /** What will happen, and what may be lost. */
     public List<String> plan() {
-        Point last = start.past().point();
+        Point last = tree.past().point();
         List<String> lines = new ArrayList<>();
         lines.add(
                 "Server "
@@ -143,18 +140,20 @@ public final class Rescue {
                                         + "."));
         damage.ifPresent(text -> lines.add("Its log is damaged: " + text + "."));
         lines.add(
-                (damage.isEmpty() && discarded.isEmpty()
+                (damage.isEmpty() && discarded.count() == 0
                                 ? "Its last transaction is "
                                 : "The last transaction that it keeps is ")
                         + last
                         + ". Every write that the others committed after it is lost.");
-        discarded.ifPresent(later ->
-                lines.add(
-                        "Later transactions in its own log that are lost: at least "
-                                + later.count()
-                                + ", up to "
-                                + later.last()
-                                + "."));
+        if (discarded.count() > 0) {
+            lines.add(
+                    "Later transactions in its own log that are lost: at least "
+                            + discarded.count()
+                            + ", up to "
+                            + new Point(
+                                    discarded.lastZxid(), OptionalLong.of(discarded.lastMillis()))
+                            + ".");
+        }
         if (acceptedEpoch > Zxid.epoch(last.zxid())) {
             lines.add(
                     "It has seen the later epoch "
@@ -162,7 +161,7 @@ public final class Rescue {
                             + ", but has no transaction of it.");
         }
         lines.add("Its last transactions count as committed, even if no client got their replies.");
-        lines.add(start.text());
+        lines.add(tree.text());
         lines.add(
                 file + " gets the new members, standaloneEnabled=false and reconfigEnabled=true.");
         return lines;
@@ -188,18 +187,13 @@ public final class Rescue {
      */
     public Path apply() throws IOException {
         check();
-        Membership alone =
-                Membership.majority(
-                        start.zxid(),
-                        List.of(ensemble.present().withRole(Member.Role.PARTICIPANT)));
+        Membership alone = Install.onlyVoter(tree.start(), ensemble.present());
         ConfigUpdate update = new ConfigUpdate(file, ensemble.sid(), ensemble.advertised());
-        RestoreTool.Content<Void> content =
-                (snapshots, logs) -> {
-                    checkUnchanged();
-                    start.write(snapshots, logs);
-                    new MembershipFiles(snapshots)
-                            .write(alone.version(), alone.lines(), Optional.empty());
-                    return null;
+        RestoreTool.Content content =
+                install -> {
+                    install.tree(tree.start());
+                    install.members(alone);
+                    install.finish(decided);
                 };
         // If zoo.cfg cannot be replaced, that shows before the data changes. The stored members
         // override those in the file, so the server is rescued once the data has changed.
@@ -209,18 +203,10 @@ public final class Rescue {
                             file, directory.resolve("zoo.cfg"), out -> Files.copy(file, out));
                     update.allowSingleVoter();
                 };
-        Path saved = target.install(content, configure).saved().orElseThrow();
+        Path saved = target.install(facts, content, configure).orElseThrow();
         update.write(alone);
 
         return saved;
-    }
-
-    /** The server may have run while the user read the plan. */
-    private void checkUnchanged() throws IOException {
-        if (!target.present().equals(present)) {
-            throw new IOException(
-                    "the server has written since the plan was made. Run the command again");
-        }
     }
 
     /** The command that starts the server. */

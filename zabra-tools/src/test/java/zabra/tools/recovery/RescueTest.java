@@ -80,7 +80,7 @@ final class RescueTest {
         Files.delete(server.file("log.1"));
         damage("log.4", 4);
 
-        assertThat(plan("").start().past().point().zxid()).isEqualTo(3);
+        assertThat(plan("").tree().past().point().zxid()).isEqualTo(3);
     }
 
     @Test
@@ -89,10 +89,10 @@ final class RescueTest {
         server.commit(4, 6);
         ScriptedServer.damage(server.file("snapshot.3"), 60);
         damage("log.4", 6);
-        assertThat(plan("").start().past().point().zxid()).isEqualTo(5);
+        assertThat(plan("").tree().past().point().zxid()).isEqualTo(5);
 
         damage("log.1", 3);
-        assertThat(plan("").start().past().point().zxid()).isEqualTo(2);
+        assertThat(plan("").tree().past().point().zxid()).isEqualTo(2);
     }
 
     @Test
@@ -104,7 +104,7 @@ final class RescueTest {
         Rescue rescue = plan("");
 
         assertThat(rescue.damage()).isEmpty();
-        assertThat(rescue.start().past().point().zxid()).isEqualTo(6);
+        assertThat(rescue.tree().past().point().zxid()).isEqualTo(6);
     }
 
     @Test

@@ -12,7 +12,7 @@ import java.util.Properties;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import zabra.protocol.Zxid;
+import zabra.recovery.Request.EpochChoice;
 import zabra.server.config.ConfigReader;
 import zabra.tools.data.DataLocation;
 import zabra.tools.data.RestoreTool;
@@ -21,7 +21,7 @@ import zabra.tools.history.Replay;
 import zabra.tools.history.ScriptedServer;
 import zabra.tools.history.Source;
 
-final class RewindTest {
+final class TreeRestoreTest {
     @TempDir Path data;
     private ScriptedServer server;
 
@@ -32,26 +32,20 @@ final class RewindTest {
         Files.writeString(data.resolve("myid"), "1");
     }
 
-    private void rewind(Path target) throws IOException {
-        Rewind rewind = new Rewind(new RestoreTool(new DataLocation(target, null), true, true));
+    private TreeRestore plan(Path target, Moment moment, EpochChoice choice) throws IOException {
+        RestoreTool tool = new RestoreTool(new DataLocation(target, null), true, true);
         try (Source source = Source.open(data.toString(), null, null)) {
-            rewind.apply(
-                    rewind.prepare(
-                            source,
-                            new Moment(Moment.Kind.ZXID, 2),
-                            new Rewind.Choice.Derived(),
-                            new Replay(false, _ -> {}, _ -> {})));
+            return new TreeRestore(
+                    tool, source, moment, choice, new Replay(false, _ -> {}, _ -> {}));
         }
     }
 
+    private void rewind(Path target) throws IOException {
+        plan(target, new Moment(Moment.Kind.ZXID, 2), new EpochChoice.Derived()).apply();
+    }
+
     private long plannedEpoch(Path target, Instant now) throws IOException {
-        Rewind rewind = new Rewind(new RestoreTool(new DataLocation(target, null), true, true));
-        try (Source source = Source.open(data.toString(), null, null)) {
-            Replay replay = new Replay(false, _ -> {}, _ -> {});
-            return Zxid.epoch(
-                    rewind.prepare(source, Moment.END, new Rewind.Choice.Planned(now), replay)
-                            .zxid());
-        }
+        return plan(target, Moment.END, new EpochChoice.Planned(now)).tree().epoch();
     }
 
     @Test

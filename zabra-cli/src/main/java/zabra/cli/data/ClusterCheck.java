@@ -1,0 +1,82 @@
+package zabra.cli.data;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import zabra.cli.terminal.Report;
+import zabra.cli.terminal.TerminalWriter;
+import zabra.json.JsonObject;
+import zabra.protocol.Printable;
+import zabra.recovery.Clusters;
+
+/** Names the clusters of the backup and of the server, and warns if they differ. */
+record ClusterCheck(Report report, Clusters clusters) {
+    /** The first line of a restore. */
+    void begin() {
+        if (clusters.differ()) {
+            warn();
+        } else if (!clusters.source().isEmpty() && clusters.source().equals(clusters.server())) {
+            report.say(
+                    "The backup and this server belong to the cluster " + clusters.server() + ".");
+        } else if (!clusters.source().isEmpty() || !clusters.server().isEmpty()) {
+            report.say(
+                    "The backup "
+                            + name(clusters.source())
+                            + ", and this server "
+                            + name(clusters.server())
+                            + ".");
+        }
+    }
+
+    private static String name(String cluster) {
+        return cluster.isEmpty()
+                ? "names no cluster"
+                : "belongs to the cluster " + Printable.line(cluster);
+    }
+
+    /**
+     * Asks only a person, because scripts copy one cluster into another on purpose.
+     *
+     * @param inputIsBackup whether the answer cannot come from standard input
+     */
+    void confirm(boolean inputIsBackup) throws IOException {
+        if (!clusters.differ()) {
+            return;
+        }
+        if (!inputIsBackup && report.canAsk()) {
+            warn();
+            report.confirm();
+        } else if (inputIsBackup
+                && !report.isJson()
+                && TerminalWriter.isTerminal(1)
+                && TerminalWriter.isTerminal(2)) {
+            warn();
+            // The terminal of standard error, which a process without /dev/tty has, too.
+            try (InputStream terminal = Files.newInputStream(Path.of("/dev/fd/2"))) {
+                report.confirm(terminal);
+            }
+        }
+    }
+
+    void addTo(JsonObject json) {
+        json.put("sourceCluster", clusters.source().isEmpty() ? null : clusters.source())
+                .put("serverCluster", clusters.server().isEmpty() ? null : clusters.server());
+    }
+
+    /** The last line of a restore. */
+    void end() {
+        if (clusters.differ()) {
+            report.out().flush();
+            warn();
+        }
+    }
+
+    private void warn() {
+        report.warn(
+                "this is the backup of ANOTHER CLUSTER. The backup "
+                        + name(clusters.source())
+                        + ", and this server "
+                        + name(clusters.server()));
+    }
+}

@@ -1,0 +1,173 @@
+package zabra.cli.data;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import zabra.cli.history.SourceOptions;
+import zabra.cli.terminal.Failure;
+import zabra.cli.terminal.Report;
+import zabra.json.JsonObject;
+import zabra.recovery.Clusters;
+import zabra.recovery.LaterWrites;
+import zabra.storage.LastWrite;
+import zabra.storage.StorageException;
+import zabra.tools.data.RestoreTool;
+import zabra.tools.history.Moment;
+import zabra.tools.history.Replay;
+import zabra.tools.history.Scratch;
+import zabra.tools.history.Source;
+import zabra.tools.recovery.NewTree;
+import zabra.tools.recovery.OtherMembers;
+import zabra.tools.recovery.TreeRestore;
+import zabra.tools.recovery.ZnodeChanges;
+
+/** Prints a plan, or a restore in the mode new-epoch. */
+record TreeRun(Report report, RestoreText text, RestoreTool tool, RestoreOptions options) {
+    void run(InputStream input) throws IOException {
+        if (options.applies()) {
+            tool.check();
+        }
+        Replay replay = options.replay(report);
+        String own = tool.location().cluster();
+        Optional<TreeRestore> done =
+                options.place() == null || options.plan
+                        ? Optional.empty()
+                        : TreeRestore.findDone(
+                                tool, options.place(), options.moment(), options.choice(), replay);
+        if (done.isPresent()) {
+            show(done.get(), new ClusterCheck(report, new Clusters(own, own)));
+            return;
+        }
+        ClusterCheck clusters;
+        TreeRestore restore;
+        try (Source source = options.open(input, report)) {
+            clusters = new ClusterCheck(report, new Clusters(source.cluster(), own));
+            clusters.begin();
+            restore = new TreeRestore(tool, source, options.moment(), options.choice(), replay);
+        }
+        show(restore, clusters);
+    }
+
+    private void show(TreeRestore restore, ClusterCheck clusters) throws IOException {
+        NewTree tree = restore.tree();
+        String command = options.command(tree);
+        JsonObject json = tree.json().put("applied", options.applies()).put("command", command);
+        clusters.addTo(json);
+        if (restore.replaced().isPresent()) {
+            sayLoss(restore, clusters.clusters(), json);
+        } else if (!restore.isDone()) {
+            text.sayNothingReplaced();
+        }
+        report.say("The server gets " + tree.past() + ".");
+        report.say(tree.text());
+        String line =
+                (options.place() == null ? ", with the same standard input:\n  " : ":\n  ")
+                        + command;
+        String advice = "Nothing was changed. Stop all servers, and run this on each one" + line;
+        if (!options.applies()) {
+            findObstacle(json);
+            report.result(() -> json, () -> advice);
+        } else if (options.moment().kind() == Moment.Kind.TIME_AGO) {
+            throw new IOException(
+                    "a relative time would be another moment on each server. " + advice);
+        } else {
+            apply(restore, clusters, json);
+            report.result(
+                    () -> json,
+                    () -> "Restored. Run this on all other servers, and start them all" + line);
+        }
+        clusters.end();
+    }
+
+    private void apply(TreeRestore restore, ClusterCheck clusters, JsonObject json)
+            throws IOException {
+        if (options.followsPlan()) {
+            OtherMembers.runningBeside(tool.location())
+                    .ifPresent(member ->
+                            report.warn(member + ". Stop it, unless it is already restored"));
+        }
+        if (options.asks()) {
+            clusters.confirm(options.place() == null);
+        }
+        report.progress("Writing the snapshot");
+        text.beginReplacing();
+        Optional<Path> saved = restore.apply();
+        saved.ifPresent(text::saySaved);
+        text.sayWayBack(json.put("saved", saved.orElse(null)));
+    }
+
+    private void sayLoss(TreeRestore restore, Clusters clusters, JsonObject json)
+            throws IOException {
+        LastWrite present = restore.replaced().orElseThrow();
+        LaterWrites later = restore.discarded();
+        Optional<ZnodeChanges> znodes = options.applies() ? Optional.empty() : compare(restore);
+        JsonObject replaced = RestoreText.point(present).json();
+        JsonObject discarded = RestoreText.json(later);
+        boolean foreign = clusters.differ() || znodes.filter(ZnodeChanges::isForeign).isPresent();
+        report.say(
+                "This discards "
+                        + (foreign ? "all data of this server" : RestoreText.transactions(later))
+                        + znodes.map(each ->
+                                        (foreign ? ", with " : ", and ")
+                                                + RestoreText.count(each.discarded(), "znode"))
+                                .orElse("")
+                        + ".");
+        if (znodes.isPresent()) {
+            ZnodeChanges changes = znodes.get();
+            sayChanges(changes);
+            replaced.put("znodes", changes.present());
+            discarded.put("znodes", changes.discarded());
+        }
+        if (foreign && !clusters.differ()) {
+            report.warn(
+                    "the backup shares no znode with this server. The backup may belong to another"
+                            + " cluster");
+        }
+        text.sayReplaced(present);
+        json.put("replaced", replaced).put("discarded", discarded);
+    }
+
+    private void sayChanges(ZnodeChanges changes) {
+        if (changes.changed() > 0) {
+            report.say(
+                    "This changes the data or the ACL of "
+                            + RestoreText.count(changes.changed(), "znode")
+                            + ".");
+        }
+        if (changes.added() > 0) {
+            report.say(
+                    "This brings "
+                            + RestoreText.count(changes.added(), "znode")
+                            + " that the server lacks now.");
+        }
+    }
+
+    /** Damaged data has no count, and must not prevent the restore that replaces it. */
+    private Optional<ZnodeChanges> compare(TreeRestore restore) {
+        report.progress("Counting the present znodes");
+        try {
+            Path temporary = SourceOptions.scratch();
+            Path room = Files.isWritable(temporary) ? temporary : options.scratch();
+            return Optional.of(restore.compareZnodes(Scratch.in(room)));
+        } catch (IOException | StorageException e) {
+            report.warn("the present znodes cannot be counted: " + e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    private void findObstacle(JsonObject json) {
+        try {
+            // A plan is made while the server runs, and says itself to stop all servers.
+            if (options.plan) {
+                tool.checkDirectories();
+            } else {
+                tool.check();
+            }
+        } catch (IOException e) {
+            report.warn(Failure.text(e));
+            json.put("obstacle", Failure.text(e));
+        }
+    }
+}

@@ -1,0 +1,32 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+    <modelVersion>4.0.0</modelVersion>
+    <parent>
+        <groupId>io.zabra</groupId>
+        <artifactId>zabra-parent</artifactId>
+        <version>${revision}</version>
+    </parent>
+    <artifactId>zabra-recovery</artifactId>
+    <name>zabra-recovery</name>
+    <description>The rules of restore, going back and rescue</description>
+
+    <dependencies>
+        <dependency>
+            <groupId>io.zabra</groupId>
+            <artifactId>zabra-consensus</artifactId>
+            <version>${project.version}</version>
+        </dependency>
+        <dependency>
+            <groupId>io.zabra</groupId>
+            <artifactId>zabra-storage</artifactId>
+            <version>${project.version}</version>
+        </dependency>
+        <dependency>
+            <groupId>io.zabra</groupId>
+            <artifactId>zabra-tree</artifactId>
+            <version>${project.version}</version>
+        </dependency>
+    </dependencies>
+</project>

@@ -1,0 +1,80 @@
+package zabra.recovery;
+
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import zabra.protocol.JuteReader;
+import zabra.protocol.MarshallingException;
+import zabra.protocol.txn.LoggedTxn;
+import zabra.storage.Disk;
+import zabra.storage.DiskFile;
+import zabra.storage.DiskFileStreams;
+import zabra.storage.LogRecords;
+import zabra.storage.StorageException;
+import zabra.storage.StoredHistory;
+import zabra.storage.StoredHistory.DataFile;
+
+/**
+ * The intact transactions that a server has logged after some zxid, also behind damage. A plan
+ * discards these.
+ *
+ * @param firstMillis the time of the first one; 0 if there is none, like the next two
+ * @param isComplete false if the server has further transactions: in a snapshot, or behind damage
+ */
+public record LaterWrites(
+        long count, long firstMillis, long lastMillis, long lastZxid, boolean isComplete) {
+    /** Of a server without files. */
+    public static final LaterWrites NONE = new LaterWrites(0, 0, 0, 0, true);
+
+    public static LaterWrites in(StoredHistory files, long after) throws IOException {
+        // A snapshot that a leader has sent has transactions that are in no log.
+        Set<Long> unlogged = new TreeSet<>();
+        files.snapshots().forEach(snapshot -> unlogged.add(snapshot.zxid()));
+        boolean reachesBack = unlogged.removeIf(zxid -> zxid <= after) || unlogged.isEmpty();
+        List<DataFile> logs = files.logs();
+        LaterWrites found = NONE;
+        for (int i = 0; i < logs.size(); i++) {
+            if (i + 1 == logs.size() || logs.get(i + 1).zxid() > after) {
+                found = found.with(files.logDisk(), logs.get(i).name(), after, unlogged);
+            }
+        }
+        return reachesBack && unlogged.isEmpty() && !files.hasReceivedState()
+                ? found
+                : found.incomplete();
+    }
+
+    private LaterWrites with(Disk disk, String log, long after, Set<Long> unlogged) {
+        LaterWrites found = this;
+        try (DiskFile file = disk.openForRead(log);
+                LogRecords records =
+                        new LogRecords(
+                                new BufferedInputStream(DiskFileStreams.input(file)),
+                                disk.describe(log),
+                                file.size())) {
+            while (records.next()) {
+                if (records.isIntact()) {
+                    LoggedTxn txn = LoggedTxn.read(new JuteReader(records.payload()));
+                    unlogged.remove(txn.zxid());
+                    found = txn.zxid() > after ? found.with(txn) : found;
+                } else {
+                    found = found.incomplete();
+                }
+            }
+            return found;
+        } catch (IOException | StorageException | MarshallingException e) {
+            // The next file may be intact.
+            return found.incomplete();
+        }
+    }
+
+    private LaterWrites with(LoggedTxn txn) {
+        long first = count == 0 ? txn.timeMillis() : firstMillis;
+        return new LaterWrites(count + 1, first, txn.timeMillis(), txn.zxid(), isComplete);
+    }
+
+    private LaterWrites incomplete() {
+        return new LaterWrites(count, firstMillis, lastMillis, lastZxid, false);
+    }
+}

@@ -1,0 +1,259 @@
+package zabra.recovery;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import zabra.protocol.Zxid;
+import zabra.protocol.quorum.Exclusion;
+import zabra.protocol.quorum.HistoryEnd;
+import zabra.recovery.Plan.Content;
+import zabra.recovery.Refusal.NoWayBack;
+import zabra.recovery.Request.EpochChoice;
+import zabra.storage.EpochFiles.Epochs;
+import zabra.storage.RestoreMark;
+
+/**
+ * All rules about epochs and histories in a recovery, as one function without side effects.
+ * ARCHITECTURE.md has them as a table.
+ */
+public final class Rules {
+    private static final long EPOCH_STEP = 1000;
+    private static final long EPOCH_MAX = 1L << 30;
+    private static final Instant CLOCK_START = Instant.parse("2026-01-01T00:00:00Z");
+    private static final HistoryEnd EMPTY = new HistoryEnd(0, 0);
+
+    private Rules() {}
+
+    public static Decision decide(Facts server, Request request) {
+        return switch (request) {
+            case Request.Exact(long zxid) ->
+                    restored(server, new Content.Archive(), zxid, server.data().isMember());
+            case Request.NewEpoch(SourceFacts source, EpochChoice choice) ->
+                    newEpoch(server, source, choice);
+            case Request.Back back -> back(server.data(), back);
+            case Request.Rescue(SourceFacts source, long membersVersion) ->
+                    rescue(source, membersVersion);
+        };
+    }
+
+    /** Servers compare only zxids, so different trees must not get the same one. */
+    static long newZxid(long epoch, long lastZxid, long digest) {
+        long hash = (lastZxid * 31 + digest) * 0x9E3779B97F4A7C15L;
+        return Zxid.of(epoch, 1 + (hash >>> 36));
+    }
+
+    /** The hash of the moment and the tree in a new zxid, for {@code --tree}. */
+    public static String treeHash(long newZxid) {
+        return Long.toHexString(Zxid.counter(newZxid));
+    }
+
+    /**
+     * Leaves room for elections that the files do not show. Servers whose files differ by a few
+     * epochs nearly always get the same result.
+     */
+    private static long epochAfter(long epoch) {
+        return (epoch / EPOCH_STEP + 2) * EPOCH_STEP;
+    }
+
+    /**
+     * Counts ten seconds as one epoch. So the result is above the epochs of an earlier plan, and of
+     * the elections after that plan, even if no file shows them.
+     */
+    private static long epochAt(Instant now) {
+        return Duration.between(CLOCK_START, now).toSeconds() / 10;
+    }
+
+    private static Optional<Refusal> check(SourceFacts source, long epoch) {
+        if (source.zxid() == 0) {
+            return Optional.of(new Refusal.EmptySource());
+        }
+        return epoch > EPOCH_MAX
+                ? Optional.of(new Refusal.EpochTooHigh(EPOCH_MAX))
+                : Optional.empty();
+    }
+
+    // ---- restore
+
+    private static Decision newEpoch(Facts server, SourceFacts source, EpochChoice choice) {
+        StoredData data = server.data();
+        long newest = Math.max(source.newestEpoch(), data.acceptedEpoch());
+        long epoch =
+                switch (choice) {
+                    case EpochChoice.Derived() -> epochAfter(source.newestEpoch());
+                    case EpochChoice.Planned(Instant now) ->
+                            Math.max(epochAt(now), epochAfter(newest));
+                    case EpochChoice.Given(long given) -> given;
+                    case EpochChoice.OfPlan(long planned, _) -> planned;
+                };
+        Optional<Refusal> invalid = check(source, epoch);
+        if (invalid.isPresent()) {
+            return invalid.get();
+        }
+        long zxid = newZxid(epoch, source.zxid(), source.digest());
+        boolean repeated = data.isUnusedSnapshot() && data.lastZxid() == zxid;
+        if (choice instanceof EpochChoice.OfPlan(_, String tree)) {
+            // A server that was left out may have accepted the epoch of the restored ones, and
+            // their backups may have written it to the source. So only joined epochs count.
+            long joined = data.currentEpoch() > 0 ? data.currentEpoch() : source.newestEpoch();
+            boolean undone = data.mark().equals(undone(zxid));
+            long used =
+                    Math.max(
+                            Zxid.epoch(source.zxid()),
+                            Math.max(joined, undone ? data.acceptedEpoch() : 0));
+            if (data.currentEpoch() <= epoch && !treeHash(zxid).equals(tree)) {
+                return new Refusal.OtherTree();
+            } else if (epoch <= used && !repeated) {
+                return new Refusal.PlanOutOfDate(used);
+            }
+        } else {
+            long used = repeated ? source.newestEpoch() : newest;
+            if (epoch <= used) {
+                return new Refusal.EpochTooLow(epoch, used, epochAfter(used));
+            }
+        }
+        // Files without epochs are those of a single server. An empty directory may be a member's.
+        return restored(
+                server, new Content.Tree(zxid), zxid, data.isMember() || !data.hasSnapshot());
+    }
+
+    private static Plan restored(Facts server, Content content, long zxid, boolean asMember) {
+        Optional<RestoreMark> mark = Optional.of(new RestoreMark(zxid, wayBack(server)));
+        if (!asMember) {
+            return new Plan(content, Optional.empty(), mark, Optional.empty());
+        }
+        StoredData data = server.data();
+        long epoch = Zxid.epoch(zxid);
+        // The server keeps the promises that it has made to leaders.
+        Epochs epochs = new Epochs(Math.max(epoch, data.acceptedEpoch()), epoch);
+        // The restored tree would win an election against writes that no command has counted.
+        Exclusion newerThanReplaced =
+                new Exclusion(new HistoryEnd(epoch, zxid), replacedEnd(data), epoch);
+        return new Plan(content, Optional.of(epochs), mark, Optional.of(newerThanReplaced));
+    }
+
+    /** The way back skips a restored tree that has never served, so a repeated command keeps it. */
+    private static String wayBack(Facts server) {
+        StoredData data = server.data();
+        if (data.isUnusedRestore()) {
+            String saved = data.mark().orElseThrow().saved();
+            if (server.hasWayBack() || saved.equals(RestoreMark.NOTHING)) {
+                return saved;
+            }
+        }
+        return data.hasSnapshot() ? server.nextCopy() : RestoreMark.NOTHING;
+    }
+
+    /** The end of the last history that the server has served. */
+    private static HistoryEnd replacedEnd(StoredData data) {
+        return data.isUnusedRestore()
+                ? data.exclusion().map(Exclusion::after).orElse(EMPTY)
+                : data.end();
+    }
+
+    // ---- going back
+
+    private static Decision back(StoredData data, Request.Back request) {
+        if (data.mark().isEmpty() && request.zxid().isEmpty()) {
+            return new Refusal.NotRestored();
+        }
+        long zxid = request.zxid().orElseGet(() -> data.mark().orElseThrow().zxid());
+        Optional<RestoreMark> mark = data.mark().filter(each -> each.zxid() == zxid);
+        if (mark.isEmpty()) {
+            return leftOut(data, zxid, request);
+        } else if (mark.get().saved().equals(RestoreMark.UNDONE)) {
+            return new Refusal.AlreadyBack(zxid);
+        } else if (mark.get().saved().equals(RestoreMark.NOTHING)) {
+            return withoutCopy(data, zxid, request, NoWayBack.Reason.HAD_NO_DATA);
+        }
+        return request.saved()
+                .filter(StoredData::hasSnapshot)
+                .map(saved -> backTo(saved, data, zxid))
+                .orElseGet(() -> withoutCopy(data, zxid, request, NoWayBack.Reason.COPY_IS_GONE));
+    }
+
+    private static Decision leftOut(StoredData data, long zxid, Request.Back request) {
+        long since = data.currentEpoch() - Zxid.epoch(zxid);
+        if (data.isMember() && since > 0 && since < EPOCH_STEP && !data.isUnusedRestore()) {
+            return withoutCopy(data, zxid, request, NoWayBack.Reason.LEFT_OUT);
+        }
+        return data.mark()
+                .filter(mark -> !mark.saved().equals(RestoreMark.UNDONE))
+                .<Decision>map(mark -> new Refusal.OtherRestore(mark.zxid(), zxid))
+                .orElseGet(Refusal.NotRestored::new);
+    }
+
+    private static Decision withoutCopy(
+            StoredData data, long zxid, Request.Back request, NoWayBack.Reason reason) {
+        if (!request.mayEmpty() || request.zxid().isEmpty() || !data.isMember()) {
+            return new NoWayBack(zxid, reason, data.isMember());
+        }
+        return new Plan(
+                new Content.Empty(),
+                Optional.of(new Epochs(data.acceptedEpoch(), 0)),
+                undone(zxid),
+                Optional.of(new Exclusion(new HistoryEnd(0, -1), EMPTY, 0)));
+    }
+
+    private static Optional<RestoreMark> undone(long zxid) {
+        return Optional.of(new RestoreMark(zxid, RestoreMark.UNDONE));
+    }
+
+    /**
+     * Each member gets its own log and its own current epoch back. So an election compares them as
+     * it would have before the restore, whichever servers take part.
+     */
+    private static Decision backTo(StoredData saved, StoredData data, long zxid) {
+        long restored = Zxid.epoch(zxid);
+        boolean isNewEpoch = restored > saved.currentEpoch();
+        if (isNewEpoch && data.currentEpoch() >= restored + EPOCH_STEP) {
+            return new Refusal.RestoreTooOld(zxid, data.currentEpoch());
+        }
+        long lastOldEpoch = isNewEpoch ? restored : saved.acceptedEpoch();
+        boolean hasJoined = data.currentEpoch() > lastOldEpoch;
+        if (!saved.isMember() && !hasJoined) {
+            // A single server has no election that would raise its zxids.
+            Content content =
+                    data.isUnusedRestore()
+                            ? new Content.SavedFiles()
+                            : new Content.SavedTree(
+                                    epochAfter(Math.max(saved.currentEpoch(), restored)));
+            return new Plan(content, Optional.empty(), undone(zxid), Optional.empty());
+        }
+        // The next leader begins above this epoch, and the restored tree has served below it.
+        long steps = Math.max(0, data.acceptedEpoch() - restored) / EPOCH_STEP + 1;
+        long boundary = restored + steps * EPOCH_STEP;
+        long accepted = data.acceptedEpoch() > lastOldEpoch ? boundary : saved.acceptedEpoch();
+        long oldEpoch = saved.currentEpoch();
+        long firstDiscarded = isNewEpoch ? restored : data.currentEpoch();
+        Exclusion withRestoredTree =
+                new Exclusion(
+                        saved.end(),
+                        new HistoryEnd(firstDiscarded - 1, Long.MAX_VALUE),
+                        boundary + 1);
+        return new Plan(
+                new Content.SavedFiles(),
+                Optional.of(new Epochs(Math.max(accepted, saved.acceptedEpoch()), oldEpoch)),
+                undone(zxid),
+                saved.isUnusedRestore()
+                        ? saved.exclusion()
+                        : Optional.of(withRestoredTree).filter(_ -> isNewEpoch || hasJoined));
+    }
+
+    // ---- rescue
+
+    /**
+     * The old members cannot replace the data, because their epochs and their members are older.
+     */
+    private static Decision rescue(SourceFacts source, long membersVersion) {
+        long epoch = epochAfter(Math.max(source.newestEpoch(), Zxid.epoch(membersVersion)));
+        Optional<Refusal> invalid = check(source, epoch);
+        if (invalid.isPresent()) {
+            return invalid.get();
+        }
+        return new Plan(
+                new Content.Tree(newZxid(epoch, source.zxid(), source.digest())),
+                Optional.of(new Epochs(epoch, epoch)),
+                Optional.empty(),
+                Optional.empty());
+    }
+}

@@ -1,0 +1,123 @@
+package zabra.recovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+import zabra.protocol.Zxid;
+import zabra.protocol.quorum.Exclusion;
+import zabra.protocol.quorum.HistoryEnd;
+import zabra.recovery.Request.EpochChoice;
+import zabra.storage.EpochFiles.Epochs;
+import zabra.storage.LastWrite;
+import zabra.storage.RestoreMark;
+
+final class RulesTest {
+    private static final SourceFacts SOURCE = new SourceFacts(Zxid.of(3, 5), 77, 3);
+    private static final long RESTORED = Rules.newZxid(2000, SOURCE.zxid(), SOURCE.digest());
+    private static final Request RESTORE = new Request.NewEpoch(SOURCE, new EpochChoice.Derived());
+    private static final StoredData OLD = member(4, 4, Zxid.of(4, 9), Optional.empty());
+
+    private static StoredData member(
+            long accepted, long current, long last, Optional<RestoreMark> mark) {
+        return new StoredData(
+                true,
+                true,
+                Optional.of(new Epochs(accepted, current)),
+                Optional.of(new LastWrite(last, 0)),
+                mark,
+                Optional.empty());
+    }
+
+    private static Decision decide(StoredData data, Request request) {
+        return Rules.decide(new Facts(data, true, "saved-2"), request);
+    }
+
+    /** The files that a plan leaves, before the server starts. */
+    private static StoredData after(Plan plan) {
+        LastWrite last = new LastWrite(plan.mark().orElseThrow().zxid(), 0);
+        return new StoredData(
+                true, false, plan.epochs(), Optional.of(last), plan.mark(), plan.exclusion());
+    }
+
+    private static Decision back(StoredData data) {
+        return decide(data, new Request.Back(OptionalLong.of(RESTORED), Optional.of(OLD), false));
+    }
+
+    private static StoredData served(long epoch) {
+        return member(
+                epoch, epoch, Zxid.of(epoch, 1), Optional.of(new RestoreMark(RESTORED, "saved-1")));
+    }
+
+    @Test
+    void aRestoredServerExcludesOnlyServersWithWritesThatItHasNotCounted() {
+        Exclusion exclusion = ((Plan) decide(OLD, RESTORE)).exclusion().orElseThrow();
+
+        assertThat(exclusion.excludes(new HistoryEnd(4, Zxid.of(4, 10)))).isTrue();
+        assertThat(exclusion.excludes(new HistoryEnd(5, Zxid.of(4, 9)))).isTrue();
+        assertThat(exclusion.excludes(new HistoryEnd(4, Zxid.of(4, 9)))).isFalse();
+        assertThat(exclusion.excludes(new HistoryEnd(0, 0))).isFalse();
+        assertThat(exclusion.excludes(new HistoryEnd(2000, RESTORED))).isFalse();
+    }
+
+    @Test
+    void aRepeatedRestoreHasTheSamePlan() {
+        for (Request request : new Request[] {RESTORE, new Request.Exact(SOURCE.zxid())}) {
+            Plan first = (Plan) decide(OLD, request);
+            assertThat(Rules.decide(new Facts(after(first), true, "saved-3"), request))
+                    .isEqualTo(first);
+        }
+    }
+
+    @Test
+    void anExactRestoreKeepsThePromises() {
+        assertThat(((Plan) decide(OLD, new Request.Exact(SOURCE.zxid()))).epochs())
+                .contains(new Epochs(4, 3));
+    }
+
+    @Test
+    void goingBackGivesTheOldCurrentEpochWhetherOrNotTheServerHasServed() {
+        assertThat(((Plan) back(served(2003))).epochs()).contains(new Epochs(3000, 4));
+        assertThat(((Plan) back(after((Plan) decide(OLD, RESTORE)))).epochs())
+                .contains(new Epochs(4, 4));
+    }
+
+    @Test
+    void aServerThatHasGoneBackExcludesOnlyTheRestoredTree() {
+        Exclusion exclusion = ((Plan) back(served(2003))).exclusion().orElseThrow();
+
+        assertThat(exclusion.excludes(new HistoryEnd(2000, RESTORED))).isTrue();
+        assertThat(exclusion.excludes(new HistoryEnd(2007, Zxid.of(2007, 1)))).isTrue();
+        assertThat(exclusion.excludes(new HistoryEnd(9, Zxid.of(9, 1)))).isFalse();
+        assertThat(exclusion.excludes(new HistoryEnd(3001, Zxid.of(4, 9)))).isFalse();
+    }
+
+    @Test
+    void refusesWhatCannotBeDone() {
+        assertThat(decide(served(2003), RESTORE))
+                .isEqualTo(new Refusal.EpochTooLow(2000, 2003, 4000));
+        assertThat(decide(OLD, new Request.NewEpoch(SOURCE, new EpochChoice.OfPlan(2000, "1"))))
+                .isEqualTo(new Refusal.OtherTree());
+        assertThat(decide(OLD, new Request.NewEpoch(SOURCE, new EpochChoice.Given(1L << 31))))
+                .isInstanceOf(Refusal.EpochTooHigh.class);
+        assertThat(decide(OLD, new Request.Rescue(new SourceFacts(0, 0, 1), 0)))
+                .isEqualTo(new Refusal.EmptySource());
+        assertThat(back(served(3000))).isEqualTo(new Refusal.RestoreTooOld(RESTORED, 3000));
+        assertThat(back(OLD)).isEqualTo(new Refusal.NotRestored());
+    }
+
+    @Test
+    void theCommandOfAPlanIsOutOfDateAfterGoingBackFromItsServedTree() {
+        StoredData wentBack =
+                member(
+                        3000,
+                        4,
+                        Zxid.of(4, 9),
+                        Optional.of(new RestoreMark(RESTORED, RestoreMark.UNDONE)));
+        EpochChoice planned = new EpochChoice.OfPlan(2000, Rules.treeHash(RESTORED));
+
+        assertThat(decide(wentBack, new Request.NewEpoch(SOURCE, planned)))
+                .isEqualTo(new Refusal.PlanOutOfDate(3000));
+    }
+}

@@ -1,0 +1,62 @@
+package zabra.tools.recovery;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.Optional;
+import zabra.recovery.Facts;
+import zabra.recovery.LaterWrites;
+import zabra.recovery.Request;
+import zabra.recovery.Rules;
+import zabra.storage.LastWrite;
+import zabra.tools.data.Archive;
+import zabra.tools.data.RestoreTool;
+
+/** Restores an archive with its sessions and zxids. The archive is read once, as a stream. */
+public final class ArchiveRestore {
+    /** Sees the plan when the archive is checked, and before anything is replaced. */
+    public interface Review {
+        /**
+         * @param replaced the end of the server's data; empty if it has none
+         * @throws IOException to keep the server's data
+         */
+        void accept(Archive archive, Optional<LastWrite> replaced, LaterWrites discarded)
+                throws IOException;
+    }
+
+    private final RestoreTool target;
+    private final Review review;
+
+    public ArchiveRestore(RestoreTool target, Review review) {
+        this.target = target;
+        this.review = review;
+    }
+
+    /** Unpacks the archive into a temporary directory in {@code scratch}, and changes nothing. */
+    public void inspect(InputStream in, Path scratch) throws IOException {
+        target.check();
+        review(Archive.inspect(in, scratch), target.facts());
+    }
+
+    /** Keeps the old data if the archive is damaged. Returns the saved copy of the old files. */
+    public Optional<Path> apply(InputStream in) throws IOException {
+        return target.install(
+                install -> {
+                    Facts facts = target.facts();
+                    Archive archive = Archive.unpack(in, install.snapshots(), install.logs());
+                    Request request = new Request.Exact(archive.summary().lastZxid());
+                    install.finish(
+                            RefusedException.require(
+                                    Rules.decide(facts, request),
+                                    target.location(),
+                                    "the archive"));
+                    review(archive, facts);
+                },
+                _ -> {});
+    }
+
+    private void review(Archive archive, Facts facts) throws IOException {
+        review.accept(
+                archive, facts.data().last(), target.laterWrites(archive.summary().lastZxid()));
+    }
+}

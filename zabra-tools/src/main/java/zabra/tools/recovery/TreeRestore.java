@@ -1,0 +1,149 @@
+package zabra.tools.recovery;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import zabra.recovery.Facts;
+import zabra.recovery.LaterWrites;
+import zabra.recovery.Plan;
+import zabra.recovery.Request;
+import zabra.recovery.Request.EpochChoice;
+import zabra.recovery.Rules;
+import zabra.server.config.DataDirs;
+import zabra.storage.LastWrite;
+import zabra.storage.StorageException;
+import zabra.tools.backup.ObjectStore;
+import zabra.tools.data.DataLocation;
+import zabra.tools.data.RestoreTool;
+import zabra.tools.data.SavedFiles;
+import zabra.tools.history.MissingMomentException;
+import zabra.tools.history.Moment;
+import zabra.tools.history.PastTree;
+import zabra.tools.history.Replay;
+import zabra.tools.history.Scratch;
+import zabra.tools.history.SortedTree;
+import zabra.tools.history.Source;
+import zabra.tree.DataTree;
+
+/** Brings a stopped server to the tree of a past moment, in a new epoch. */
+public final class TreeRestore {
+    private final RestoreTool target;
+    private final Facts facts;
+    private final Plan plan;
+    private final NewTree tree;
+
+    /** Whether an earlier run has already replaced the files. */
+    private boolean done;
+
+    /** Builds the new tree, and changes nothing. */
+    public TreeRestore(
+            RestoreTool target, Source source, Moment moment, EpochChoice choice, Replay replay)
+            throws IOException {
+        this.target = target;
+        facts = target.facts();
+        PastTree<DataTree> past;
+        try {
+            past = source.treeAt(moment, replay);
+        } catch (MissingMomentException e) {
+            // Another moment would not be that of the plan.
+            throw choice instanceof EpochChoice.OfPlan
+                    ? new IOException(
+                            e.problem()
+                                    + ". Nothing was changed. "
+                                    + RefusedException.USE_SOURCE_OF_PLAN,
+                            e)
+                    : e;
+        }
+        Request request = new Request.NewEpoch(source.facts(past), choice);
+        plan =
+                RefusedException.require(
+                        Rules.decide(facts, request), target.location(), past.source());
+        tree = NewTree.of(past, plan);
+    }
+
+    /**
+     * The result of an earlier run, if that run has brought the server's own files to this moment.
+     * That run has replaced its source, so this method reads the saved copy.
+     *
+     * @param from the source that the user has named
+     */
+    public static Optional<TreeRestore> findDone(
+            RestoreTool target, String from, Moment moment, EpochChoice choice, Replay replay)
+            throws IOException {
+        if (!isOwn(target.location(), from) || !target.facts().data().isUnusedSnapshot()) {
+            return Optional.empty();
+        }
+        Optional<Path> saved = SavedFiles.newest(target.location().dirs());
+        if (saved.isEmpty()) {
+            return Optional.empty();
+        }
+        try (Source source = Source.open(saved.get().toString(), saved.get(), null)) {
+            TreeRestore again = new TreeRestore(target, source, moment, choice, replay);
+            again.done = again.tree.start().zxid() == again.facts.data().lastZxid();
+            return Optional.of(again).filter(TreeRestore::isDone);
+        } catch (IOException | StorageException anotherRestore) {
+            return Optional.empty();
+        }
+    }
+
+    private static boolean isOwn(DataLocation server, String from) throws IOException {
+        if (ObjectStore.isRemote(from) || !Files.exists(Path.of(from))) {
+            return false;
+        }
+        DataDirs dirs = server.dirs();
+        for (Path own : List.of(server.place(), dirs.data(), dirs.snapshotFiles())) {
+            if (Files.exists(own) && Files.isSameFile(own, Path.of(from))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    public boolean isDone() {
+        return done;
+    }
+
+    public NewTree tree() {
+        return tree;
+    }
+
+    /** The end of the data that this restore replaces; empty if there is none. */
+    public Optional<LastWrite> replaced() {
+        return facts.data().last().filter(_ -> !done);
+    }
+
+    /** The transactions of this server that the restored tree lacks. */
+    public LaterWrites discarded() throws IOException {
+        return target.laterWrites(tree.past().point().zxid());
+    }
+
+    /** Replays the server's data, and compares the trees. It needs little more heap. */
+    public ZnodeChanges compareZnodes(Scratch room) throws IOException {
+        DataLocation own = target.location();
+        Moment end = new Moment(Moment.Kind.ZXID, facts.data().lastZxid());
+        // A restored server has no log yet, and its directory would be refused without this.
+        Path log = own.isConfigured() ? null : own.dirs().log();
+        try (Source source = Source.open(own.place().toString(), log, null);
+                SortedTree present =
+                        source.sortedTreeAt(end, new Replay(true, _ -> {}, _ -> {}), room).tree()) {
+            return ZnodeChanges.between(present, tree.start().tree());
+        }
+    }
+
+    /** Replaces the server's files. Returns the saved copy of the old ones. */
+    public Optional<Path> apply() throws IOException {
+        if (done) {
+            target.cleanUp();
+            return SavedFiles.newest(target.location().dirs());
+        }
+        return target.install(
+                facts,
+                install -> {
+                    install.tree(tree.start());
+                    install.finish(plan);
+                },
+                _ -> {});
+    }
+}

@@ -1,0 +1,55 @@
+package zabra.tools.recovery;
+
+import java.io.IOException;
+import zabra.protocol.Paths;
+import zabra.protocol.snapshot.ZnodeRecord;
+import zabra.tools.history.PastTree;
+import zabra.tools.history.SortedTree;
+import zabra.tree.DataTree;
+import zabra.tree.ZnodeView;
+
+/**
+ * What a restore does to the znodes of a server. Ephemerals count only in {@code present}, because
+ * all of them end.
+ *
+ * @param present how many znodes the server has
+ * @param discarded those that the restored tree lacks
+ * @param changed those that get other data or another ACL
+ * @param added the znodes that only the restored tree has
+ * @param related whether a transaction has created a znode of both trees
+ */
+public record ZnodeChanges(
+        long present, long discarded, long changed, long added, boolean related) {
+    /** The restored tree has no ephemerals any more. */
+    static ZnodeChanges between(SortedTree own, DataTree restored) throws IOException {
+        long present = 0;
+        long discarded = 0;
+        long changed = 0;
+        long shared = 0;
+        boolean related = false;
+        ZnodeView view = new ZnodeView();
+        SortedTree.Cursor znodes = own.read(Paths.ROOT);
+        for (SortedTree.Entry entry = znodes.next(); entry != null; entry = znodes.next()) {
+            present++;
+            ZnodeRecord stat = entry.stat();
+            if (!restored.find(entry.path(), view)) {
+                discarded += PastTree.OPTIONS.session(stat.ephemeralOwner) == 0 ? 1 : 0;
+                continue;
+            }
+            shared++;
+            // No transaction has created the root and the server's own znodes.
+            boolean same = view.czxid() == stat.czxid && view.ctime() == stat.ctime;
+            related |= same && stat.czxid > 0;
+            boolean unchanged =
+                    same && view.mzxid() == stat.mzxid && view.aversion() == stat.aversion;
+            changed += unchanged || Paths.isIn(entry.path(), "/zookeeper/config") ? 0 : 1;
+        }
+        return new ZnodeChanges(
+                present, discarded, changed, restored.znodeCount() - shared, related);
+    }
+
+    /** Whether both trees have znodes, but no transaction has created a znode of both. */
+    public boolean isForeign() {
+        return !related && discarded + changed > 0 && added + changed > 0;
+    }
+}
