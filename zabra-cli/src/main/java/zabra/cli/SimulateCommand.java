@@ -91,6 +91,13 @@ final class SimulateCommand extends Subcommand {
                             + " counters.")
     private boolean recipes;
 
+    @Option(
+            names = "--operator",
+            description =
+                    "Let a tired operator restore, rescue and go back. An acknowledged write may"
+                            + " disappear only if a plan says so.")
+    private boolean operator;
+
     @Option(names = "--trace", description = "Print everything that happens.")
     private boolean trace;
 
@@ -110,6 +117,9 @@ final class SimulateCommand extends Subcommand {
         if (recipes && loseDisks) {
             throw report.usage(
                     "--recipes excludes --lose-disks: no lock survives the loss of its data");
+        }
+        if (operator && (recipes || loseDisks || damageFiles)) {
+            throw report.usage("--operator excludes --recipes, --lose-disks and --damage-files");
         }
         PrintWriter out = report.text();
         // A trace is printed while its run lasts.
@@ -180,6 +190,7 @@ final class SimulateCommand extends Subcommand {
                         .withFaultyMillis(faulty.toMillis())
                         .withLostDisks(loseDisks)
                         .withRecipes(recipes)
+                        .withOperator(operator)
                         .withDamagedFiles(damageFiles);
         return trace ? options.withTrace(out::println) : options;
     }

@@ -12,6 +12,7 @@ import zabra.simulator.machine.Ensembles;
 import zabra.simulator.machine.Machine;
 import zabra.simulator.machine.MachineOptions;
 import zabra.simulator.machine.WritesGoOn;
+import zabra.simulator.operator.Operator;
 import zabra.simulator.world.Dice;
 import zabra.simulator.world.Network;
 import zabra.simulator.world.Trace;
@@ -54,6 +55,11 @@ public final class Simulation {
     /** Null unless the options ask for recipes. */
     private final Applications applications;
 
+    /** Null unless the options ask for one. */
+    private final Operator operator;
+
+    private long acknowledgedToOperator;
+
     /** Null for a single server, and without the fast failover. */
     private final RecoveryTimes recoveryTimes;
 
@@ -70,7 +76,11 @@ public final class Simulation {
         if (membership != null) {
             trace.line("simulation", membership.text().replace('\n', ' '));
         }
-        changes = membership != null && shape.oneIn(4) && !options.damagesFiles();
+        changes =
+                membership != null
+                        && shape.oneIn(4)
+                        && !options.damagesFiles()
+                        && !options.hasOperator();
         int spare = changes ? shape.between(1, 3) : 0;
         List<Member> candidates = new ArrayList<>();
         List<String> names = new ArrayList<>();
@@ -105,7 +115,10 @@ public final class Simulation {
                         ? new Applications(
                                 world, checks.history(), names, machineOptions.tickMillis())
                         : null;
-        WritesGoOn.watch(world, checks, machines);
+        operator = options.hasOperator() ? operator(world) : null;
+        if (operator == null) {
+            WritesGoOn.watch(world, checks, machines);
+        }
         List<String> clientNames = clientNames();
         nemesis = new Nemesis(world, dice, machines, clientNames);
         Dice loss = dice.named("loss");
@@ -114,6 +127,20 @@ public final class Simulation {
 
         recoveryTimes =
                 fast ? new RecoveryTimes(world, machines, machineOptions, this::runFor) : null;
+    }
+
+    private Operator operator(World world) {
+        Dice dice = world.dice().named("days");
+        return new Operator(
+                world,
+                checks,
+                machines,
+                () -> {
+                    Nemesis faults =
+                            new Nemesis(world, new Dice(dice.nextLong()), machines, List.of("w"));
+                    faults.start();
+                    return faults::stop;
+                });
     }
 
     private Checks checks(Dice dice, Membership membership, List<String> names, boolean leases) {
@@ -187,6 +214,7 @@ public final class Simulation {
                 time.nowMillis(),
                 checks.history().size(),
                 clients.stream().mapToLong(SimulatedClient::answered).sum()
+                        + acknowledgedToOperator
                         + (applications == null ? 0 : applications.completed()),
                 machines.stream().mapToLong(Machine::starts).sum(),
                 checks.branches().keySet(),
@@ -194,6 +222,10 @@ public final class Simulation {
     }
 
     private void live() {
+        if (operator != null) {
+            acknowledgedToOperator = operator.run();
+            return;
+        }
         machines.forEach(Machine::start);
         clients.forEach(SimulatedClient::start);
         if (pauses == null) {

@@ -13,6 +13,7 @@ import zabra.simulator.machine.Tampering;
  * @param damagesFiles whether files are damaged instead, also those of a single server; the members
  *     then never change
  * @param runsRecipes whether applications run the client library and its recipes
+ * @param hasOperator whether an operator restores, rescues and goes back instead
  * @param tampering stands between the servers and their world
  * @param trace gets every line of the trace; null for nobody
  */
@@ -23,6 +24,7 @@ public record SimulationOptions(
         boolean losesDisks,
         boolean damagesFiles,
         boolean runsRecipes,
+        boolean hasOperator,
         Tampering tampering,
         Consumer<String> trace) {
     public static final long FAULTY_MILLIS_DEFAULT = 30_000;
@@ -30,37 +32,98 @@ public record SimulationOptions(
     /** Of a seed, with the defaults of all else. */
     public static SimulationOptions of(long seed) {
         return new SimulationOptions(
-                seed, 0, FAULTY_MILLIS_DEFAULT, false, false, false, Tampering.NONE, null);
+                seed, 0, FAULTY_MILLIS_DEFAULT, false, false, false, false, Tampering.NONE, null);
     }
 
     public SimulationOptions withServers(int count) {
         return new SimulationOptions(
-                seed, count, faultyMillis, losesDisks, damagesFiles, runsRecipes, tampering, trace);
+                seed,
+                count,
+                faultyMillis,
+                losesDisks,
+                damagesFiles,
+                runsRecipes,
+                hasOperator,
+                tampering,
+                trace);
     }
 
     public SimulationOptions withFaultyMillis(long millis) {
         return new SimulationOptions(
-                seed, servers, millis, losesDisks, damagesFiles, runsRecipes, tampering, trace);
+                seed,
+                servers,
+                millis,
+                losesDisks,
+                damagesFiles,
+                runsRecipes,
+                hasOperator,
+                tampering,
+                trace);
     }
 
     public SimulationOptions withLostDisks(boolean loses) {
         return new SimulationOptions(
-                seed, servers, faultyMillis, loses, damagesFiles, runsRecipes, tampering, trace);
+                seed,
+                servers,
+                faultyMillis,
+                loses,
+                damagesFiles,
+                runsRecipes,
+                hasOperator,
+                tampering,
+                trace);
     }
 
     public SimulationOptions withDamagedFiles(boolean damages) {
         return new SimulationOptions(
-                seed, servers, faultyMillis, losesDisks, damages, runsRecipes, tampering, trace);
+                seed,
+                servers,
+                faultyMillis,
+                losesDisks,
+                damages,
+                runsRecipes,
+                hasOperator,
+                tampering,
+                trace);
     }
 
     public SimulationOptions withRecipes(boolean runs) {
         return new SimulationOptions(
-                seed, servers, faultyMillis, losesDisks, damagesFiles, runs, tampering, trace);
+                seed,
+                servers,
+                faultyMillis,
+                losesDisks,
+                damagesFiles,
+                runs,
+                hasOperator,
+                tampering,
+                trace);
+    }
+
+    public SimulationOptions withOperator(boolean has) {
+        return new SimulationOptions(
+                seed,
+                servers,
+                faultyMillis,
+                losesDisks,
+                damagesFiles,
+                runsRecipes,
+                has,
+                tampering,
+                trace);
     }
 
     public SimulationOptions withTampering(Tampering planted) {
         return new SimulationOptions(
-                seed, servers, faultyMillis, losesDisks, damagesFiles, runsRecipes, planted, trace);
+                seed,
+                servers,
+                faultyMillis,
+                losesDisks,
+                damagesFiles,
+                runsRecipes,
+                hasOperator,
+                planted,
+                trace);
     }
 
     public SimulationOptions withTrace(Consumer<String> sink) {
@@ -71,6 +134,7 @@ public record SimulationOptions(
                 losesDisks,
                 damagesFiles,
                 runsRecipes,
+                hasOperator,
                 tampering,
                 sink);
     }
@@ -81,6 +145,7 @@ public record SimulationOptions(
                 + seed
                 + (losesDisks ? " --lose-disks" : "")
                 + (runsRecipes ? " --recipes" : "")
+                + (hasOperator ? " --operator" : "")
                 + (damagesFiles ? " --damage-files" : "")
                 + (servers == 0 ? "" : " --servers " + servers)
                 + (faultyMillis == FAULTY_MILLIS_DEFAULT ? "" : " --millis " + faultyMillis);

@@ -194,7 +194,7 @@ public final class Checks {
                                 .formatted(server, Zxid.toString(last), Zxid.toString(zxid)));
             }
         }
-        if (last < ledger.durable || (!ensemble && last < history.last())) {
+        if (last < ledger.durable || (!ensemble && oneHistory && last < history.last())) {
             throw new Violation(
                     "what was synced comes back",
                     "%s recovered %s, it had %s, and history is at %s"

@@ -9,6 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import zabra.consensus.quorum.Member;
+import zabra.consensus.quorum.Membership;
 import zabra.peer.durable.Repair;
 import zabra.peer.replica.ZabAdapter;
 import zabra.simulator.check.Checks;
@@ -278,6 +280,27 @@ public final class Machine {
         recovery = new RecoveryOptions(false, false);
         damaged = true;
         checks.diskReplaced(name);
+    }
+
+    /** A command has replaced the files of the stopped server. */
+    public void replaceFiles(SimulatedDisk data, SimulatedDisk log) {
+        files = new MachineFiles(name, data, log);
+    }
+
+    /** The server as its configuration has it. Only in an ensemble. */
+    public Member self() {
+        return place.self();
+    }
+
+    /** Whether these machines are a quorum of the first membership. */
+    public static boolean areFirstQuorum(List<Machine> some) {
+        if (some.isEmpty()) {
+            return false;
+        }
+        Membership first = some.getFirst().place.membership();
+        return first == null
+                || first.quorums()
+                        .containsQuorum(new TreeSet<>(some.stream().map(Machine::sid).toList()));
     }
 
     RecoveryOptions recovery() {

@@ -47,7 +47,7 @@ public record MachineOptions(
         int failoverMillis) {
 
     /** With TTL znodes. */
-    static final TreeOptions TREE = new TreeOptions(true, false, true);
+    public static final TreeOptions TREE = new TreeOptions(true, false, true);
 
     /** Ticks for discovery and synchronization, each. */
     private static final int INIT_LIMIT = 10;

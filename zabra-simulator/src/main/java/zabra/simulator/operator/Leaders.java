@@ -1,0 +1,67 @@
+package zabra.simulator.operator;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import zabra.simulator.check.Violation;
+import zabra.simulator.machine.Machine;
+import zabra.simulator.world.World;
+
+/** Lets time pass, and checks the tree of each server that begins to lead. */
+final class Leaders {
+    private static final long STEPS_MAX = 20_000_000;
+
+    private final World world;
+    private final List<Machine> machines;
+    private final OnlyPlannedLosses rule;
+    private final Writers writers;
+    private final Map<Machine, Boolean> leading = new LinkedHashMap<>();
+
+    /** The tree that the next leader must have; null if the election decides. */
+    private Set<String> expected;
+
+    Leaders(World world, List<Machine> machines, OnlyPlannedLosses rule, Writers writers) {
+        this.world = world;
+        this.machines = machines;
+        this.rule = rule;
+        this.writers = writers;
+    }
+
+    void expect(Set<String> tree) {
+        expected = tree;
+    }
+
+    void pass(long millis) {
+        boolean _ = passUntil(() -> false, millis);
+    }
+
+    /** Returns false if the condition does not hold within that time. */
+    boolean passUntil(BooleanSupplier condition, long millis) {
+        long end = world.time().nowMillis() + millis;
+        while (world.time().nowMillis() < end && !condition.getAsBoolean()) {
+            if (!world.time().step() || world.time().steps() > STEPS_MAX) {
+                throw new Violation("work ends", "after " + world.time().steps() + " events");
+            }
+            machines.forEach(this::watch);
+        }
+        return condition.getAsBoolean();
+    }
+
+    private void watch(Machine machine) {
+        boolean leads = machines.size() == 1 ? machine.isServing() : machine.isLeading();
+        Boolean led = leading.put(machine, leads);
+        if (!leads || Boolean.TRUE.equals(led)) {
+            return;
+        }
+        writers.forgetOpen();
+        Set<String> tree = Writers.in(machine.tree());
+        rule.served(machine.name(), tree);
+        if (expected != null && !rule.areSame(tree, expected)) {
+            throw new Violation(
+                    "a restore on a quorum takes effect", machine.name() + " serves " + tree);
+        }
+        expected = null;
+    }
+}

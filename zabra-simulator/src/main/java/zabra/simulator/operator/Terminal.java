@@ -1,0 +1,198 @@
+package zabra.simulator.operator;
+
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import zabra.protocol.Zxid;
+import zabra.recovery.Decision;
+import zabra.recovery.Facts;
+import zabra.recovery.Install;
+import zabra.recovery.LaterWrites;
+import zabra.recovery.NewStart;
+import zabra.recovery.Plan;
+import zabra.recovery.Request;
+import zabra.recovery.Rules;
+import zabra.recovery.SourceFacts;
+import zabra.recovery.StoredData;
+import zabra.simulator.check.Violation;
+import zabra.simulator.machine.Machine;
+import zabra.storage.Disk;
+import zabra.storage.DiskFile;
+import zabra.storage.DiskFileStreams;
+import zabra.storage.RestoreMark;
+import zabra.storage.SimulatedDisk;
+import zabra.storage.StoredHistory;
+import zabra.tree.DataTree;
+import zabra.tree.ZnodeView;
+
+/**
+ * Runs commands on one machine, with the shipped {@link Rules} and {@link Install}. The exchange of
+ * the directories is one step here. The crash tests of the commands cover its parts.
+ */
+final class Terminal {
+    private final Machine machine;
+    private final OnlyPlannedLosses rule;
+    private final Map<String, SimulatedDisk> savedCopies = new LinkedHashMap<>();
+    private int lastCopy;
+
+    Terminal(Machine machine, OnlyPlannedLosses rule) {
+        this.machine = machine;
+        this.rule = rule;
+    }
+
+    Machine machine() {
+        return machine;
+    }
+
+    Archive backup() throws IOException {
+        return new Archive(machine.disk(), machine.logDisk());
+    }
+
+    /** The writes in the server's files. */
+    Set<String> writes() throws IOException {
+        return Writers.in(Archive.treeIn(machine.disk(), machine.logDisk()));
+    }
+
+    void loseDisk() throws IOException {
+        rule.discarded(writes(), Set.of());
+        machine.replaceDisk();
+        savedCopies.clear();
+    }
+
+    void deleteSavedCopies() {
+        savedCopies.clear();
+    }
+
+    StoredData data() throws IOException {
+        return StoredData.read(machine.disk(), machine.logDisk());
+    }
+
+    /** What the command would do. */
+    Decision decide(Command command) throws IOException {
+        StoredData data = data();
+        Optional<SimulatedDisk> saved = savedCopy(data);
+        Request request =
+                switch (command) {
+                    case Command.Exact(Archive archive) -> new Request.Exact(archive.lastZxid());
+                    case Command.NewEpoch(Archive archive, long moment, var epoch) ->
+                            new Request.NewEpoch(archive.facts(archive.treeAt(moment)), epoch);
+                    case Command.Back(long zxid, _, boolean mayEmpty) ->
+                            new Request.Back(
+                                    OptionalLong.of(zxid),
+                                    saved.isEmpty()
+                                            ? Optional.empty()
+                                            : Optional.of(
+                                                    StoredData.read(saved.get(), saved.get())),
+                                    mayEmpty);
+                    case Command.Rescue() -> new Request.Rescue(ownFacts(), 0);
+                };
+        return Rules.decide(new Facts(data, saved.isPresent(), nextCopy()), request);
+    }
+
+    private SourceFacts ownFacts() throws IOException {
+        DataTree tree = Archive.treeIn(machine.disk(), machine.logDisk());
+        long accepted = new StoredHistory(machine.disk(), machine.logDisk()).acceptedEpoch();
+        return new SourceFacts(
+                tree.lastZxid(), tree.digest(), Math.max(accepted, Zxid.epoch(tree.lastZxid())));
+    }
+
+    private Optional<SimulatedDisk> savedCopy(StoredData data) {
+        return data.mark().map(RestoreMark::saved).map(savedCopies::get);
+    }
+
+    private String nextCopy() {
+        return "saved-" + (lastCopy + 1);
+    }
+
+    /** Replaces the files of the stopped server. */
+    void apply(Command command, Plan plan) throws IOException {
+        DataTree before = Archive.treeIn(machine.disk(), machine.logDisk());
+        SimulatedDisk snapshots = new SimulatedDisk(machine.name());
+        SimulatedDisk logs =
+                machine.disk() == machine.logDisk()
+                        ? snapshots
+                        : new SimulatedDisk(machine.name() + "-log");
+        Install install = new Install(snapshots, logs);
+        writeContent(command, plan, install);
+        install.finish(plan);
+        if (snapshots.hasUnsynced("") || logs.hasUnsynced("")) {
+            throw new Violation("a command writes durably", machine.name() + ": " + command);
+        }
+        Set<String> after = Writers.in(Archive.treeIn(snapshots, logs));
+        rule.discarded(Writers.in(before), after);
+        switch (command) {
+            case Command.Exact _ -> {
+                rule.mayLose(Writers.in(before), after);
+                rule.restored(after);
+            }
+            case Command.NewEpoch restore -> {
+                checkCount(before, restore.moment());
+                rule.restored(after);
+            }
+            case Command.Rescue _ -> rule.restored(after);
+            case Command.Back back -> {
+                checkCount(before, back.zxid());
+                if (back.ofExact()) {
+                    rule.mayLose(Writers.in(before), after);
+                }
+            }
+        }
+        save();
+        machine.replaceFiles(snapshots, logs);
+    }
+
+    private void writeContent(Command command, Plan plan, Install install) throws IOException {
+        switch (plan.content()) {
+            case Plan.Content.Archive() ->
+                    ((Command.Exact) command).archive().unpack(install.snapshots(), install.logs());
+            case Plan.Content.Tree content when command instanceof Command.NewEpoch restore ->
+                    install.tree(NewStart.of(restore.archive().treeAt(restore.moment()), content));
+            case Plan.Content.Tree content -> {
+                NewStart start =
+                        NewStart.of(Archive.treeIn(machine.disk(), machine.logDisk()), content);
+                install.tree(start);
+                install.members(Install.onlyVoter(start, machine.self()));
+            }
+            case Plan.Content.SavedFiles() -> install.savedFiles(savedCopy(data()).orElseThrow());
+            case Plan.Content.SavedTree content -> {
+                Disk saved = savedCopy(data()).orElseThrow();
+                install.tree(NewStart.of(Archive.treeIn(saved, saved), content));
+            }
+            case Plan.Content.Empty() -> {}
+        }
+    }
+
+    /** The number of transactions that a plan prints must not hide a write. */
+    private void checkCount(DataTree before, long zxid) throws IOException {
+        LaterWrites said =
+                LaterWrites.in(new StoredHistory(machine.disk(), machine.logDisk()), zxid);
+        ZnodeView view = new ZnodeView();
+        long later =
+                Writers.in(before).stream()
+                        .filter(path -> before.find(path, view) && view.czxid() > zxid)
+                        .count();
+        if (said.isComplete() && said.count() < later) {
+            throw new Violation(
+                    "a plan counts what it discards",
+                    machine.name() + ": " + said + " of " + later);
+        }
+    }
+
+    private void save() throws IOException {
+        SimulatedDisk copy = new SimulatedDisk(nextCopy());
+        for (SimulatedDisk disk : List.of(machine.disk(), machine.logDisk())) {
+            for (String name : disk.list()) {
+                try (DiskFile from = disk.openForRead(name);
+                        DiskFile to = copy.open(name)) {
+                    DiskFileStreams.input(from).transferTo(DiskFileStreams.output(to));
+                }
+            }
+        }
+        savedCopies.put(nextCopy(), copy);
+        lastCopy++;
+    }
+}

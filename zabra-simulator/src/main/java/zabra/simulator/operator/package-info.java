@@ -1,0 +1,5 @@
+/**
+ * A tired operator who backs up, restores, rescues and goes back, with the rules that the commands
+ * use. See docs/internals/simulation.md.
+ */
+package zabra.simulator.operator;

@@ -1,0 +1,98 @@
+package zabra.simulator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.function.Supplier;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Runs the simulated operator, also with bugs that are planted in copies of the rules. */
+@Tag("slow")
+final class OperatorTest {
+    private static final Path RULES =
+            Path.of("../zabra-recovery/src/main/java/zabra/recovery/Rules.java");
+    private static final int SEEDS = 5_000;
+    private static final String LOSS = "disappears only if a plan says so";
+
+    @TempDir Path directory;
+
+    @Test
+    void noAcknowledgedWriteDisappearsWithoutAPlan() {
+        assertThat(new Search(150).get()).isEqualTo(Search.NOT_FOUND);
+    }
+
+    @Test
+    @Tag("soak")
+    void manySeedsPass() {
+        assertThat(new Search(SEEDS).get()).isEqualTo(Search.NOT_FOUND);
+    }
+
+    @Test
+    @Tag("soak")
+    void findsThatTheEpochIsNotRaised() throws Exception {
+        ChangedSource planted =
+                new ChangedSource(RULES)
+                        .replace(
+                                "return Zxid.of(epoch, 1 +",
+                                "return Zxid.of(Zxid.epoch(lastZxid), 1 +");
+        assertThat(search(planted)).containsAnyOf(LOSS, "takes effect");
+    }
+
+    /** Release 0.3.0 did so: a server that had served the restored tree got a higher epoch. */
+    @Test
+    @Tag("soak")
+    void findsThatGoingBackLetsAShorterLogWin() throws Exception {
+        String current = "(hasJoined ? boundary : saved.currentEpoch())";
+        ChangedSource planted =
+                new ChangedSource(RULES)
+                        .replace(
+                                "long oldEpoch = saved.currentEpoch();",
+                                "long oldEpoch = isNewEpoch ? "
+                                        + current
+                                        + " : saved.currentEpoch();")
+                        .replace("boundary + 1", "boundary");
+        assertThat(search(planted)).contains(LOSS);
+    }
+
+    @Tag("soak")
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(
+            delimiter = ';',
+            textBlock =
+                    """
+                    one restored server leads the others; Optional.of(newerThanReplaced); Optional.empty()
+                    a restore forgets its promises; Math.max(epoch, data.acceptedEpoch()); epoch
+                    going back forgets its promises; > lastOldEpoch ? boundary; > Long.MAX_VALUE ? boundary
+                    a server without its old data votes; new HistoryEnd(0, -1); EMPTY
+                    """)
+    void findsABugInTheRules(String bug, String right, String wrong) throws Exception {
+        assertThat(search(new ChangedSource(RULES).replace(right, wrong))).contains("BROKEN");
+    }
+
+    private String search(ChangedSource planted) throws Exception {
+        String report = planted.run(Search.class, directory, SEEDS);
+        System.out.println(report);
+        return report;
+    }
+
+    /** Reports the first seed that breaks a rule. */
+    public record Search(int seeds) implements Supplier<String> {
+        static final String NOT_FOUND = "not found";
+
+        @Override
+        public String get() {
+            return LongStream.rangeClosed(1, seeds)
+                    .mapToObj(seed ->
+                            new Simulation(SimulationOptions.of(seed).withOperator(true)).run())
+                    .filter(outcome -> !outcome.isGood())
+                    .map(Outcome::report)
+                    .findFirst()
+                    .orElse(NOT_FOUND);
+        }
+    }
+}
