@@ -17,7 +17,9 @@ final class Leaders {
     private final List<Machine> machines;
     private final OnlyPlannedLosses rule;
     private final Writers writers;
-    private final Map<Machine, Boolean> leading = new LinkedHashMap<>();
+
+    /** The number of the process of each machine that leads. */
+    private final Map<Machine, Integer> leading = new LinkedHashMap<>();
 
     /** The tree that the next leader must have; null if the election decides. */
     private Set<String> expected;
@@ -51,8 +53,11 @@ final class Leaders {
 
     private void watch(Machine machine) {
         boolean leads = machines.size() == 1 ? machine.isServing() : machine.isLeading();
-        Boolean led = leading.put(machine, leads);
-        if (!leads || Boolean.TRUE.equals(led)) {
+        if (!leads) {
+            leading.remove(machine);
+            return;
+        }
+        if (Integer.valueOf(machine.starts()).equals(leading.put(machine, machine.starts()))) {
             return;
         }
         writers.forgetOpen();
