@@ -111,21 +111,7 @@ final class Call<T extends @Nullable Object> extends Request {
 
     @Override
     protected boolean isRepeatable() {
-        return delivery.mode == Delivery.Mode.RETRY_READS
-                && switch (op()) {
-                    case EXISTS,
-                            GET_DATA,
-                            MULTI_READ,
-                            GET_CHILDREN2,
-                            GET_ALL_CHILDREN_NUMBER,
-                            GET_EPHEMERALS,
-                            GET_ACL,
-                            SYNC,
-                            ADD_WATCH,
-                            WHO_AM_I ->
-                            true;
-                    default -> false;
-                };
+        return delivery.mode == Delivery.Mode.RETRY_READS && op().isRepeatable();
     }
 
     private boolean isKeeperWrite() {

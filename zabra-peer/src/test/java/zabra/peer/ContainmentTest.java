@@ -8,12 +8,12 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import zabra.peer.connection.ClientConnection;
 import zabra.peer.exchange.Extensions;
-import zabra.peer.exchange.Route;
 import zabra.peer.port.Transport;
 import zabra.protocol.ConnectRequest;
 import zabra.protocol.JuteWriter;
 import zabra.protocol.OpCode;
 import zabra.protocol.ReplyHeader;
+import zabra.protocol.Route;
 
 /** What goes wrong with one connection stays with that connection. */
 final class ContainmentTest {

@@ -48,7 +48,7 @@ final class PlantedRecipeBugsTest {
                     a candidate keeps the ticket of its old session; recipes/Contender; if (outlivesSession()); if (false); before its znode
                     a cache ends with its session; recipes/TreeLoader; return true; return false; caches converge
                     a member ends with its session; recipes/Presence; return !leaving; return false; groups converge
-                    a write is repeated like a read; Call; case EXISTS,; case SET_DATA, EXISTS,; takes effect once
+                    a write is repeated like a read; Call; op().isRepeatable(); (op().isRepeatable() || op() == OpCode.SET_DATA); takes effect once
                     a stage that has timed out still gets the grant; recipes/AsyncRequest; !demand.isWanted() && !failed; !demand.isWanted() && false; every lock|no ticket
                     a semaphore admits one more; recipes/Contender; >= claim.permits(); '>= claim.permits() * 3 / 2'; than permits
                     a leader watch sets no watch; recipes/LeaderWatch; children(path, watcher); children(path); leader watches

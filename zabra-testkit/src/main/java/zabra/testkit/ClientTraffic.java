@@ -6,7 +6,6 @@ import java.io.OutputStream;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -21,6 +20,7 @@ import zabra.protocol.MarshallingException;
 import zabra.protocol.MultiHeader;
 import zabra.protocol.OpCode;
 import zabra.protocol.RequestHeader;
+import zabra.protocol.Route;
 
 /**
  * Reads the frames between clients and servers. It learns the passwords of sessions, and drops the
@@ -79,19 +79,19 @@ final class ClientTraffic {
 
     /** The path of a write, or of the first write in a multi; otherwise null. */
     private static @Nullable String writtenPath(int type, JuteReader body) {
-        return switch (Objects.requireNonNullElse(OpCode.of(type), OpCode.ERROR)) {
-            case CREATE, CREATE2, CREATE_CONTAINER, CREATE_TTL, DELETE, SET_DATA, SET_ACL ->
-                    body.readString();
-            case MULTI -> {
-                MultiHeader part = MultiHeader.read(body);
-                for (; part.type() == OpCode.CHECK.code(); part = MultiHeader.read(body)) {
-                    body.readString();
-                    body.readInt();
-                }
-                yield writtenPath(part.type(), body);
-            }
-            default -> null;
-        };
+        OpCode op = OpCode.of(type);
+        if (op == null || !op.writesZnodes() || op.isOfKeeper() || op.route() == Route.UNKNOWN) {
+            return null;
+        }
+        if (op.layout().beginsWithPath()) {
+            return body.readString();
+        }
+        MultiHeader part = MultiHeader.read(body);
+        for (; part.type() == OpCode.CHECK.code(); part = MultiHeader.read(body)) {
+            body.readString();
+            body.readInt();
+        }
+        return writtenPath(part.type(), body);
     }
 
     private final class Conversation implements Relay.Filter {

@@ -82,11 +82,7 @@ final class Lease {
     }
 
     void onSuccess(OpCode op, Stamp stamp) {
-        boolean write =
-                switch (op) {
-                    case CREATE2, CREATE_CONTAINER, CREATE_TTL, DELETE, SET_DATA, MULTI -> true;
-                    default -> false;
-                };
+        boolean write = op.writesZnodes() && op != OpCode.SET_ACL && !op.isOfKeeper();
         if (write || op == OpCode.SYNC) {
             reportedMillis = Math.max(reportedMillis, stamp.markedMillis());
         }

@@ -7,6 +7,7 @@ import zabra.peer.connection.RequestDispatcher.Verdict;
 import zabra.peer.load.RequestClass;
 import zabra.peer.port.AdminRequests;
 import zabra.peer.tenant.LimitText;
+import zabra.protocol.Effect;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.Id;
 import zabra.protocol.JuteWriter;
@@ -91,16 +92,20 @@ final class AdminGate {
 
     /** Everybody may see that limits exist, so that tools can walk the tree. */
     private static boolean isForEverybody(OpCode op) {
-        return switch (op) {
-            case EXISTS,
-                    GET_CHILDREN,
-                    GET_CHILDREN2,
-                    FILTERED_LIST,
-                    GET_ACL,
-                    GET_ALL_CHILDREN_NUMBER,
-                    SYNC ->
-                    true;
-            default -> false;
+        if (!(op.effect() instanceof Effect.Read read)) {
+            return op.effect() == Effect.Other.SYNCS;
+        }
+        return switch (read) {
+            case STAT, CHILDREN, ACL, DESCENDANT_COUNT -> true;
+            case DATA,
+                    PARTS,
+                    EPHEMERALS,
+                    IDENTITIES,
+                    ADDS_WATCH,
+                    CHECKS_WATCHES,
+                    REMOVES_WATCHES,
+                    RESTORES_WATCHES ->
+                    false;
         };
     }
 

@@ -2,13 +2,13 @@ package zabra.peer.connection;
 
 import java.util.List;
 import zabra.peer.exchange.ClientHandle;
-import zabra.peer.exchange.Route;
 import zabra.peer.load.RequestClass;
 import zabra.peer.read.ReadBuffers;
 import zabra.peer.read.ReplySizes;
 import zabra.protocol.Id;
 import zabra.protocol.JuteReader;
 import zabra.protocol.OpCode;
+import zabra.protocol.Route;
 
 /** All that a connection does differently for ClickHouse Keeper's requests. */
 final class KeeperFrames {

@@ -2,17 +2,18 @@ package zabra.peer.connection;
 
 import zabra.peer.exchange.ClientHandle;
 import zabra.peer.exchange.ClientRequest;
-import zabra.peer.exchange.Route;
 import zabra.peer.limits.Limit;
 import zabra.peer.limits.MemoryLimits;
 import zabra.peer.load.RequestClass;
 import zabra.peer.output.ReplyFrames;
 import zabra.peer.output.ReplyPieces;
 import zabra.peer.read.ReplySizes;
+import zabra.protocol.Effect;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.JuteReader;
 import zabra.protocol.OpCode;
 import zabra.protocol.RequestHeader;
+import zabra.protocol.Route;
 import zabra.protocol.txn.RequestRecord;
 
 /**
@@ -264,7 +265,7 @@ final class RequestDispatcher implements FrameInput.Owner {
      * not, because they report these writes later.
      */
     private boolean awaitsMove(OpCode op) {
-        return isMovePending() && op != OpCode.SET_WATCHES && op != OpCode.SET_WATCHES2;
+        return isMovePending() && (op == null || op.effect() != Effect.Read.RESTORES_WATCHES);
     }
 
     private boolean isMovePending() {

@@ -1,10 +1,10 @@
 package zabra.peer.connection;
 
-import zabra.peer.exchange.Route;
 import zabra.peer.limits.MemoryLimits;
 import zabra.peer.port.Clock;
 import zabra.peer.read.ReplySizes;
 import zabra.protocol.OpCode;
+import zabra.protocol.Route;
 
 /**
  * Ends the turn of a connection, so that the lane releases the tree lock and reads its other

@@ -1,6 +1,7 @@
 package zabra.peer.exchange;
 
 import java.util.List;
+import zabra.protocol.Effect;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.HeapBytes;
 import zabra.protocol.Id;
@@ -257,7 +258,8 @@ public final class ClientRequest implements ReplicaMessage, WriteRequest {
             case Txn.Failed(int error) ->
                     error != ErrorCode.SESSIONMOVED.code()
                             || !connection.isKnownToLeaderOf(txn.zxid());
-            case Txn.Create _, Txn.CreateContainer _, Txn.CreateTtl _ -> isCreate();
+            case Txn.Create _, Txn.CreateContainer _, Txn.CreateTtl _ ->
+                    op.effect() == Effect.Write.CREATES && !op.isOfKeeper();
             case Txn.Delete _ -> op == OpCode.DELETE;
             case Txn.SetData _ -> op == OpCode.SET_DATA || op == OpCode.RECONFIG;
             case Txn.SetAcl _ -> op == OpCode.SET_ACL;
@@ -265,12 +267,5 @@ public final class ClientRequest implements ReplicaMessage, WriteRequest {
             case Txn.CloseSession _ -> op == OpCode.CLOSE_SESSION;
             case Txn.CreateSession _, Txn.Check _ -> false;
         };
-    }
-
-    private boolean isCreate() {
-        return op == OpCode.CREATE
-                || op == OpCode.CREATE2
-                || op == OpCode.CREATE_CONTAINER
-                || op == OpCode.CREATE_TTL;
     }
 }

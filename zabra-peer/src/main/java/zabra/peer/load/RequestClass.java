@@ -2,8 +2,9 @@ package zabra.peer.load;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import zabra.protocol.Acl;
+import zabra.protocol.Effect;
 import zabra.protocol.JuteReader;
+import zabra.protocol.Layout;
 import zabra.protocol.MarshallingException;
 import zabra.protocol.MultiHeader;
 import zabra.protocol.OpCode;
@@ -50,38 +51,14 @@ public final class RequestClass {
         keeper = op.isOfKeeper();
         bytes = Integer.BYTES + RequestHeader.LENGTH + frame.remaining();
         parts = 0;
-        if (op == OpCode.MULTI || op == OpCode.MULTI_READ) {
+        if (op.layout() == Layout.PARTS) {
             readMulti();
-        } else if ((keeper || beginsWithPath(op)) && frame.remaining() >= Integer.BYTES) {
+        } else if (op.layout().beginsWithPath() && frame.remaining() >= Integer.BYTES) {
             int length = frame.peekInt();
             if (length <= frame.remaining() - Integer.BYTES) {
-                add(frame.position() + Integer.BYTES, length, op.base());
+                add(frame.position() + Integer.BYTES, length, op);
             }
         }
-    }
-
-    private static boolean beginsWithPath(OpCode op) {
-        return switch (op) {
-            case CREATE,
-                    CREATE2,
-                    CREATE_CONTAINER,
-                    CREATE_TTL,
-                    DELETE,
-                    SET_DATA,
-                    SET_ACL,
-                    SYNC,
-                    GET_DATA,
-                    EXISTS,
-                    GET_CHILDREN,
-                    GET_CHILDREN2,
-                    GET_ACL,
-                    ADD_WATCH,
-                    CHECK_WATCHES,
-                    REMOVE_WATCHES,
-                    GET_ALL_CHILDREN_NUMBER ->
-                    true;
-            default -> false;
-        };
     }
 
     private void readMulti() {
@@ -101,31 +78,14 @@ public final class RequestClass {
     }
 
     private void readPart(OpCode part) {
-        OpCode base = part == null ? null : part.base();
         int length = frame.readLength();
-        add(frame.position(), length, base);
+        add(frame.position(), length, part);
         frame.skip(Math.max(0, length));
-        switch (base) {
-            case CREATE, CREATE2, CREATE_CONTAINER -> readFlags(frame);
-            case CREATE_TTL -> {
-                readFlags(frame);
-                frame.skip(Long.BYTES);
-            }
-            case SET_DATA -> frame.skip(Math.max(0, frame.readLength()) + Integer.BYTES);
-            case DELETE, CHECK -> frame.skip(Integer.BYTES);
-            case GET_DATA, GET_CHILDREN, EXISTS -> frame.skip(1);
-            // Keeper's variant has a filter behind the watch flag.
-            case GET_CHILDREN2 -> frame.skip(part.isOfKeeper() ? 2 : 1);
-            case null, default -> throw new MarshallingException("multi with " + part);
+        if (part == null || part.part() == OpCode.Part.NEVER) {
+            throw new MarshallingException("multi with " + part);
         }
+        part.layout().skipRest(frame);
         keeper |= part.isOfKeeper();
-    }
-
-    /** The reader stands behind the path of a create. */
-    private static int readFlags(JuteReader in) {
-        in.skip(Math.max(0, in.readLength()));
-        Acl.readList(in);
-        return in.readInt();
     }
 
     private void add(int offset, int length, OpCode part) {
@@ -135,10 +95,8 @@ public final class RequestClass {
         }
         fields[at] = offset;
         fields[at + 1] = Math.max(0, length);
-        fields[at + 2] =
-                part == OpCode.CREATE || part == OpCode.CREATE2 || part == OpCode.CREATE_TTL
-                        ? 1
-                        : 0;
+        boolean creates = part != null && part.effect() == Effect.Write.CREATES;
+        fields[at + 2] = creates && part != OpCode.CREATE_CONTAINER ? 1 : 0;
     }
 
     /** Releases the memory that a long multi has taken. */
@@ -200,7 +158,7 @@ public final class RequestClass {
 
     /** Whether it is a getEphemerals whose prefix can match a path in a subtree. */
     public boolean listsEphemeralsIn(byte[] subtree) {
-        if (op != OpCode.GET_EPHEMERALS) {
+        if (op.layout() != Layout.PREFIX) {
             return false;
         }
         String prefix;
@@ -248,7 +206,7 @@ public final class RequestClass {
         int end = frame.position() + frame.remaining();
         try {
             return CreateMode.isEphemeral(
-                    readFlags(new JuteReader().wrap(frame.array(), from, end - from)));
+                    Layout.readCreateFlags(new JuteReader().wrap(frame.array(), from, end - from)));
         } catch (MarshallingException e) {
             return false;
         }

@@ -40,9 +40,7 @@ record KeeperReads(ReadExecutor reads, DataTree tree, Acls acls, Extensions exte
                 @Override
                 boolean allows(OpCode part) {
                     return super.allows(part)
-                            || part == OpCode.EXISTS
-                            || part == OpCode.GET_CHILDREN2
-                            || part == OpCode.FILTERED_LIST;
+                            || (part != null && part.part() == OpCode.Part.OF_KEEPER_READ);
                 }
 
                 @Override

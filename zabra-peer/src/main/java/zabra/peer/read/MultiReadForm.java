@@ -13,7 +13,7 @@ class MultiReadForm {
      * @param part null for an unknown operation
      */
     boolean allows(OpCode part) {
-        return part == OpCode.GET_DATA || part == OpCode.GET_CHILDREN;
+        return part != null && part.part() == OpCode.Part.OF_MULTI_READ;
     }
 
     void writeError(OpCode part, ErrorCode error, JuteWriter out) {

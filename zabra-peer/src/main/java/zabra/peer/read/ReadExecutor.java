@@ -13,6 +13,7 @@ import zabra.peer.output.ReplyFrames;
 import zabra.peer.output.ReplyPieces;
 import zabra.peer.port.PeerEvents;
 import zabra.protocol.Acl;
+import zabra.protocol.Effect;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.Id;
 import zabra.protocol.JuteReader;
@@ -94,7 +95,7 @@ public final class ReadExecutor {
     }
 
     private static boolean setsWatches(OpCode op) {
-        return op == OpCode.SET_WATCHES || op == OpCode.SET_WATCHES2;
+        return op.effect() == Effect.Read.RESTORES_WATCHES;
     }
 
     /**
@@ -213,22 +214,22 @@ public final class ReadExecutor {
             List<Id> identities,
             ReadBuffers scratch,
             JuteWriter out) {
-        return switch (op) {
-            case GET_DATA -> getData(connection, in, identities, scratch, out);
-            case EXISTS -> exists(connection, in, identities, scratch, out);
-            case GET_CHILDREN, GET_CHILDREN2 ->
-                    getChildren(connection, in, identities, scratch, out, op);
-            case FILTERED_LIST -> keeper.filteredList(connection, in, identities, scratch, out);
-            case GET_ACL -> getAcl(in, identities, scratch, out);
-            case MULTI_READ ->
-                    multiRead(KeeperReads.formOf(connection), in, identities, scratch, out);
-            case ADD_WATCH -> addWatch(connection, in, out);
-            case CHECK_WATCHES -> matchWatches(connection, in, false);
-            case REMOVE_WATCHES -> matchWatches(connection, in, true);
-            case GET_EPHEMERALS -> getEphemerals(connection, in, scratch.pieces, out);
-            case GET_ALL_CHILDREN_NUMBER -> getAllChildrenNumber(in, identities, scratch, out);
-            case WHO_AM_I -> whoAmI(identities, out);
-            default -> throw new IllegalArgumentException("not a read: " + op);
+        return switch ((Effect.Read) op.effect()) {
+            case DATA -> getData(connection, in, identities, scratch, out);
+            case STAT -> exists(connection, in, identities, scratch, out);
+            case CHILDREN ->
+                    op.isOfKeeper()
+                            ? keeper.filteredList(connection, in, identities, scratch, out)
+                            : getChildren(connection, in, identities, scratch, out, op);
+            case ACL -> getAcl(in, identities, scratch, out);
+            case PARTS -> multiRead(KeeperReads.formOf(connection), in, identities, scratch, out);
+            case ADDS_WATCH -> addWatch(connection, in, out);
+            case CHECKS_WATCHES -> matchWatches(connection, in, false);
+            case REMOVES_WATCHES -> matchWatches(connection, in, true);
+            case EPHEMERALS -> getEphemerals(connection, in, scratch.pieces, out);
+            case DESCENDANT_COUNT -> getAllChildrenNumber(in, identities, scratch, out);
+            case IDENTITIES -> whoAmI(identities, out);
+            case RESTORES_WATCHES -> throw new IllegalArgumentException(op + " has no reply body");
         };
     }
 

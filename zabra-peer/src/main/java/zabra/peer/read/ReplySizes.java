@@ -4,9 +4,11 @@ import java.util.List;
 import zabra.peer.limits.MemoryLimits;
 import zabra.peer.output.EventBlock;
 import zabra.protocol.Acl;
+import zabra.protocol.Effect;
 import zabra.protocol.HeapBytes;
 import zabra.protocol.Id;
 import zabra.protocol.JuteReader;
+import zabra.protocol.Layout;
 import zabra.protocol.MarshallingException;
 import zabra.protocol.MultiHeader;
 import zabra.protocol.OpCode;
@@ -53,7 +55,7 @@ public final class ReplySizes {
 
     /** Whether the reply is no longer than the request that wrote the znode. */
     public static boolean isAtMostOneZnode(OpCode op) {
-        return op == OpCode.GET_DATA || op == OpCode.EXISTS;
+        return op != null && (op.effect() == Effect.Read.DATA || op.effect() == Effect.Read.STAT);
     }
 
     /** The reply to a write or a sync repeats paths, and has stats. 0 for a small one. */
@@ -62,7 +64,7 @@ public final class ReplySizes {
         if (length <= MemoryLimits.SMALL_BYTES) {
             return 0;
         }
-        return op == OpCode.MULTI
+        return op.layout() == Layout.PARTS
                 ? length
                 : Math.clamp(preview(request, scratch).readInt(), 0, length);
     }
@@ -83,30 +85,28 @@ public final class ReplySizes {
         JuteReader in = preview(request, scratch);
         scratch.steps = 0;
         try {
-            return switch (op.base()) {
-                case GET_DATA, GET_CHILDREN, GET_CHILDREN2 ->
-                        FIXED_BYTES + content(op, in, identities, scratch);
-                case MULTI_READ ->
-                        multiRead(in, identities, scratch, limits.multiReadBytesMax(), 0);
-                case GET_ACL ->
+            return switch ((Effect.Read) op.effect()) {
+                case DATA, CHILDREN -> FIXED_BYTES + content(op, in, identities, scratch);
+                case PARTS -> multiRead(in, identities, scratch, limits.multiReadBytesMax(), 0);
+                case ACL ->
                         FIXED_BYTES
                                 + (find(in, identities, scratch)
                                         ? HeapBytes.ofAcl(scratch.view.acl())
                                         : 0);
-                case EXISTS, GET_ALL_CHILDREN_NUMBER -> {
+                case STAT, DESCENDANT_COUNT -> {
                     find(in, identities, scratch);
                     yield FIXED_BYTES;
                 }
-                case GET_EPHEMERALS -> {
+                case EPHEMERALS -> {
                     scratch.steps = tree.ephemeralCount(sessionId);
                     yield FIXED_BYTES + tree.ephemeralPathBytes(sessionId, prefix(in));
                 }
-                case WHO_AM_I -> HeapBytes.ofIdentities(identities);
-                case SET_WATCHES, SET_WATCHES2 -> {
+                case IDENTITIES -> HeapBytes.ofIdentities(identities);
+                case RESTORES_WATCHES -> {
                     scratch.steps = Long.MAX_VALUE;
                     yield missedEvents(in);
                 }
-                default -> FIXED_BYTES;
+                case ADDS_WATCH, CHECKS_WATCHES, REMOVES_WATCHES -> FIXED_BYTES;
             };
         } catch (MarshallingException e) {
             return FIXED_BYTES;

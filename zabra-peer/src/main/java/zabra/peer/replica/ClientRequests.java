@@ -2,11 +2,11 @@ package zabra.peer.replica;
 
 import zabra.peer.ensemble.RareBranch;
 import zabra.peer.exchange.ClientRequest;
-import zabra.peer.exchange.Route;
 import zabra.peer.port.PeerEvents;
 import zabra.peer.stats.ReplicaStats;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.OpCode;
+import zabra.protocol.Route;
 import zabra.tree.DataTree;
 import zabra.tree.prepare.EphemeralWish;
 import zabra.tree.prepare.Prepared;

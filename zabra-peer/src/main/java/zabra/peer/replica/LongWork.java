@@ -2,7 +2,6 @@ package zabra.peer.replica;
 
 import zabra.peer.exchange.ClientHandle;
 import zabra.peer.exchange.ClientRequest;
-import zabra.peer.exchange.Route;
 import zabra.peer.exchange.SharedState;
 import zabra.peer.exchange.TreeLock;
 import zabra.peer.limits.Wait;
@@ -11,6 +10,7 @@ import zabra.peer.port.PeerEvents;
 import zabra.peer.port.PeerPorts;
 import zabra.peer.read.ReplySizes;
 import zabra.protocol.OpCode;
+import zabra.protocol.Route;
 import zabra.protocol.quorum.QuorumMessage.Proposal;
 import zabra.protocol.txn.Txn;
 import zabra.tree.DataTree;

@@ -7,6 +7,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.TreeMap;
+import zabra.protocol.Effect.Read;
+import zabra.protocol.Effect.Write;
+import zabra.protocol.Layout;
 import zabra.protocol.MultiHeader;
 import zabra.protocol.OpCode;
 import zabra.tree.DataTree;
@@ -98,21 +101,28 @@ public final class NamespaceStats {
         last.bytes().add(bytes, times);
     }
 
-    /** The offset of the first path; negative if there is none. */
+    /** The offset of the first path; negative if ZooKeeper does not count such a request. */
     private static int before(OpCode op) {
-        return switch (op.base()) {
-            case CREATE, CREATE2, CREATE_CONTAINER, CREATE_TTL, DELETE, SET_DATA, SET_ACL -> 0;
-            case GET_DATA, EXISTS, GET_CHILDREN, GET_CHILDREN2, GET_ACL -> 0;
-            case MULTI, MULTI_READ -> MultiHeader.LENGTH;
-            default -> -1;
+        boolean counted = op.effect() instanceof Read read ? isCounted(read) : op.writesZnodes();
+        return !counted ? -1 : op.layout() == Layout.PARTS ? MultiHeader.LENGTH : 0;
+    }
+
+    private static boolean isCounted(Read read) {
+        return switch (read) {
+            case DATA, STAT, CHILDREN, ACL, PARTS -> true;
+            case DESCENDANT_COUNT,
+                    EPHEMERALS,
+                    IDENTITIES,
+                    ADDS_WATCH,
+                    CHECKS_WATCHES,
+                    REMOVES_WATCHES,
+                    RESTORES_WATCHES ->
+                    false;
         };
     }
 
     private static boolean mayCreate(OpCode op) {
-        return switch (op.base()) {
-            case CREATE, CREATE2, CREATE_CONTAINER, CREATE_TTL, MULTI -> true;
-            default -> false;
-        };
+        return op.effect() == Write.CREATES || op.effect() == Write.PARTS;
     }
 
     private Namespace find(byte[] text, int from, int to, boolean created, DataTree tree) {

@@ -1,8 +1,8 @@
 package zabra.server.load;
 
 import zabra.json.JsonObject;
-import zabra.peer.exchange.Route;
 import zabra.peer.load.Sample;
+import zabra.protocol.Effect;
 import zabra.protocol.OpCode;
 
 /** The load that a group of samples stands for. */
@@ -22,7 +22,7 @@ final class Rate {
     }
 
     private static boolean isWrite(OpCode op) {
-        return op == OpCode.CREATE_SESSION || (Route.of(op) == Route.ORDERED && op != OpCode.SYNC);
+        return op.effect() instanceof Effect.Write;
     }
 
     double requests() {

@@ -91,7 +91,7 @@ final class OpenConnections {
                         stats.establishedMillis(),
                         session == null ? 0 : session.timeoutMillis()),
                 new ConnectionStatus.LastRequest(
-                        last == null ? "NA" : OperationName.of(last),
+                        last == null ? "NA" : last.shortName(),
                         stats.lastCxid(),
                         stats.lastZxid(),
                         stats.lastResponseMillis()),

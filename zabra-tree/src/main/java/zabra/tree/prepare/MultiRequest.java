@@ -26,14 +26,11 @@ final class MultiRequest {
                 return parts;
             }
             OpCode op = OpCode.of(type);
-            if (op == null) {
-                throw new MarshallingException("multi with a part of type " + type);
+            if (op == null || op.part() != OpCode.Part.OF_MULTI) {
+                throw new MarshallingException(
+                        "multi with " + (op == null ? "a part of type " + type : op));
             }
-            switch (op.base()) {
-                case CREATE, CREATE2, CREATE_CONTAINER, CREATE_TTL, DELETE, SET_DATA, CHECK ->
-                        parts.add(checked(WriteOp.read(op, in)));
-                default -> throw new MarshallingException("multi with " + op);
-            }
+            parts.add(checked(WriteOp.read(op, in)));
         }
     }
 

@@ -5,6 +5,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import zabra.protocol.Acl;
+import zabra.protocol.Effect;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.JuteReader;
 import zabra.protocol.MarshallingException;
@@ -134,26 +135,23 @@ public final class Preparer {
     }
 
     private Txn txn(WriteRequest request, long zxid, long nowMillis) {
-        return switch (request.op()) {
-            case CREATE,
-                    CREATE2,
-                    CREATE_CONTAINER,
-                    CREATE_TTL,
-                    DELETE,
-                    DELETE_CONTAINER,
-                    SET_DATA,
-                    SET_ACL -> {
+        if (request.op().isOfKeeper()) {
+            return KeeperWrites.alone(multi(request, nowMillis));
+        }
+        if (!(request.op().effect() instanceof Effect.Write write)) {
+            throw new IllegalStateException(request.op() + " is no write");
+        }
+        return switch (write) {
+            case CREATES, DELETES, SETS_DATA, SETS_ACL -> {
                 WriteOp op = WriteOp.read(request.op(), in);
                 writes.begin(request, nowMillis);
                 yield writes.write(op);
             }
-            case MULTI -> multi(request, nowMillis);
-            case CHECK_NOT_EXISTS, CREATE_IF_NOT_EXISTS, REMOVE_RECURSIVE ->
-                    KeeperWrites.alone(multi(request, nowMillis));
-            case RECONFIG -> reconfig(request, zxid);
-            case CREATE_SESSION -> new Txn.CreateSession(in.readInt());
-            case CLOSE_SESSION -> closeSession(request, zxid);
-            default -> throw new IllegalStateException(request.op() + " is no write");
+            case PARTS -> multi(request, nowMillis);
+            case CHANGES_MEMBERS -> reconfig(request, zxid);
+            case OPENS_SESSION -> new Txn.CreateSession(in.readInt());
+            case CLOSES_SESSION -> closeSession(request, zxid);
+            case CHECKS -> throw new IllegalStateException(request.op() + " is no write");
         };
     }
 
