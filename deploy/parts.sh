@@ -104,7 +104,7 @@ build_jars() {
     find zabra-*/pom.xml zabra-*/src/main zabra-*/target/{classes,maven-archiver} -exec chmod u=rwX,go=rX {} + 2>/dev/null || true
     (
         umask 022
-        mvn -B -ntp -q -Dstyle.color=never -Pimage -pl zabra-cli -am -Dmaven.test.skip=true -Dmaven.jar.forceCreation=true \
+        bin/maven -B -ntp -q -Dstyle.color=never -Pimage -pl zabra-cli -am -Dmaven.test.skip=true -Dmaven.jar.forceCreation=true \
             "-Drevision=$1" "${properties[@]}" package
     )
 }

@@ -61,6 +61,7 @@ jobs:
           name: reports
           path: |
             */target/surefire-reports
+            tests/*/target/surefire-reports
             target/ci/*.log
             target/ci/*.txt
             target/coverage

@@ -14,7 +14,7 @@ from pathlib import Path
 from .machine import BENCH, HOME, die, fetch, process_seconds
 from .servers import Ensemble, Lab
 
-SOURCES = HOME / "zabra-interop/src/test/java/zabra/interop/workload"
+SOURCES = HOME / "tests/zabra-interop/src/test/java/zabra/interop/workload"
 MAX_BUFFER = f"-Djute.maxbuffer={4 << 20}"
 
 

@@ -1,0 +1,41 @@
+package zabra.conventions;
+
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+
+/** The compiled classes that ship, and which module each belongs to. */
+final class Zabra {
+    static final String ROOT = "zabra.";
+
+    /** Reading them takes seconds. */
+    private static final JavaClasses CLASSES = read();
+
+    private Zabra() {}
+
+    /** All classes of the modules that ship; never without any. */
+    static JavaClasses classes() {
+        return CLASSES;
+    }
+
+    private static JavaClasses read() {
+        JavaClasses classes =
+                new ClassFileImporter()
+                        .withImportOption(location -> !location.contains("/test-classes/"))
+                        .importPackages("zabra")
+                        .that(
+                                DescribedPredicate.describe(
+                                        "ship", type -> !module(type).equals("conventions")));
+        if (classes.stream().noneMatch(type -> module(type).equals("protocol"))) {
+            throw new IllegalStateException("found no classes of zabra-protocol to look at");
+        }
+        return classes;
+    }
+
+    /** The second part of the package name, which is the module's name after {@code zabra-}. */
+    static String module(JavaClass type) {
+        String[] parts = type.getPackageName().split("\\.", 3);
+        return parts.length > 1 ? parts[1] : "";
+    }
+}

@@ -1,0 +1,78 @@
+package zabra.interop.baddays;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.kerby.kerberos.kerb.KrbException;
+import zabra.interop.ensemble.NamespaceNetwork;
+import zabra.interop.ensemble.Namespaces;
+import zabra.interop.server.Kdc;
+
+/**
+ * What all ensembles of one run share: two small C programs, a KDC and old snapshots. Thread-safe.
+ */
+final class Supplies implements AutoCloseable {
+    /** The tests run in their module's directory. */
+    static final Path PROJECT = Path.of("../..").toAbsolutePath().normalize();
+
+    private final Path directory;
+    private final Map<Integer, String> logins = new HashMap<>();
+    private Kdc kdc;
+    private OldSnapshots snapshots;
+
+    Supplies(Path directory) throws IOException {
+        this.directory = Files.createDirectories(directory);
+        compile(slowSync(), "-shared", "-fPIC");
+        compile(slowNetwork());
+    }
+
+    private static void compile(Path program, String... flags) throws IOException {
+        Path source = PROJECT.resolve("bench").resolve(program.getFileName() + ".c");
+        List<String> command =
+                new ArrayList<>(List.of("cc", "-o", program.toString(), source.toString()));
+        command.addAll(List.of(flags));
+        Namespaces.run(command);
+    }
+
+    Path slowSync() {
+        return directory.resolve("slow-sync");
+    }
+
+    Path slowNetwork() {
+        return directory.resolve("slow-network");
+    }
+
+    synchronized Kdc kdc() throws IOException, KrbException {
+        if (kdc == null) {
+            kdc = Kdc.start(directory.resolve("kdc"));
+        }
+        return kdc;
+    }
+
+    /** The JAAS file with which that server logs in to the other servers. */
+    synchronized String jaas(int server) throws IOException, KrbException {
+        if (!logins.containsKey(server)) {
+            String entry = kdc().jaasEntry("zookeeper/" + NamespaceNetwork.name(server));
+            logins.put(server, "QuorumServer" + entry + "QuorumLearner" + entry);
+        }
+        return logins.get(server);
+    }
+
+    synchronized OldSnapshots snapshots() throws Exception {
+        if (snapshots == null) {
+            snapshots = OldSnapshots.write(directory.resolve("old"));
+        }
+        return snapshots;
+    }
+
+    @Override
+    public synchronized void close() throws KrbException {
+        if (kdc != null) {
+            kdc.close();
+        }
+    }
+}

@@ -1,2 +1,0 @@
-/** One half of a cycle of packages, planted to be found. */
-package zabra.house.bad.here;

@@ -1,2 +1,0 @@
-/** Classes that break the rules on purpose: each rule's test shows that it finds them. */
-package zabra.house.bad;
