@@ -39,7 +39,7 @@ import zabra.tree.TreeListener;
 final class RestorePlanTest {
     private static final long HOUR_MILLIS = 3_600_000;
 
-    private final long now = System.currentTimeMillis();
+    private long now = System.currentTimeMillis();
 
     @TempDir Path home;
     private Path one;
@@ -451,5 +451,18 @@ final class RestorePlanTest {
         for (String name : names.split(" ", -1)) {
             assertThat(run.out()).containsPattern("\"" + name + "\":(?!null)");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"exact", "new-epoch"})
+    void aLongerBackupDiscardsNothingOnlyIfItContinuesTheServer(String mode) throws IOException {
+        String[] options = {
+            "--replace", "--dry-run", "--mode", mode, "--from", archiveOf(one).toString()
+        };
+        assertThat(succeeded(restore(two, options))).contains("This discards no transaction");
+
+        now += 1;
+        assertThat(succeeded(restore(member("other", "/a", 4), options)))
+                .containsPattern("This discards (an unknown number of transactions|all data)");
     }
 }

@@ -3,6 +3,7 @@ package zabra.recovery;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import zabra.protocol.JuteReader;
@@ -11,6 +12,7 @@ import zabra.protocol.txn.LoggedTxn;
 import zabra.storage.Disk;
 import zabra.storage.DiskFile;
 import zabra.storage.DiskFileStreams;
+import zabra.storage.LogCursor;
 import zabra.storage.LogRecords;
 import zabra.storage.StorageException;
 import zabra.storage.StoredHistory;
@@ -21,13 +23,46 @@ import zabra.storage.StoredHistory.DataFile;
  * discards these.
  *
  * @param firstMillis the time of the first one; 0 if there is none, like the next two
- * @param isComplete false if the server has further transactions: in a snapshot, or behind damage
+ * @param isComplete false if the server may lose further transactions: in a snapshot, behind
+ *     damage, or of another history
  */
 public record LaterWrites(
         long count, long firstMillis, long lastMillis, long lastZxid, boolean isComplete) {
     /** Of a server without files. */
     public static final LaterWrites NONE = new LaterWrites(0, 0, 0, 0, true);
 
+    /** The times of the transactions in a history. */
+    public interface Times {
+        /** Empty if no log has that transaction. */
+        OptionalLong of(long zxid) throws IOException;
+    }
+
+    /**
+     * For the tree of another source. Zxids alone do not show that the server's history leads to
+     * that tree, so both must have the same transaction where the shorter one ends.
+     *
+     * @param lastZxid the server's last transaction
+     */
+    public static LaterWrites in(StoredHistory files, long lastZxid, long after, Times source)
+            throws IOException {
+        long shorter = Math.min(lastZxid, after);
+        OptionalLong own = timeIn(files, shorter);
+        LaterWrites later = in(files, after);
+        return own.isPresent() && own.equals(source.of(shorter)) ? later : later.incomplete();
+    }
+
+    /** See {@link Times#of}. */
+    public static OptionalLong timeIn(StoredHistory files, long zxid) throws IOException {
+        try (LogCursor cursor = files.after(zxid - 1)) {
+            return cursor.next() && cursor.zxid() == zxid
+                    ? OptionalLong.of(cursor.timeMillis())
+                    : OptionalLong.empty();
+        } catch (StorageException notInLog) {
+            return OptionalLong.empty();
+        }
+    }
+
+    /** For a transaction of the server's own history. */
     public static LaterWrites in(StoredHistory files, long after) throws IOException {
         // A snapshot that a leader has sent has transactions that are in no log.
         Set<Long> unlogged = new TreeSet<>();

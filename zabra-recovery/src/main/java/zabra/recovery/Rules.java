@@ -187,11 +187,27 @@ public final class Rules {
         if (!request.mayEmpty() || request.zxid().isEmpty() || !data.isMember()) {
             return new NoWayBack(zxid, reason, data.isMember());
         }
+        boolean hasJoined = data.currentEpoch() > Zxid.epoch(zxid);
         return new Plan(
                 new Content.Empty(),
                 Optional.of(new Epochs(data.acceptedEpoch(), 0)),
                 undone(zxid),
-                Optional.of(new Exclusion(new HistoryEnd(0, -1), EMPTY, 0)));
+                Optional.of(
+                        excludeEpochs(
+                                new HistoryEnd(0, -1),
+                                data.currentEpoch(),
+                                hasJoined ? boundary(data, zxid) : 0)));
+    }
+
+    /** The restored tree has served below this epoch, and the next leader begins above it. */
+    private static long boundary(StoredData data, long zxid) {
+        long restored = Zxid.epoch(zxid);
+        return restored
+                + (Math.max(0, data.acceptedEpoch() - restored) / EPOCH_STEP + 1) * EPOCH_STEP;
+    }
+
+    private static Exclusion excludeEpochs(HistoryEnd own, long first, long last) {
+        return new Exclusion(own, new HistoryEnd(Math.max(0, first - 1), Long.MAX_VALUE), last + 1);
     }
 
     private static Optional<RestoreMark> undone(long zxid) {
@@ -210,7 +226,9 @@ public final class Rules {
         }
         long lastOldEpoch = isNewEpoch ? restored : saved.acceptedEpoch();
         boolean hasJoined = data.currentEpoch() > lastOldEpoch;
-        if (!saved.isMember() && !hasJoined) {
+        // A single server has epoch files if it was once restored into an empty directory.
+        boolean hasServedAlone = isNewEpoch && data.lastZxid() > zxid;
+        if (!hasJoined && (hasServedAlone || !saved.isMember())) {
             // A single server has no election that would raise its zxids.
             Content content =
                     data.isUnusedRestore()
@@ -219,17 +237,11 @@ public final class Rules {
                                     epochAfter(Math.max(saved.currentEpoch(), restored)));
             return new Plan(content, Optional.empty(), undone(zxid), Optional.empty());
         }
-        // The next leader begins above this epoch, and the restored tree has served below it.
-        long steps = Math.max(0, data.acceptedEpoch() - restored) / EPOCH_STEP + 1;
-        long boundary = restored + steps * EPOCH_STEP;
+        long boundary = boundary(data, zxid);
         long accepted = data.acceptedEpoch() > lastOldEpoch ? boundary : saved.acceptedEpoch();
         long oldEpoch = saved.currentEpoch();
         long firstDiscarded = isNewEpoch ? restored : data.currentEpoch();
-        Exclusion withRestoredTree =
-                new Exclusion(
-                        saved.end(),
-                        new HistoryEnd(firstDiscarded - 1, Long.MAX_VALUE),
-                        boundary + 1);
+        Exclusion withRestoredTree = excludeEpochs(saved.end(), firstDiscarded, boundary);
         return new Plan(
                 new Content.SavedFiles(),
                 Optional.of(new Epochs(Math.max(accepted, saved.acceptedEpoch()), oldEpoch)),

@@ -120,4 +120,13 @@ final class RulesTest {
         assertThat(decide(wentBack, new Request.NewEpoch(SOURCE, planned)))
                 .isEqualTo(new Refusal.PlanOutOfDate(3000));
     }
+
+    @Test
+    void aSingleServerWithEpochFilesGoesBackToAHigherEpoch() {
+        StoredData servedAlone =
+                member(2000, 2000, RESTORED + 1, Optional.of(new RestoreMark(RESTORED, "saved-1")));
+
+        assertThat(((Plan) back(servedAlone)).content())
+                .isEqualTo(new Plan.Content.SavedTree(4000));
+    }
 }

@@ -55,7 +55,7 @@ final class OperatorTest {
                                 "long oldEpoch = isNewEpoch ? "
                                         + current
                                         + " : saved.currentEpoch();")
-                        .replace("boundary + 1", "boundary");
+                        .replace("firstDiscarded, boundary)", "firstDiscarded, boundary - 1)");
         assertThat(search(planted)).contains(LOSS);
     }
 

@@ -66,8 +66,8 @@ record BackRun(Report report, RestoreText text, RestoreTool tool, RestoreOptions
         way.end().ifPresent(last -> json.put("end", RestoreText.point(last).json()));
         if (way.source().isEmpty()) {
             report.say(
-                    "This server then has no data. It votes again when it has copied the tree of a"
-                            + " leader.");
+                    "This server then has no data, and does not vote. The ensemble serves again"
+                            + " only if a quorum of the servers has gone back to its own data.");
             return;
         }
         report.say(

@@ -42,7 +42,9 @@ final class RestoreText {
     /** For example {@code 420 transactions of the last 3 minutes}. */
     static String transactions(LaterWrites later) {
         if (later.count() == 0) {
-            return later.isComplete() ? "no transaction" : "an unknown number of transactions";
+            return later.isComplete()
+                    ? "no transaction"
+                    : "an unknown number of transactions, perhaps all";
         }
         return (later.isComplete() ? "" : "at least ")
                 + count(later.count(), "transaction")

@@ -106,17 +106,23 @@ record TreeRun(Report report, RestoreText text, RestoreTool tool, RestoreOptions
         JsonObject replaced = RestoreText.point(present).json();
         JsonObject discarded = RestoreText.json(later);
         boolean foreign = clusters.differ() || znodes.filter(ZnodeChanges::isForeign).isPresent();
-        report.say(
-                "This discards "
-                        + (foreign ? "all data of this server" : RestoreText.transactions(later))
-                        + znodes.map(each ->
-                                        (foreign ? ", with " : ", and ")
-                                                + RestoreText.count(each.discarded(), "znode"))
-                                .orElse("")
-                        + ".");
+        if (foreign) {
+            String count =
+                    znodes.map(each ->
+                                    ", with "
+                                            + RestoreText.count(
+                                                    each.discarded() + each.changed(), "znode"))
+                            .orElse("");
+            report.say("This discards all data of this server" + count + ".");
+        } else {
+            String count =
+                    znodes.map(each -> ", and " + RestoreText.count(each.discarded(), "znode"))
+                            .orElse("");
+            report.say("This discards " + RestoreText.transactions(later) + count + ".");
+            znodes.ifPresent(this::sayChanges);
+        }
         if (znodes.isPresent()) {
             ZnodeChanges changes = znodes.get();
-            sayChanges(changes);
             replaced.put("znodes", changes.present());
             discarded.put("znodes", changes.discarded());
         }

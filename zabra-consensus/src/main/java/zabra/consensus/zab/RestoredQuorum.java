@@ -2,6 +2,7 @@ package zabra.consensus.zab;
 
 import java.util.Set;
 import java.util.TreeSet;
+import zabra.consensus.election.Election;
 import zabra.protocol.quorum.HistoryEnd;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.PeerState;
@@ -38,15 +39,25 @@ final class RestoredQuorum {
                 || !member.roster().isVoter(from)) {
             return false;
         }
-        HistoryEnd theirs = new HistoryEnd(vote.peerEpoch(), vote.zxid());
-        if (!member.history().exclusion().get().excludes(theirs)) {
-            accepted.add(from);
-            return false;
+        if (excludes(from, new HistoryEnd(vote.peerEpoch(), vote.zxid()))) {
+            accepted.remove(from);
+            return true;
         }
-        accepted.remove(from);
-        if (reported.add(from)) {
-            member.effects().serverExcluded(from);
+        accepted.add(from);
+        return false;
+    }
+
+    /** Whether this server must not join the leader that the others have elected. */
+    boolean excludesLeader(Election.Vote elected) {
+        return excludes(elected.leader(), new HistoryEnd(elected.peerEpoch(), elected.zxid()));
+    }
+
+    private boolean excludes(long sid, HistoryEnd theirs) {
+        boolean excluded =
+                member.history().exclusion().filter(each -> each.excludes(theirs)).isPresent();
+        if (excluded && reported.add(sid)) {
+            member.effects().serverExcluded(sid);
         }
-        return true;
+        return excluded;
     }
 }

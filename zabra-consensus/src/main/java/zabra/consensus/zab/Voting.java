@@ -47,6 +47,10 @@ final class Voting {
         return election;
     }
 
+    RestoredQuorum restored() {
+        return restored;
+    }
+
     Candidacy candidacy() {
         return candidacy;
     }

@@ -5,12 +5,14 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import zabra.protocol.Acl;
 import zabra.protocol.OpCode;
 import zabra.protocol.Zxid;
 import zabra.protocol.snapshot.StateVisitor;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.protocol.txn.Txn;
+import zabra.recovery.LaterWrites;
 import zabra.recovery.SourceFacts;
 import zabra.simulator.machine.MachineOptions;
 import zabra.simulator.world.Dice;
@@ -20,6 +22,7 @@ import zabra.storage.Recovery;
 import zabra.storage.RecoveryOptions;
 import zabra.storage.SimulatedDisk;
 import zabra.storage.Snapshots;
+import zabra.storage.StoredHistory;
 import zabra.storage.TrialDisk;
 import zabra.tree.DataTree;
 import zabra.tree.TreeListener;
@@ -61,6 +64,12 @@ final class Archive {
 
     DataTree treeAt(long zxid) throws IOException {
         return replay(zxid).tree;
+    }
+
+    OptionalLong timeOf(long zxid) throws IOException {
+        SimulatedDisk disk = new SimulatedDisk("unpacked");
+        unpack(disk, disk);
+        return LaterWrites.timeIn(new StoredHistory(disk, disk), zxid);
     }
 
     SourceFacts facts(DataTree tree) {

@@ -27,7 +27,6 @@ import zabra.storage.RestoreMark;
 import zabra.storage.SimulatedDisk;
 import zabra.storage.StoredHistory;
 import zabra.tree.DataTree;
-import zabra.tree.ZnodeView;
 
 /**
  * Runs commands on one machine, with the shipped {@link Rules} and {@link Install}. The exchange of
@@ -38,6 +37,9 @@ final class Terminal {
     private final OnlyPlannedLosses rule;
     private final Map<String, SimulatedDisk> savedCopies = new LinkedHashMap<>();
     private int lastCopy;
+
+    /** The writes in the tree of the last restore. */
+    private Set<String> restoredWrites = Set.of();
 
     Terminal(Machine machine, OnlyPlannedLosses rule) {
         this.machine = machine;
@@ -124,22 +126,14 @@ final class Terminal {
         }
         Set<String> after = Writers.in(Archive.treeIn(snapshots, logs));
         rule.discarded(Writers.in(before), after);
-        switch (command) {
-            case Command.Exact _ -> {
-                rule.mayLose(Writers.in(before), after);
-                rule.restored(after);
-            }
-            case Command.NewEpoch restore -> {
-                checkCount(before, restore.moment());
-                rule.restored(after);
-            }
-            case Command.Rescue _ -> rule.restored(after);
-            case Command.Back back -> {
-                checkCount(before, back.zxid());
-                if (back.ofExact()) {
-                    rule.mayLose(Writers.in(before), after);
-                }
-            }
+        checkCount(command, Writers.in(before), after);
+        if (command instanceof Command.Exact
+                || (command instanceof Command.Back back && back.ofExact())) {
+            rule.mayLose(Writers.in(before), after);
+        }
+        if (!(command instanceof Command.Back)) {
+            rule.restored(after);
+            restoredWrites = after;
         }
         save();
         machine.replaceFiles(snapshots, logs);
@@ -166,19 +160,30 @@ final class Terminal {
         }
     }
 
-    /** The number of transactions that a plan prints must not hide a write. */
-    private void checkCount(DataTree before, long zxid) throws IOException {
+    /** The number of transactions that a command prints must not hide a write. */
+    private void checkCount(Command command, Set<String> before, Set<String> after)
+            throws IOException {
+        StoredHistory files = new StoredHistory(machine.disk(), machine.logDisk());
+        long last = data().lastZxid();
         LaterWrites said =
-                LaterWrites.in(new StoredHistory(machine.disk(), machine.logDisk()), zxid);
-        ZnodeView view = new ZnodeView();
-        long later =
-                Writers.in(before).stream()
-                        .filter(path -> before.find(path, view) && view.czxid() > zxid)
+                switch (command) {
+                    case Command.Exact(Archive archive) ->
+                            LaterWrites.in(files, last, archive.lastZxid(), archive::timeOf);
+                    case Command.NewEpoch(Archive archive, long moment, _) ->
+                            LaterWrites.in(files, last, moment, archive::timeOf);
+                    case Command.Back back -> LaterWrites.in(files, back.zxid());
+                    case Command.Rescue() -> LaterWrites.in(files, last);
+                };
+        // Going back also removes the restored znodes, and says so.
+        Set<String> kept = command instanceof Command.Back ? restoredWrites : Set.of();
+        long lost =
+                before.stream()
+                        .filter(each -> !after.contains(each) && !kept.contains(each))
                         .count();
-        if (said.isComplete() && said.count() < later) {
+        boolean emptied = command instanceof Command.Back back && back.mayEmpty();
+        if (!emptied && said.isComplete() && said.count() < lost) {
             throw new Violation(
-                    "a plan counts what it discards",
-                    machine.name() + ": " + said + " of " + later);
+                    "a plan counts what it discards", machine.name() + ": " + said + " of " + lost);
         }
     }
 

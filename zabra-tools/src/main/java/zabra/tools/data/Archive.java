@@ -10,6 +10,7 @@ import zabra.storage.Backup;
 import zabra.storage.Disk;
 import zabra.storage.FileSystemDisk;
 import zabra.storage.LastWrite;
+import zabra.storage.StoredHistory;
 
 /** What an archive of {@code zabra backup} holds. */
 public record Archive(Backup.Summary summary, LastWrite end) {
@@ -30,12 +31,19 @@ public record Archive(Backup.Summary summary, LastWrite end) {
                 LastWrite.in(snapshots, logs).orElse(new LastWrite(summary.lastZxid(), 0)));
     }
 
+    /** Reads the files of an unpacked archive. */
+    public interface Reader {
+        void read(Archive archive, StoredHistory files) throws IOException;
+    }
+
     /** Unpacks an archive into a temporary directory in {@code scratch}, and deletes that again. */
-    public static Archive inspect(InputStream in, Path scratch) throws IOException {
+    public static Archive inspect(InputStream in, Path scratch, Reader reader) throws IOException {
         Path temporary = Files.createTempDirectory(scratch, RestoreTool.UNPACKED);
         try {
             Disk disk = new FileSystemDisk(temporary, false);
-            return unpack(in, disk, disk);
+            Archive archive = unpack(in, disk, disk);
+            reader.read(archive, new StoredHistory(disk, disk));
+            return archive;
         } finally {
             DirectorySwap.delete(temporary);
         }

@@ -57,7 +57,8 @@ public final class BackupTool {
     public static Backup.Summary verify(Path file) throws IOException {
         try (InputStream stored = Files.newInputStream(file)) {
             InputStream in = BackupKeys.of(System.getenv()).decrypted(file.toString(), stored);
-            return Archive.inspect(in, Path.of(System.getProperty("java.io.tmpdir"))).summary();
+            return Archive.inspect(in, Path.of(System.getProperty("java.io.tmpdir")), (_, _) -> {})
+                    .summary();
         }
     }
 }

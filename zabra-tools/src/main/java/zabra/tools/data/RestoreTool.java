@@ -62,6 +62,15 @@ public record RestoreTool(DataLocation location, boolean replace, boolean create
         return files.isPresent() ? LaterWrites.in(files.get(), zxid) : LaterWrites.NONE;
     }
 
+    /** The same for a transaction of another source. */
+    public LaterWrites laterWrites(Facts facts, long zxid, LaterWrites.Times source)
+            throws IOException {
+        Optional<StoredHistory> files = files();
+        return files.isPresent()
+                ? LaterWrites.in(files.get(), facts.data().lastZxid(), zxid, source)
+                : LaterWrites.NONE;
+    }
+
     private Optional<StoredHistory> files() throws IOException {
         DataDirs dirs = location.dirs();
         if (!Files.isDirectory(dirs.snapshotFiles())) {

@@ -14,11 +14,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import zabra.protocol.Zxid;
+import zabra.recovery.LaterWrites;
 import zabra.recovery.SourceFacts;
 import zabra.server.config.ConfigException;
 import zabra.storage.Backup;
@@ -320,6 +322,11 @@ public final class Source implements Closeable {
     public PastTree<SortedTree> sortedTreeAt(Moment moment, Replay replay, Scratch room)
             throws IOException {
         return build(moment, replay, () -> new SortedTreeBuilder(room));
+    }
+
+    /** The time of a transaction; empty if the logs that reach furthest do not have it. */
+    public OptionalLong timeOf(long zxid) throws IOException {
+        return LaterWrites.timeIn(histories.getFirst().files(), zxid);
     }
 
     /** The last transaction in the files. */

@@ -9,6 +9,7 @@ import zabra.recovery.LaterWrites;
 import zabra.recovery.Request;
 import zabra.recovery.Rules;
 import zabra.storage.LastWrite;
+import zabra.storage.StoredHistory;
 import zabra.tools.data.Archive;
 import zabra.tools.data.RestoreTool;
 
@@ -35,7 +36,7 @@ public final class ArchiveRestore {
     /** Unpacks the archive into a temporary directory in {@code scratch}, and changes nothing. */
     public void inspect(InputStream in, Path scratch) throws IOException {
         target.check();
-        review(Archive.inspect(in, scratch), target.facts());
+        Archive.inspect(in, scratch, (archive, files) -> review(archive, files, target.facts()));
     }
 
     /** Keeps the old data if the archive is damaged. Returns the saved copy of the old files. */
@@ -50,13 +51,17 @@ public final class ArchiveRestore {
                                     Rules.decide(facts, request),
                                     target.location(),
                                     "the archive"));
-                    review(archive, facts);
+                    review(archive, new StoredHistory(install.snapshots(), install.logs()), facts);
                 },
                 _ -> {});
     }
 
-    private void review(Archive archive, Facts facts) throws IOException {
-        review.accept(
-                archive, facts.data().last(), target.laterWrites(archive.summary().lastZxid()));
+    private void review(Archive archive, StoredHistory files, Facts facts) throws IOException {
+        LaterWrites discarded =
+                target.laterWrites(
+                        facts,
+                        archive.summary().lastZxid(),
+                        zxid -> LaterWrites.timeIn(files, zxid));
+        review.accept(archive, facts.data().last(), discarded);
     }
 }

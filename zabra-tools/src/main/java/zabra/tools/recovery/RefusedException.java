@@ -85,8 +85,10 @@ final class RefusedException extends IOException {
             return why + ". Nothing was changed";
         }
         return why
-                + ". Nothing was changed. If a quorum of the other servers can go back, this"
-                + " command lets this server copy their tree:\n  "
+                + ". Nothing was changed. If fewer than a quorum of the servers can go back,"
+                + " restore the saved copy of such a server on all servers, with --plan --from"
+                + " saved-N. Otherwise this command lets this server copy the tree of the others:\n"
+                + "  "
                 + ShellLine.restore(server)
                         .add("--back", Zxid.toString(refusal.zxid()), "--replace");
     }

@@ -21,6 +21,7 @@ import zabra.tools.data.SavedFiles;
 import zabra.tools.history.MissingMomentException;
 import zabra.tools.history.Moment;
 import zabra.tools.history.PastTree;
+import zabra.tools.history.Point;
 import zabra.tools.history.Replay;
 import zabra.tools.history.Scratch;
 import zabra.tools.history.SortedTree;
@@ -33,6 +34,7 @@ public final class TreeRestore {
     private final Facts facts;
     private final Plan plan;
     private final NewTree tree;
+    private final LaterWrites discarded;
 
     /** Whether an earlier run has already replaced the files. */
     private boolean done;
@@ -61,6 +63,12 @@ public final class TreeRestore {
                 RefusedException.require(
                         Rules.decide(facts, request), target.location(), past.source());
         tree = NewTree.of(past, plan);
+        Point end = past.point();
+        discarded =
+                target.laterWrites(
+                        facts,
+                        end.zxid(),
+                        zxid -> zxid == end.zxid() ? end.timeMillis() : source.timeOf(zxid));
     }
 
     /**
@@ -115,8 +123,8 @@ public final class TreeRestore {
     }
 
     /** The transactions of this server that the restored tree lacks. */
-    public LaterWrites discarded() throws IOException {
-        return target.laterWrites(tree.past().point().zxid());
+    public LaterWrites discarded() {
+        return discarded;
     }
 
     /** Replays the server's data, and compares the trees. It needs little more heap. */

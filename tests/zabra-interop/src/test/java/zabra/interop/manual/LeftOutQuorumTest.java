@@ -50,4 +50,24 @@ final class LeftOutQuorumTest extends ServersToRestore {
 
         assertServe(List.of("a", "b", "c", "last"), 1, 3);
     }
+
+    @Test
+    void serversCanGoBackOneAtATime() throws Exception {
+        String back = printed("--back", restore(first, 1, 2, 3));
+        start(1, 2, 3);
+        create(1, "/new");
+        assertServe(List.of("a", "new"), 1, 2, 3);
+
+        stop(1);
+        onEach(back, 1);
+        start(1);
+        assertStaysOut(1, "still has the restored tree");
+        for (int sid = 2; sid <= 3; sid++) {
+            stop(sid);
+            onEach(back, sid);
+            start(sid);
+        }
+
+        assertServe(List.of("a", "b", "c"), 1, 2, 3);
+    }
 }
