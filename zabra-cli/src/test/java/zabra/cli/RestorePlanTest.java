@@ -210,8 +210,13 @@ final class RestorePlanTest {
     @Test
     void anOldCommandIsRefusedOnceItsTreeHasServed() throws IOException {
         String plan = plan(one);
+        succeeded(type(one, plan));
+        Files.createFile(
+                one.resolve("version-2/log." + Long.toHexString(Zxid.of(epochOf(plan) + 1, 1))));
         setEpochs(one, epochOf(plan) + 1, epochOf(plan) + 1);
+        setEpochs(two, epochOf(plan) + 1, epochOf(plan) + 1);
 
+        assertThat(refused(type(two, plan))).contains("this plan is out of date");
         assertThat(refused(type(one, plan))).contains("this plan is out of date");
     }
 
@@ -300,7 +305,7 @@ final class RestorePlanTest {
         String plan = plan(one);
         String restored = succeeded(type(one, plan));
         setEpochs(one, epochOf(plan) + 1000, epochOf(plan) + 1000);
-        assertThat(refused(goBack(one, restored))).contains("Use --plan --from");
+        assertThat(refused(goBack(one, restored))).contains("use --plan --from");
 
         DirectorySwap.delete(one.resolve("saved-1/version-2"));
         assertThat(refused(goBack(one, restored))).contains("are gone from");
@@ -401,6 +406,7 @@ final class RestorePlanTest {
                 .startsWith("The backup and this server belong to the cluster prod.");
         assertThat(own.err()).isEmpty();
 
+        now += 1;
         Run foreign =
                 restore(one, "--plan", "--from", archiveOf(member("other", "/b", 2)).toString());
         assertThat(foreign.err()).contains("shares no znode with this server");
@@ -459,7 +465,7 @@ final class RestorePlanTest {
         String[] options = {
             "--replace", "--dry-run", "--mode", mode, "--from", archiveOf(one).toString()
         };
-        assertThat(succeeded(restore(two, options))).contains("This discards no transaction");
+        assertThat(succeeded(restore(two, options))).contains("This discards 0 transactions");
 
         now += 1;
         assertThat(succeeded(restore(member("other", "/a", 4), options)))

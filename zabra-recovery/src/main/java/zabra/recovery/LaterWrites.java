@@ -67,7 +67,8 @@ public record LaterWrites(
         // A snapshot that a leader has sent has transactions that are in no log.
         Set<Long> unlogged = new TreeSet<>();
         files.snapshots().forEach(snapshot -> unlogged.add(snapshot.zxid()));
-        boolean reachesBack = unlogged.removeIf(zxid -> zxid <= after) || unlogged.isEmpty();
+        boolean isSnapshot = unlogged.contains(after);
+        unlogged.removeIf(zxid -> zxid <= after);
         List<DataFile> logs = files.logs();
         LaterWrites found = NONE;
         for (int i = 0; i < logs.size(); i++) {
@@ -75,7 +76,9 @@ public record LaterWrites(
                 found = found.with(files.logDisk(), logs.get(i).name(), after, unlogged);
             }
         }
-        return reachesBack && unlogged.isEmpty() && !files.hasReceivedState()
+        // Otherwise the logs are purged, or they are of another history.
+        boolean continues = found.count() == 0 || isSnapshot || timeIn(files, after).isPresent();
+        return continues && unlogged.isEmpty() && !files.hasReceivedState()
                 ? found
                 : found.incomplete();
     }

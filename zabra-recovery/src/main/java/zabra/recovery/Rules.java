@@ -196,14 +196,7 @@ public final class Rules {
                         excludeEpochs(
                                 new HistoryEnd(0, -1),
                                 data.currentEpoch(),
-                                hasJoined ? boundary(data, zxid) : 0)));
-    }
-
-    /** The restored tree has served below this epoch, and the next leader begins above it. */
-    private static long boundary(StoredData data, long zxid) {
-        long restored = Zxid.epoch(zxid);
-        return restored
-                + (Math.max(0, data.acceptedEpoch() - restored) / EPOCH_STEP + 1) * EPOCH_STEP;
+                                hasJoined ? Zxid.epoch(zxid) + EPOCH_STEP : 0)));
     }
 
     private static Exclusion excludeEpochs(HistoryEnd own, long first, long last) {
@@ -221,10 +214,13 @@ public final class Rules {
     private static Decision backTo(StoredData saved, StoredData data, long zxid) {
         long restored = Zxid.epoch(zxid);
         boolean isNewEpoch = restored > saved.currentEpoch();
-        if (isNewEpoch && data.currentEpoch() >= restored + EPOCH_STEP) {
+        long lastOldEpoch = isNewEpoch ? restored : saved.acceptedEpoch();
+        // The restored tree has served below this epoch, and the next leader begins above it. It
+        // must be the same on a server that goes back after that leader has begun.
+        long boundary = restored + ((lastOldEpoch - restored) / EPOCH_STEP + 1) * EPOCH_STEP;
+        if (data.currentEpoch() >= boundary) {
             return new Refusal.RestoreTooOld(zxid, data.currentEpoch());
         }
-        long lastOldEpoch = isNewEpoch ? restored : saved.acceptedEpoch();
         boolean hasJoined = data.currentEpoch() > lastOldEpoch;
         // A single server has epoch files if it was once restored into an empty directory.
         boolean hasServedAlone = isNewEpoch && data.lastZxid() > zxid;
@@ -237,8 +233,10 @@ public final class Rules {
                                     epochAfter(Math.max(saved.currentEpoch(), restored)));
             return new Plan(content, Optional.empty(), undone(zxid), Optional.empty());
         }
-        long boundary = boundary(data, zxid);
-        long accepted = data.acceptedEpoch() > lastOldEpoch ? boundary : saved.acceptedEpoch();
+        long accepted =
+                data.acceptedEpoch() > lastOldEpoch
+                        ? Math.max(boundary, data.acceptedEpoch())
+                        : saved.acceptedEpoch();
         long oldEpoch = saved.currentEpoch();
         long firstDiscarded = isNewEpoch ? restored : data.currentEpoch();
         Exclusion withRestoredTree = excludeEpochs(saved.end(), firstDiscarded, boundary);

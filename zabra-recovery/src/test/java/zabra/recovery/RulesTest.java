@@ -129,4 +129,18 @@ final class RulesTest {
         assertThat(((Plan) back(servedAlone)).content())
                 .isEqualTo(new Plan.Content.SavedTree(4000));
     }
+
+    @Test
+    void aServerThatGoesBackLateDoesNotExcludeTheLeaderThatItHasPromised() {
+        StoredData refusedThatLeader =
+                member(
+                        3001,
+                        2003,
+                        Zxid.of(2003, 1),
+                        Optional.of(new RestoreMark(RESTORED, "saved-1")));
+        Plan plan = (Plan) back(refusedThatLeader);
+
+        assertThat(plan.epochs()).contains(new Epochs(3001, 4));
+        assertThat(plan.exclusion().orElseThrow().excludes(new HistoryEnd(3001, 0))).isFalse();
+    }
 }

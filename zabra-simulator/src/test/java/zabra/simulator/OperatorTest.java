@@ -66,8 +66,8 @@ final class OperatorTest {
             textBlock =
                     """
                     one restored server leads the others; Optional.of(newerThanReplaced); Optional.empty()
-                    a restore forgets its promises; Math.max(epoch, data.acceptedEpoch()); epoch
-                    going back forgets its promises; > lastOldEpoch ? boundary; > Long.MAX_VALUE ? boundary
+                    going back forgets its promises; Math.max(boundary, data.acceptedEpoch()); saved.acceptedEpoch()
+                    a late server excludes the new leader; (lastOldEpoch - restored); (data.acceptedEpoch() - restored)
                     a server without its old data votes; new HistoryEnd(0, -1); EMPTY
                     """)
     void findsABugInTheRules(String bug, String right, String wrong) throws Exception {

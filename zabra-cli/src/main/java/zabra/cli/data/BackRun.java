@@ -35,7 +35,7 @@ record BackRun(Report report, RestoreText text, RestoreTool tool, RestoreOptions
         if (applies) {
             text.beginReplacing();
             Optional<Path> saved = way.apply(options.replay(report));
-            saved.ifPresent(text::saySaved);
+            saved.ifPresent(copy -> report.say("The restored data is now in " + copy + "."));
             report.result(
                     () -> json.put("saved", saved.orElse(null)),
                     () ->

@@ -1,9 +1,8 @@
 package zabra.cli.data;
 
+import java.io.FileDescriptor;
+import java.io.FileInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import zabra.cli.terminal.Report;
 import zabra.cli.terminal.TerminalWriter;
 import zabra.json.JsonObject;
@@ -41,21 +40,12 @@ record ClusterCheck(Report report, Clusters clusters) {
      * @param inputIsBackup whether the answer cannot come from standard input
      */
     void confirm(boolean inputIsBackup) throws IOException {
-        if (!clusters.differ()) {
-            return;
-        }
-        if (!inputIsBackup && report.canAsk()) {
+        // Any terminal shows a person, also if the output goes through tee.
+        int descriptor = inputIsBackup ? 2 : 0;
+        if (clusters.differ() && !report.isJson() && TerminalWriter.isTerminal(descriptor)) {
             warn();
-            report.confirm();
-        } else if (inputIsBackup
-                && !report.isJson()
-                && TerminalWriter.isTerminal(1)
-                && TerminalWriter.isTerminal(2)) {
-            warn();
-            // The terminal of standard error, which a process without /dev/tty has, too.
-            try (InputStream terminal = Files.newInputStream(Path.of("/dev/fd/2"))) {
-                report.confirm(terminal);
-            }
+            // After su, the process may use its terminal, but may not open it again.
+            report.confirm(inputIsBackup ? new FileInputStream(FileDescriptor.err) : System.in);
         }
     }
 

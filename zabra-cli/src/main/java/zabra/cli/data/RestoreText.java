@@ -43,7 +43,7 @@ final class RestoreText {
     static String transactions(LaterWrites later) {
         if (later.count() == 0) {
             return later.isComplete()
-                    ? "no transaction"
+                    ? "0 transactions"
                     : "an unknown number of transactions, perhaps all";
         }
         return (later.isComplete() ? "" : "at least ")

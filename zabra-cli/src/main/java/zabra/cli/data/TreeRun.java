@@ -105,13 +105,16 @@ record TreeRun(Report report, RestoreText text, RestoreTool tool, RestoreOptions
         Optional<ZnodeChanges> znodes = options.applies() ? Optional.empty() : compare(restore);
         JsonObject replaced = RestoreText.point(present).json();
         JsonObject discarded = RestoreText.json(later);
-        boolean foreign = clusters.differ() || znodes.filter(ZnodeChanges::isForeign).isPresent();
+        boolean foreign =
+                clusters.differ()
+                        || (!later.isComplete()
+                                && znodes.filter(ZnodeChanges::isForeign).isPresent());
         if (foreign) {
             String count =
                     znodes.map(each ->
                                     ", with "
                                             + RestoreText.count(
-                                                    each.discarded() + each.changed(), "znode"))
+                                                    each.discarded() + each.replaced(), "znode"))
                             .orElse("");
             report.say("This discards all data of this server" + count + ".");
         } else {

@@ -148,7 +148,10 @@ public final class QuorumMonitor {
             if (other.connected()) {
                 answering.add(other.sid());
                 if (withoutData.contains(other.sid())) {
-                    missing.add(about(other, "it has no data, so it does not vote"));
+                    missing.add(
+                            about(
+                                    other,
+                                    "it does not vote: it has no data, or waits after a restore"));
                 }
             } else {
                 missing.add(about(other, other.problem()));

@@ -145,7 +145,9 @@ class QuorumMonitorTest {
         contacts = List.of(REFUSING, new Contact(3, "10.0.0.3:3888", true, ""));
         watch.voted(3, false);
         assertThat(watch.whyIdle())
-                .endsWith("Server 3 (10.0.0.3:3888): it has no data, so it does not vote.");
+                .endsWith(
+                        "Server 3 (10.0.0.3:3888): it does not vote: it has no data, or waits after"
+                                + " a restore.");
         watch.voted(3, true);
         assertThat(watch.whyIdle()).doesNotContain("Server 3");
     }

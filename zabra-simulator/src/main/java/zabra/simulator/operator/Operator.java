@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import zabra.protocol.Zxid;
 import zabra.recovery.Decision;
@@ -218,11 +219,24 @@ public final class Operator {
             leaders.expect(Writers.in(restore.archive().treeAt(restore.moment())));
         }
         startInAnyOrder();
+        if (oneAtATime) {
+            return;
+        }
+        for (Terminal terminal : shuffled()) {
+            if (!changed.contains(terminal.machine()) && dice.oneIn(2)) {
+                stop(terminal.machine());
+                if (typeAndRepeat(terminal, command)) {
+                    changed.add(terminal.machine());
+                }
+                terminal.machine().start();
+            }
+        }
         // An exact restore may have had no effect. Going back then separates the servers.
         boolean separates = command instanceof Command.Back undo && undo.ofExact();
-        if (changed.size() == machines.size() && !oneAtATime && !separates && haveOneHistory()) {
+        if (changed.size() == machines.size() && !separates && haveOneHistory()) {
             machines.forEach(Machine::start);
             awaitWrite("servers that have all run " + command + " serve");
+            await("each of them serves", () -> machines.stream().allMatch(Machine::isServing));
         }
     }
 
@@ -316,7 +330,11 @@ public final class Operator {
 
     private void awaitWrite(String promise) {
         long before = writers.acknowledged();
-        if (!leaders.passUntil(() -> writers.acknowledged() > before, SERVES_WITHIN_MILLIS)) {
+        await(promise, () -> writers.acknowledged() > before);
+    }
+
+    private void await(String promise, BooleanSupplier condition) {
+        if (!leaders.passUntil(condition, SERVES_WITHIN_MILLIS)) {
             throw new Violation("an ensemble serves after a recovery", "not so: " + promise);
         }
     }

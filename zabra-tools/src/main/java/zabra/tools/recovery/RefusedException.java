@@ -64,7 +64,8 @@ final class RefusedException extends IOException {
             case Refusal.NoWayBack noWay -> text(noWay, server, source);
             case Refusal.RestoreTooOld(long zxid, long epoch) ->
                     ("this server is in epoch %s, too long after the restore to %s. Nothing was"
-                                    + " changed. Use --plan --from %s")
+                         + " changed. If the server has joined servers that have gone back, start"
+                         + " it as it is. Otherwise use --plan --from %s")
                             .formatted(epoch, Zxid.toString(zxid), source);
         };
     }

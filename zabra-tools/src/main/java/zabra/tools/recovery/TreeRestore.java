@@ -5,12 +5,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import zabra.recovery.Decision;
 import zabra.recovery.Facts;
 import zabra.recovery.LaterWrites;
 import zabra.recovery.Plan;
+import zabra.recovery.Refusal;
 import zabra.recovery.Request;
 import zabra.recovery.Request.EpochChoice;
 import zabra.recovery.Rules;
+import zabra.recovery.SourceFacts;
 import zabra.server.config.DataDirs;
 import zabra.storage.LastWrite;
 import zabra.storage.StorageException;
@@ -49,14 +52,7 @@ public final class TreeRestore {
         try {
             past = source.treeAt(moment, replay);
         } catch (MissingMomentException e) {
-            // Another moment would not be that of the plan.
-            throw choice instanceof EpochChoice.OfPlan
-                    ? new IOException(
-                            e.problem()
-                                    + ". Nothing was changed. "
-                                    + RefusedException.USE_SOURCE_OF_PLAN,
-                            e)
-                    : e;
+            throw choice instanceof EpochChoice.OfPlan ? withoutTreeOfPlan(e, moment, choice) : e;
         }
         Request request = new Request.NewEpoch(source.facts(past), choice);
         plan =
@@ -69,6 +65,19 @@ public final class TreeRestore {
                         facts,
                         end.zxid(),
                         zxid -> zxid == end.zxid() ? end.timeMillis() : source.timeOf(zxid));
+    }
+
+    /** Another moment would not be that of the plan, and another source cannot help an old plan. */
+    private IOException withoutTreeOfPlan(
+            MissingMomentException e, Moment moment, EpochChoice choice) throws IOException {
+        Decision decision =
+                Rules.decide(
+                        facts, new Request.NewEpoch(new SourceFacts(moment.value(), 0, 0), choice));
+        if (moment.kind() == Moment.Kind.ZXID && decision instanceof Refusal.PlanOutOfDate) {
+            RefusedException.require(decision, target.location(), "");
+        }
+        return new IOException(
+                e.problem() + ". Nothing was changed. " + RefusedException.USE_SOURCE_OF_PLAN, e);
     }
 
     /**

@@ -1,6 +1,7 @@
 package zabra.tools.recovery;
 
 import java.io.IOException;
+import java.util.Arrays;
 import zabra.protocol.Paths;
 import zabra.protocol.snapshot.ZnodeRecord;
 import zabra.tools.history.PastTree;
@@ -16,16 +17,18 @@ import zabra.tree.ZnodeView;
  * @param discarded those that the restored tree lacks
  * @param changed those that get other data or another ACL
  * @param added the znodes that only the restored tree has
- * @param related whether a transaction has created a znode of both trees
+ * @param replaced those whose paths the restored tree has, but from another create
+ * @param related whether one transaction has created a znode of both trees
  */
 public record ZnodeChanges(
-        long present, long discarded, long changed, long added, boolean related) {
+        long present, long discarded, long changed, long added, long replaced, boolean related) {
     /** The restored tree has no ephemerals any more. */
     static ZnodeChanges between(SortedTree own, DataTree restored) throws IOException {
         long present = 0;
         long discarded = 0;
         long changed = 0;
         long shared = 0;
+        long replaced = 0;
         boolean related = false;
         ZnodeView view = new ZnodeView();
         SortedTree.Cursor znodes = own.read(Paths.ROOT);
@@ -40,16 +43,27 @@ public record ZnodeChanges(
             // No transaction has created the root and the server's own znodes.
             boolean same = view.czxid() == stat.czxid && view.ctime() == stat.ctime;
             related |= same && stat.czxid > 0;
-            boolean unchanged =
-                    same && view.mzxid() == stat.mzxid && view.aversion() == stat.aversion;
-            changed += unchanged || Paths.isIn(entry.path(), "/zookeeper/config") ? 0 : 1;
+            replaced += same || stat.czxid == 0 ? 0 : 1;
+            changed +=
+                    hasSameContent(entry, view) || entry.path().equals("/zookeeper/config") ? 0 : 1;
         }
         return new ZnodeChanges(
-                present, discarded, changed, restored.znodeCount() - shared, related);
+                present, discarded, changed, restored.znodeCount() - shared, replaced, related);
+    }
+
+    private static boolean hasSameContent(SortedTree.Entry own, ZnodeView restored) {
+        int from = restored.dataOffset();
+        byte[] data =
+                restored.dataLength() < 0
+                        ? null
+                        : Arrays.copyOfRange(
+                                restored.dataArray(), from, from + restored.dataLength());
+        return own.acl().equals(restored.acl())
+                && Arrays.equals(own.data() == null ? null : own.data().toByteArray(), data);
     }
 
     /** Whether both trees have znodes, but no transaction has created a znode of both. */
     public boolean isForeign() {
-        return !related && discarded + changed > 0 && added + changed > 0;
+        return !related && discarded + replaced > 0 && added + replaced > 0;
     }
 }
