@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -66,6 +68,18 @@ public record ReferencePage(String name) {
 
     public static String row(String... cells) {
         return "| " + String.join(" | ", cells) + " |\n";
+    }
+
+    /** Groups neighbours with the same text, which then share a row. */
+    public static <T> List<List<T>> runs(List<T> items, Function<T, String> text) {
+        List<List<T>> runs = new ArrayList<>();
+        for (T item : items) {
+            if (runs.isEmpty() || !text.apply(runs.getLast().getFirst()).equals(text.apply(item))) {
+                runs.add(new ArrayList<>());
+            }
+            runs.getLast().add(item);
+        }
+        return runs;
     }
 
     /** Formats each name as code. */

@@ -37,10 +37,10 @@ public record AdminConfig(
                 port,
                 PortMode.PLAIN,
                 Optional.empty(),
-                "/commands",
+                MonitorKeys.ADMIN_URL.fallback(),
                 true,
                 true,
-                300_000,
+                MonitorKeys.ADMIN_INTERVAL.fallback(),
                 false,
                 "");
     }

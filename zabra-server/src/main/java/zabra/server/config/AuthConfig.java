@@ -42,7 +42,7 @@ public record AuthConfig(
             new AuthConfig(
                     false,
                     true,
-                    "SHA1",
+                    AccessKeys.DIGEST_ALGORITHM.fallback(),
                     "",
                     false,
                     false,

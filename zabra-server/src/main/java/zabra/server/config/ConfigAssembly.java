@@ -2,32 +2,16 @@ package zabra.server.config;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import zabra.consensus.quorum.Member;
 import zabra.network.client.ClientPortOptions;
-import zabra.network.client.ConnectionOptions;
-import zabra.network.http.HttpPortOptions;
-import zabra.peer.ConnectionThrottle;
 import zabra.protocol.quorum.PeerAddress;
-import zabra.storage.RecoveryOptions;
-import zabra.storage.TxnLogOptions;
-import zabra.tree.TreeOptions;
-import zabra.tree.prepare.PrepareOptions;
 
 /** Builds a {@link ServerConfig} from settings, and checks rules that span keys. */
 final class ConfigAssembly {
-    /** The fewest snapshots that purging keeps. */
-    private static final int RETAIN_MIN = 3;
-
-    private static final int SNAP_COUNT_MIN = 2;
-
-    /** As in ZooKeeper, the least slack for what a server adds to a request, in bytes. */
-    private static final int EXTRA_MIN = 1024;
-
     private static final Set<String> SCHEMES = Set.of("digest", "ip");
 
     private final Settings settings;
@@ -50,39 +34,39 @@ final class ConfigAssembly {
                 dirs,
                 clientPort(ensemble.listen().flatMap(Member::client), tls),
                 tls,
-                sessions(),
-                storage(ensemble.config().isPresent()),
-                tree(),
-                connections(),
-                requests(),
+                SessionKeys.sessions(settings),
+                StorageKeys.storage(settings, ensemble.config().isPresent()),
+                ZnodeKeys.tree(settings),
+                SessionKeys.connections(settings),
+                RequestKeys.requests(settings),
                 auth(tls),
-                words(),
-                reaper(),
-                purge(),
-                http(certificates).withConsole(OwnKeys.console(settings)),
+                BasicKeys.words(settings),
+                ZnodeKeys.reaper(settings),
+                StorageKeys.purge(settings),
+                MonitorKeys.http(settings, certificates).withConsole(MonitorKeys.console(settings)),
                 new MonitorConfig(
-                        settings.get(AppliedKeys.AUDIT),
-                        pauses(),
-                        settings.get(OwnKeys.LOAD_ADMINISTRATORS),
-                        settings.get(OwnKeys.LOCAL_ACCESS)),
+                        settings.get(MonitorKeys.AUDIT),
+                        MonitorKeys.pauses(settings),
+                        settings.get(AccessKeys.LOAD_ADMINISTRATORS),
+                        settings.get(AccessKeys.LOCAL_ACCESS)),
                 identity,
                 ensemble.config());
     }
 
     DataDirs dirs() {
-        Path data = settings.get(AppliedKeys.DATA_DIR);
+        Path data = settings.get(BasicKeys.DATA_DIR);
         if (data == null) {
-            if (!settings.has(AppliedKeys.DATA_DIR)) {
+            if (!settings.has(BasicKeys.DATA_DIR)) {
                 settings.problem(
                         "dataDir is not set; add a line such as dataDir=/var/lib/zookeeper");
             }
             data = Path.of("");
         }
-        Path log = settings.get(AppliedKeys.DATA_LOG_DIR);
-        warnOfRelative(AppliedKeys.DATA_DIR);
-        warnOfRelative(AppliedKeys.DATA_LOG_DIR);
+        Path log = settings.get(BasicKeys.DATA_LOG_DIR);
+        warnOfRelative(BasicKeys.DATA_DIR);
+        warnOfRelative(BasicKeys.DATA_LOG_DIR);
         return new DataDirs(
-                data, log == null ? data : log, settings.get(AppliedKeys.DATA_DIR_AUTOCREATE));
+                data, log == null ? data : log, settings.get(StorageKeys.DATA_DIR_AUTOCREATE));
     }
 
     private void warnOfRelative(ConfigKey.Applied<Path> key) {
@@ -100,8 +84,8 @@ final class ConfigAssembly {
      * @param named the client address in this server's own line
      */
     private ClientPortOptions clientPort(Optional<PeerAddress> named, TlsConfig tls) {
-        int port = settings.get(AppliedKeys.CLIENT_PORT);
-        String host = settings.get(AppliedKeys.CLIENT_PORT_ADDRESS);
+        int port = settings.get(BasicKeys.CLIENT_PORT);
+        String host = settings.get(BasicKeys.CLIENT_PORT_ADDRESS);
         if (named.isPresent() && (port == 0 || port == named.get().port())) {
             port = named.get().port();
             host = host.isEmpty() && !named.get().isWildcard() ? named.get().host() : host;
@@ -110,7 +94,7 @@ final class ConfigAssembly {
             if (!host.isEmpty()) {
                 settings.problem(
                         settings.say(
-                                AppliedKeys.CLIENT_PORT_ADDRESS,
+                                BasicKeys.CLIENT_PORT_ADDRESS,
                                 "clientPortAddress is set but clientPort is not set; add a line"
                                         + " such as clientPort=2181"));
             }
@@ -121,140 +105,12 @@ final class ConfigAssembly {
         return new ClientPortOptions(
                 port == 0 ? ClientPortOptions.NONE : port,
                 host,
-                settings.get(AppliedKeys.CLIENT_PORT_BACKLOG));
-    }
-
-    private SessionConfig sessions() {
-        int tick = settings.get(AppliedKeys.TICK_TIME);
-        int min = settings.get(AppliedKeys.SESSION_TIMEOUT_MIN);
-        int max = settings.get(AppliedKeys.SESSION_TIMEOUT_MAX);
-        SessionConfig byTick = SessionConfig.ofTick(tick);
-        min = min == -1 ? byTick.timeoutMillisMin() : min;
-        max = max == -1 ? byTick.timeoutMillisMax() : max;
-        if (min > max) {
-            ConfigKey given =
-                    settings.has(AppliedKeys.SESSION_TIMEOUT_MIN)
-                            ? AppliedKeys.SESSION_TIMEOUT_MIN
-                            : AppliedKeys.SESSION_TIMEOUT_MAX;
-            settings.problem(
-                    settings.say(
-                            given,
-                            "minSessionTimeout must not be larger than maxSessionTimeout; they come"
-                                    + " to "
-                                    + min
-                                    + " and "
-                                    + max
-                                    + " ms, where one that is not set is 2 and 20 ticks of "
-                                    + tick
-                                    + " ms"));
-        }
-        return new SessionConfig(tick, min, max);
-    }
-
-    private StorageConfig storage(boolean member) {
-        if (!settings.get(AppliedKeys.FORCE_SYNC)) {
-            settings.warn(
-                    settings.say(AppliedKeys.FORCE_SYNC, "a power cut loses acknowledged writes"));
-        }
-        int snapCount = settings.get(AppliedKeys.SNAP_COUNT);
-        if (snapCount < SNAP_COUNT_MIN) {
-            settings.warn(settings.say(AppliedKeys.SNAP_COUNT, "raised to " + SNAP_COUNT_MIN));
-            snapCount = SNAP_COUNT_MIN;
-        }
-        return new StorageConfig(
-                snapCount,
-                bytes(settings.get(AppliedKeys.SNAP_SIZE)),
-                new TxnLogOptions(
-                        settings.get(AppliedKeys.PREALLOCATE) << 10,
-                        bytes(settings.get(AppliedKeys.LOG_SIZE)),
-                        settings.get(AppliedKeys.FORCE_SYNC)),
-                new RecoveryOptions(settings.get(AppliedKeys.TRUST_EMPTY), autocreate(member)),
-                settings.get(AppliedKeys.COMPRESSION),
-                settings.get(AppliedKeys.FSYNC_WARNING),
-                new ScrubConfig(
-                        settings.get(OwnKeys.SCRUB_INTERVAL), settings.get(OwnKeys.SCRUB_RATE)));
-    }
-
-    /** A single server has no others to ask. */
-    private boolean autocreate(boolean member) {
-        return switch (settings.get(AppliedKeys.DB_AUTOCREATE)) {
-            case TRUE -> true;
-            case FALSE -> false;
-            case AGREED -> !member;
-        };
-    }
-
-    private static long bytes(long kibibytes) {
-        return kibibytes <= 0 ? 0 : kibibytes << 10;
-    }
-
-    private TreeConfig tree() {
-        boolean extended = settings.get(AppliedKeys.EXTENDED_TYPES);
-        boolean digest = settings.get(AppliedKeys.DIGEST);
-        return new TreeConfig(
-                new TreeOptions(extended, settings.get(AppliedKeys.EMULATE_353_TTL), digest),
-                new PrepareOptions(
-                        extended,
-                        settings.get(AppliedKeys.ENFORCE_QUOTA),
-                        digest,
-                        settings.get(AppliedKeys.CLOSE_SESSION_PATHS),
-                        settings.get(AppliedKeys.RECONFIG),
-                        txnBytesMax()));
-    }
-
-    /** The largest transaction: a frame plus the extra size. */
-    private int txnBytesMax() {
-        RequestConfig limits = requests();
-        long sum = (long) limits.frameBytesMax() + limits.recordBytesExtra();
-        return (int) Math.min(sum, Integer.MAX_VALUE);
-    }
-
-    private ConnectionOptions connections() {
-        return new ConnectionOptions(
-                settings.get(AppliedKeys.CONNECTIONS_PER_CLIENT),
-                settings.get(AppliedKeys.CONNECTIONS),
-                settings.get(AppliedKeys.SESSIONLESS_TIMEOUT),
-                settings.get(AppliedKeys.EVENT_LOOPS),
-                throttle());
-    }
-
-    private ConnectionThrottle.Options throttle() {
-        return new ConnectionThrottle.Options(
-                settings.get(AppliedKeys.TOKENS),
-                settings.get(AppliedKeys.TOKEN_FILL_TIME),
-                settings.get(AppliedKeys.TOKEN_FILL_COUNT),
-                settings.get(AppliedKeys.TOKEN_FREEZE_TIME),
-                settings.get(AppliedKeys.DROP_INCREASE),
-                settings.get(AppliedKeys.DROP_DECREASE),
-                settings.get(AppliedKeys.DECREASE_RATIO),
-                settings.get(AppliedKeys.THROTTLE_WEIGHTED),
-                settings.get(AppliedKeys.GLOBAL_SESSION_WEIGHT),
-                settings.get(AppliedKeys.RENEW_SESSION_WEIGHT));
-    }
-
-    private RequestConfig requests() {
-        int buffer = settings.get(AppliedKeys.MAX_BUFFER);
-        int extra = settings.get(AppliedKeys.MAX_BUFFER_EXTRA);
-        return new RequestConfig(
-                buffer,
-                Math.max(extra == -1 ? buffer : extra, EXTRA_MIN),
-                settings.get(AppliedKeys.OUTSTANDING),
-                settings.get(AppliedKeys.PIPELINE_MAX),
-                settings.get(AppliedKeys.THROTTLED_OP),
-                settings.get(AppliedKeys.LARGE_REQUEST),
-                settings.get(AppliedKeys.LARGE_REQUEST_BYTES),
-                new MemoryConfig(
-                        Objects.requireNonNullElse(settings.get(OwnKeys.MEMORY_BUDGET), 0L),
-                        settings.get(OwnKeys.IDENTITY_BYTES),
-                        settings.get(AppliedKeys.MULTI_READ_OPS),
-                        settings.get(AppliedKeys.MULTI_READ_BYTES)),
-                new ExtensionConfig(
-                        settings.get(OwnKeys.KEEPER), settings.get(OwnKeys.LINEARIZABLE)));
+                settings.get(BasicKeys.CLIENT_PORT_BACKLOG));
     }
 
     private AuthConfig auth(TlsConfig tls) {
-        boolean enforce = settings.get(AppliedKeys.ENFORCE_AUTH);
-        List<String> schemes = settings.get(AppliedKeys.ENFORCE_SCHEMES);
+        boolean enforce = settings.get(AccessKeys.ENFORCE_AUTH);
+        List<String> schemes = settings.get(AccessKeys.ENFORCE_SCHEMES);
         if (settings.get(SaslKeys.REQUIRED)) {
             schemes =
                     enforce
@@ -262,21 +118,21 @@ final class ConfigAssembly {
                             : List.of("sasl");
             enforce = true;
         }
-        boolean digest = settings.get(AppliedKeys.DIGEST_SCHEME);
+        boolean digest = settings.get(AccessKeys.DIGEST_SCHEME);
         boolean x509 = tls.clients().isPresent() || families.hasX509Scheme();
         if (enforce) {
             checkSchemes(schemes, digest, x509);
         }
-        if (settings.get(AppliedKeys.SKIP_ACL)) {
+        if (settings.get(AccessKeys.SKIP_ACL)) {
             settings.warn(
                     settings.say(
-                            AppliedKeys.SKIP_ACL, "every client may read and change everything"));
+                            AccessKeys.SKIP_ACL, "every client may read and change everything"));
         }
         return new AuthConfig(
-                settings.get(AppliedKeys.SKIP_ACL),
+                settings.get(AccessKeys.SKIP_ACL),
                 digest,
-                settings.get(AppliedKeys.DIGEST_ALGORITHM),
-                settings.get(AppliedKeys.SUPER_DIGEST),
+                settings.get(AccessKeys.DIGEST_ALGORITHM),
+                settings.get(AccessKeys.SUPER_DIGEST),
                 families.hasEnsembleScheme(),
                 families.hasKeyScheme(),
                 x509,
@@ -284,7 +140,7 @@ final class ConfigAssembly {
                 families.hasSaslScheme(),
                 settings.get(SaslKeys.ANY_USER),
                 SaslKeys.options(settings, families.superUsers()),
-                Set.copyOf(settings.get(AppliedKeys.ENSEMBLE_NAMES)),
+                Set.copyOf(settings.get(AccessKeys.ENSEMBLE_NAMES)),
                 enforce,
                 schemes);
     }
@@ -294,7 +150,7 @@ final class ConfigAssembly {
         if (schemes.isEmpty()) {
             settings.problem(
                     settings.say(
-                            AppliedKeys.ENFORCE_AUTH,
+                            AccessKeys.ENFORCE_AUTH,
                             "enforce.auth.schemes is not set; add a line such as"
                                     + " enforce.auth.schemes=digest"));
         }
@@ -302,8 +158,8 @@ final class ConfigAssembly {
             if (!isAvailable(scheme, digest, x509)) {
                 settings.problem(
                         settings.say(
-                                settings.has(AppliedKeys.ENFORCE_SCHEMES)
-                                        ? AppliedKeys.ENFORCE_SCHEMES
+                                settings.has(AccessKeys.ENFORCE_SCHEMES)
+                                        ? AccessKeys.ENFORCE_SCHEMES
                                         : SaslKeys.REQUIRED,
                                 "scheme "
                                         + scheme
@@ -331,82 +187,10 @@ final class ConfigAssembly {
         };
     }
 
-    private WordsConfig words() {
-        Set<String> words = new TreeSet<>(settings.get(AppliedKeys.WHITELIST));
-        words.add("srvr");
-        if (settings.get(AppliedKeys.READ_ONLY_MODE)) {
-            words.add("isro");
-        }
-        return new WordsConfig(words);
-    }
-
-    private ReaperConfig reaper() {
-        return new ReaperConfig(
-                settings.get(AppliedKeys.REAPER_INTERVAL),
-                settings.get(AppliedKeys.REAPER_PER_MINUTE),
-                settings.get(AppliedKeys.REAPER_NEVER_USED));
-    }
-
-    private PurgeConfig purge() {
-        int retain = settings.get(AppliedKeys.PURGE_RETAIN);
-        if (retain < RETAIN_MIN) {
-            settings.warn(settings.say(AppliedKeys.PURGE_RETAIN, "raised to " + RETAIN_MIN));
-            retain = RETAIN_MIN;
-        }
-        return new PurgeConfig(retain, settings.get(AppliedKeys.PURGE_INTERVAL));
-    }
-
-    private HttpConfig http(TlsAssembly tls) {
-        AdminConfig admin = AdminKeys.config(settings, tls);
-        HttpPortOptions health =
-                new HttpPortOptions(
-                        settings.get(OwnKeys.HEALTH_PORT), settings.get(OwnKeys.HEALTH_ADDRESS));
-        HttpPortOptions plain = metricsPort(AppliedKeys.METRICS_PORT);
-        HttpPortOptions secure = metricsPort(SecureMetricsKeys.PORT);
-        if (!settings.get(AppliedKeys.METRICS_PROVIDER).equals(AppliedKeys.PROMETHEUS)) {
-            for (ConfigKey key :
-                    List.of(
-                            AppliedKeys.METRICS_PORT,
-                            AppliedKeys.METRICS_HOST,
-                            SecureMetricsKeys.PORT)) {
-                if (settings.has(key)) {
-                    settings.warn(
-                            settings.say(
-                                    key,
-                                    "no effect, because metricsProvider.className is not that of"
-                                            + " Prometheus"));
-                }
-            }
-            return new HttpConfig(health, HttpPortOptions.OFF, admin);
-        }
-        if (!secure.isListening()) {
-            return new HttpConfig(health, plain, admin);
-        }
-        // The default port would serve the same metrics without TLS.
-        return new HttpConfig(
-                health,
-                settings.has(AppliedKeys.METRICS_PORT) ? plain : HttpPortOptions.OFF,
-                admin,
-                tls.metrics().map(options -> new HttpConfig.SecurePort(secure, options)));
-    }
-
-    private HttpPortOptions metricsPort(ConfigKey.Applied<Integer> key) {
-        String host = settings.get(AppliedKeys.METRICS_HOST);
-        return new HttpPortOptions(settings.get(key), host.equals("0.0.0.0") ? "" : host);
-    }
-
-    private PauseConfig pauses() {
-        return new PauseConfig(
-                settings.get(AppliedKeys.PAUSES),
-                settings.get(AppliedKeys.PAUSE_SLEEP),
-                settings.get(AppliedKeys.PAUSE_INFO),
-                settings.get(AppliedKeys.PAUSE_WARN));
-    }
-
     private IdentityConfig identity() {
         return new IdentityConfig(
-                settings.get(OwnKeys.CLUSTER_NAME),
-                OwnKeys.memberId(settings),
-                settings.get(OwnKeys.MEMBER_NAME));
+                settings.get(EnsembleKeys.CLUSTER_NAME),
+                EnsembleKeys.memberId(settings),
+                settings.get(EnsembleKeys.MEMBER_NAME));
     }
 }

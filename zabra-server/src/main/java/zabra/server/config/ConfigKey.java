@@ -84,14 +84,37 @@ sealed interface ConfigKey {
         }
     }
 
+    /** What sets an applied key apart. */
+    enum Trait {
+        /** ZooKeeper does not have the key. */
+        OWN,
+        /** The value is never shown. */
+        SECRET,
+        /** The key protects a server, so a misspelling must not go unnoticed. */
+        PROTECTS,
+        /** The key may take protection from data or clients. */
+        LOWERS_PROTECTION
+    }
+
     /**
-     * A key that takes effect.
+     * A key that takes effect. {@link KeyGroup} declares it.
      *
-     * @param fallback the default
-     * @param secret never shown
+     * @param fallback the default; null or -1 if it follows from other keys
+     * @param shownDefault the default in the reference; empty to show {@code fallback}
+     * @param meaning Markdown for the reference
      */
-    record Applied<T>(Names names, Values<T> values, T fallback, boolean secret)
-            implements ConfigKey {}
+    record Applied<T>(
+            Names names,
+            Values<T> values,
+            T fallback,
+            Set<Trait> traits,
+            String shownDefault,
+            String meaning)
+            implements ConfigKey {
+        boolean has(Trait trait) {
+            return traits.contains(trait);
+        }
+    }
 
     /**
      * A key that is accepted and ignored.

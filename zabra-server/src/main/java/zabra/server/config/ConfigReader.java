@@ -97,7 +97,7 @@ public final class ConfigReader {
 
     /** The value of {@code cluster.name}; empty if there is none. Other keys may be wrong. */
     public String readClusterName(Path file) throws ConfigException {
-        return gather(file).get(OwnKeys.CLUSTER_NAME);
+        return gather(file).get(EnsembleKeys.CLUSTER_NAME);
     }
 
     /** Whether the servers log in to each other. It needs no JAAS file. */
@@ -180,8 +180,8 @@ public final class ConfigReader {
     /** Server lines from other sources would contradict an updated file. */
     private static boolean isUpdated(Path file, Settings settings, IndexedKeys families) {
         if (file == null
-                || !settings.get(OwnKeys.CONFIG_UPDATE)
-                || !settings.get(AppliedKeys.RECONFIG)) {
+                || !settings.get(EnsembleKeys.CONFIG_UPDATE)
+                || !settings.get(EnsembleKeys.RECONFIG)) {
             return false;
         }
         Optional<RawSetting> outside =

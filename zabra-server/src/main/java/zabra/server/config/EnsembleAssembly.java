@@ -9,6 +9,7 @@ import zabra.consensus.quorum.Membership;
 import zabra.network.http.HttpPortOptions;
 import zabra.peer.ensemble.MemberOptions;
 import zabra.protocol.quorum.PeerAddress;
+import zabra.server.config.ConfigKey.Trait;
 
 /** Builds the {@link EnsembleConfig}, unless the server is standalone. */
 final class EnsembleAssembly {
@@ -36,9 +37,11 @@ final class EnsembleAssembly {
     }
 
     Assembled assemble(DataDirs dirs, IdentityConfig identity) {
-        // A standalone server reports invalid values, too.
-        EnsembleKeys.all().forEach(settings::get);
-        QuorumSaslKeys.all().forEach(settings::get);
+        // A standalone server reports invalid values of ZooKeeper's keys, too.
+        EnsembleKeys.KEYS.all().stream().filter(key -> !key.has(Trait.OWN)).forEach(settings::get);
+        List.of(SessionKeys.LOCAL_SESSIONS, SessionKeys.LOCAL_SESSIONS_UPGRADING)
+                .forEach(settings::get);
+        QuorumSaslKeys.KEYS.all().forEach(settings::get);
         DynamicFile file = file(dirs);
         ServerLines servers = ServerLines.read(file.lines(), settings);
         if (!servers.hasServers()) {
@@ -181,26 +184,26 @@ final class EnsembleAssembly {
         checkRole(self, servers);
         checkClientAddress(self, servers);
         Optional<Member> listen =
-                settings.get(OwnKeys.CLIENT_ADVERTISED) ? Optional.empty() : Optional.of(self);
+                settings.get(EnsembleKeys.CLIENT_ADVERTISED) ? Optional.empty() : Optional.of(self);
         return new Assembled(Optional.of(config(self, membership.get(), set)), listen);
     }
 
     /** The StatefulSet that this server belongs to, if its replicas are the voters. */
     private Optional<StatefulSetConfig> scaling(IdentityConfig identity, ServerLines servers) {
-        if (settings.get(OwnKeys.MEMBER_SCALING) == Scaling.OFF) {
+        if (settings.get(EnsembleKeys.MEMBER_SCALING) == Scaling.OFF) {
             return Optional.empty();
         }
         Optional<StatefulSetConfig> set =
                 StatefulSetConfig.of(identity, servers.members().values());
-        if (!settings.get(AppliedKeys.RECONFIG)) {
+        if (!settings.get(EnsembleKeys.RECONFIG)) {
             settings.problem(
                     settings.say(
-                            OwnKeys.MEMBER_SCALING,
+                            EnsembleKeys.MEMBER_SCALING,
                             "the members cannot change; add the line reconfigEnabled=true"));
         } else if (set.isEmpty()) {
             settings.problem(
                     settings.say(
-                            OwnKeys.MEMBER_SCALING,
+                            EnsembleKeys.MEMBER_SCALING,
                             "no server.N line has a host that begins with the name of its pod; set"
                                     + " member.name to the name of this pod, such as zabra-0, and"
                                     + " use hosts such as zabra-0.zabra-headless"));
@@ -213,18 +216,18 @@ final class EnsembleAssembly {
         return new EnsembleConfig(
                 self,
                 membership,
-                settings.get(AppliedKeys.RECONFIG),
+                settings.get(EnsembleKeys.RECONFIG),
                 settings.get(EnsembleKeys.STANDALONE) ? 2 : 1,
                 set,
                 Optional.empty(),
-                settings.get(OwnKeys.CLIENT_ADVERTISED),
-                settings.get(OwnKeys.CLIENT_SPREAD),
+                settings.get(EnsembleKeys.CLIENT_ADVERTISED),
+                settings.get(EnsembleKeys.CLIENT_SPREAD),
                 settings.get(EnsembleKeys.INIT_LIMIT),
                 settings.get(EnsembleKeys.SYNC_LIMIT),
                 settings.get(EnsembleKeys.WINDOW),
                 settings.get(EnsembleKeys.HISTORY_SHARE),
                 settings.get(EnsembleKeys.ALWAYS_SNAPSHOT),
-                settings.get(AppliedKeys.DB_AUTOCREATE) == Autocreate.AGREED,
+                settings.get(StorageKeys.DB_AUTOCREATE) == Autocreate.AGREED,
                 stopWaitSeconds(),
                 leaderServes(membership),
                 new QuorumPortsConfig(
@@ -237,9 +240,9 @@ final class EnsembleAssembly {
                         QuorumSaslKeys.options(settings),
                         failoverTimeoutMillis()),
                 new MemberOptions(
-                        settings.get(EnsembleKeys.LOCAL_SESSIONS),
-                        settings.get(EnsembleKeys.LOCAL_SESSIONS_UPGRADING),
-                        settings.get(AppliedKeys.READ_ONLY_MODE)));
+                        settings.get(SessionKeys.LOCAL_SESSIONS),
+                        settings.get(SessionKeys.LOCAL_SESSIONS_UPGRADING),
+                        settings.get(SessionKeys.READ_ONLY_MODE)));
     }
 
     private boolean leaderServes(Membership membership) {
@@ -255,11 +258,11 @@ final class EnsembleAssembly {
     }
 
     private int failoverTimeoutMillis() {
-        int millis = settings.get(OwnKeys.FAILOVER_TIMEOUT);
+        int millis = settings.get(EnsembleKeys.FAILOVER_TIMEOUT);
         if (millis > 0 && millis < QuorumPortsConfig.FAILOVER_TIMEOUT_MILLIS_MIN) {
             settings.problem(
                     settings.say(
-                            OwnKeys.FAILOVER_TIMEOUT,
+                            EnsembleKeys.FAILOVER_TIMEOUT,
                             "the unit is milliseconds; use at least "
                                     + QuorumPortsConfig.FAILOVER_TIMEOUT_MILLIS_MIN
                                     + ", or 0 to wait for syncLimit"));
@@ -268,11 +271,11 @@ final class EnsembleAssembly {
     }
 
     private int stopWaitSeconds() {
-        int seconds = settings.get(OwnKeys.MEMBER_STOP_WAIT);
-        if (seconds > 0 && settings.get(OwnKeys.HEALTH_PORT) == HttpPortOptions.NONE) {
+        int seconds = settings.get(EnsembleKeys.MEMBER_STOP_WAIT);
+        if (seconds > 0 && settings.get(MonitorKeys.HEALTH_PORT) == HttpPortOptions.NONE) {
             settings.problem(
                     settings.say(
-                            OwnKeys.MEMBER_STOP_WAIT,
+                            EnsembleKeys.MEMBER_STOP_WAIT,
                             "it asks the other servers on health.port, which is not set; set the"
                                     + " same health.port on every server"));
         }
@@ -302,12 +305,12 @@ final class EnsembleAssembly {
     }
 
     private void checkTtl(long sid, ServerLines servers) {
-        boolean emulated = settings.get(AppliedKeys.EMULATE_353_TTL);
+        boolean emulated = settings.get(ZnodeKeys.EMULATE_353_TTL);
         int most = emulated ? EMULATED_TTL_SID_MAX : TTL_SID_MAX;
-        if (settings.get(AppliedKeys.EXTENDED_TYPES) && sid > most) {
+        if (settings.get(ZnodeKeys.EXTENDED_TYPES) && sid > most) {
             settings.problem(
                     settings.say(
-                            AppliedKeys.EXTENDED_TYPES,
+                            ZnodeKeys.EXTENDED_TYPES,
                             "the number of this server, "
                                     + sid
                                     + ", is too large: with TTL znodes it is at most "
@@ -334,12 +337,12 @@ final class EnsembleAssembly {
     }
 
     private void checkClientAddress(Member self, ServerLines servers) {
-        int port = settings.get(AppliedKeys.CLIENT_PORT);
-        if (settings.get(OwnKeys.CLIENT_ADVERTISED)) {
+        int port = settings.get(BasicKeys.CLIENT_PORT);
+        if (settings.get(EnsembleKeys.CLIENT_ADVERTISED)) {
             if (port == 0 && settings.get(TlsKeys.PORT) == 0) {
                 settings.problem(
                         settings.say(
-                                OwnKeys.CLIENT_ADVERTISED,
+                                EnsembleKeys.CLIENT_ADVERTISED,
                                 "the server lines do not say where this server listens for clients"
                                         + " then; add a line clientPort=2181"));
             }
@@ -349,13 +352,13 @@ final class EnsembleAssembly {
             return;
         }
         PeerAddress said = self.client().get();
-        String host = settings.get(AppliedKeys.CLIENT_PORT_ADDRESS);
+        String host = settings.get(BasicKeys.CLIENT_PORT_ADDRESS);
         boolean everywhere = host.isEmpty() || host.equals("0.0.0.0");
         // Every address, as clientPort alone means, is narrowed by what the server line says.
         if (said.port() != port || (said.isWildcard() && !everywhere)) {
             settings.problem(
                     settings.say(
-                            AppliedKeys.CLIENT_PORT,
+                            BasicKeys.CLIENT_PORT,
                             "client address for this server (id = "
                                     + self.sid()
                                     + ") in static config file is "

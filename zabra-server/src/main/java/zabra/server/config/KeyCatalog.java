@@ -14,21 +14,29 @@ final class KeyCatalog {
     /** The prefix of variables that set a key. It avoids those of container service links. */
     static final String ENVIRONMENT_PREFIX = "ZABRA_SET_";
 
+    /** The groups of applied keys. */
+    static final List<KeyGroup> GROUPS =
+            List.of(
+                    BasicKeys.KEYS,
+                    EnsembleKeys.KEYS,
+                    SessionKeys.KEYS,
+                    RequestKeys.KEYS,
+                    StorageKeys.KEYS,
+                    ZnodeKeys.KEYS,
+                    AccessKeys.KEYS,
+                    TlsKeys.CLIENT_KEYS,
+                    SaslKeys.KEYS,
+                    TlsKeys.QUORUM_KEYS,
+                    QuorumSaslKeys.KEYS,
+                    MonitorKeys.KEYS);
+
     private static final Map<String, ConfigKey> IN_FILE = new HashMap<>();
     private static final Map<String, ConfigKey> NAMED = new HashMap<>();
     private static final Map<String, ConfigKey> AS_PROPERTY = new HashMap<>();
     private static final Map<String, String> FROM_ENVIRONMENT = new HashMap<>();
 
     static {
-        List<ConfigKey> all = new ArrayList<>();
-        all.addAll(AppliedKeys.all());
-        all.addAll(EnsembleKeys.all());
-        all.addAll(TlsKeys.all());
-        all.addAll(SaslKeys.all());
-        all.addAll(QuorumSaslKeys.all());
-        all.addAll(AdminKeys.all());
-        all.addAll(SecureMetricsKeys.all());
-        all.addAll(OwnKeys.all());
+        List<ConfigKey> all = new ArrayList<>(applied());
         all.addAll(IgnoredKeys.all());
         all.addAll(RefusedKeys.all());
         for (ConfigKey known : all) {
@@ -92,5 +100,14 @@ final class KeyCatalog {
     /** Every declared key once. */
     static Collection<ConfigKey> keys() {
         return IN_FILE.values();
+    }
+
+    /** The keys that take effect. */
+    static List<ConfigKey.Applied<?>> applied() {
+        List<ConfigKey.Applied<?>> all = new ArrayList<>();
+        for (KeyGroup group : GROUPS) {
+            all.addAll(group.all());
+        }
+        return all;
     }
 }

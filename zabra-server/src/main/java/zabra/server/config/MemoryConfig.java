@@ -1,7 +1,5 @@
 package zabra.server.config;
 
-import zabra.peer.limits.MemoryLimits;
-
 /**
  * The memory budget, and the limits of single clients within it.
  *
@@ -13,10 +11,5 @@ import zabra.peer.limits.MemoryLimits;
  */
 public record MemoryConfig(
         long budgetBytes, int identityBytesMax, int multiReadOpsMax, long multiReadBytesMax) {
-    public static final MemoryConfig DEFAULT =
-            new MemoryConfig(
-                    0,
-                    MemoryLimits.IDENTITY_BYTES_DEFAULT,
-                    0,
-                    MemoryLimits.MULTI_READ_BYTES_DEFAULT);
+    public static final MemoryConfig DEFAULT = RequestKeys.memory(new Settings());
 }

@@ -58,7 +58,7 @@ final class MyId {
         if (!servers.has(sid)) {
             settings.problem(
                     settings.say(
-                            OwnKeys.MEMBER_NAME,
+                            EnsembleKeys.MEMBER_NAME,
                             "makes this server "
                                     + sid
                                     + ", which is not in the peer list: "

@@ -9,5 +9,5 @@ package zabra.server.config;
  * @param warnMillis a longer pause is a warning
  */
 public record PauseConfig(boolean watched, int sleepMillis, int infoMillis, int warnMillis) {
-    public static final PauseConfig OFF = new PauseConfig(false, 500, 1_000, 10_000);
+    public static final PauseConfig OFF = MonitorKeys.pauses(new Settings());
 }

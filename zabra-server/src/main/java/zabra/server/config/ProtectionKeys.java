@@ -1,18 +1,11 @@
 package zabra.server.config;
 
 import java.util.Locale;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import zabra.server.config.ConfigKey.Trait;
 
 /** Recognizes misspelt keys that protect a server. Ignoring one could leave the server open. */
 final class ProtectionKeys {
-    private static final Pattern PROTECTING =
-            Pattern.compile(
-                    "ssl.*|tls\\..*|secureClientPort.*|clientPortAddress|fips-mode|quorum\\.auth\\..*"
-                        + "|enforce\\.auth\\..*|sessionRequireClientSASLAuth|java\\.security\\..*"
-                        + "|admin\\.(enableServer|forceHttps|needClientAuth|.*\\.enabled)|audit\\.enable|local\\.access"
-                        + "|DigestAuthenticationProvider\\.enabled|metricsProvider\\.(httpsPort|ssl\\..*)");
-
     private ProtectionKeys() {}
 
     /** Whether the name differs from such a key only in case, punctuation and a few letters. */
@@ -21,10 +14,9 @@ final class ProtectionKeys {
         // A whole word more is a key of a newer version, not a typing error.
         int typosMax = Math.clamp(typed.length() / 4, 1, 3);
         Stream<String> keys =
-                KeyCatalog.keys().stream()
-                        .filter(key -> key instanceof ConfigKey.Applied<?>)
-                        .map(key -> key.names().key())
-                        .filter(PROTECTING.asMatchPredicate());
+                KeyCatalog.applied().stream()
+                        .filter(key -> key.has(Trait.PROTECTS))
+                        .map(key -> key.names().key());
         return Stream.concat(keys, Stream.of("authProvider"))
                 .flatMap(ProtectionKeys::spellings)
                 .anyMatch(key -> KeySuggestion.distance(typed, letters(key)) <= typosMax);
@@ -41,7 +33,7 @@ final class ProtectionKeys {
     /** Whether this invalid value switches a protection off, although it may not mean that. */
     static boolean isMisspeltSwitch(ConfigKey.Applied<?> key, String value) {
         return key.fallback() instanceof Boolean
-                && PROTECTING.matcher(key.names().key()).matches()
+                && key.has(Trait.PROTECTS)
                 && !value.matches("(?i)(no|off|0|false\\b.*)?");
     }
 

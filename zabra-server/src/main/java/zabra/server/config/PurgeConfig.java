@@ -9,7 +9,7 @@ import java.time.Duration;
  * @param interval between two runs, the first at start; 0 for never
  */
 public record PurgeConfig(int retain, Duration interval) {
-    public static final PurgeConfig DEFAULT = new PurgeConfig(3, 0);
+    public static final PurgeConfig DEFAULT = StorageKeys.purge(new Settings());
 
     public PurgeConfig(int retain, int intervalHours) {
         this(retain, Duration.ofHours(intervalHours));

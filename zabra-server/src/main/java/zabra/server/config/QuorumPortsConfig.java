@@ -30,12 +30,18 @@ public record QuorumPortsConfig(
         Optional<QuorumSaslOptions> sasl,
         int failoverTimeoutMillis) {
 
-    static final int FAILOVER_TIMEOUT_MILLIS = 500;
     static final int FAILOVER_TIMEOUT_MILLIS_MIN = 100;
 
     /** The defaults of all keys. */
     public static final QuorumPortsConfig DEFAULT =
-            new QuorumPortsConfig(false, 3, 5000, -1, false, Optional.empty(), Optional.empty());
+            new QuorumPortsConfig(
+                    false,
+                    EnsembleKeys.BIND_RETRIES.fallback(),
+                    EnsembleKeys.CONNECT_TIMEOUT.fallback(),
+                    EnsembleKeys.HANDSHAKE_TIMEOUT.fallback(),
+                    false,
+                    Optional.empty(),
+                    Optional.empty());
 
     /** With the default failover timeout. */
     public QuorumPortsConfig(
@@ -54,6 +60,6 @@ public record QuorumPortsConfig(
                 multiAddress,
                 tls,
                 sasl,
-                FAILOVER_TIMEOUT_MILLIS);
+                EnsembleKeys.FAILOVER_TIMEOUT.fallback());
     }
 }

@@ -1,46 +1,54 @@
 package zabra.server.config;
 
+import static zabra.server.config.ConfigKey.Trait.PROTECTS;
+import static zabra.server.config.Values.onlyTrue;
+import static zabra.server.config.Values.text;
+import static zabra.server.config.Values.trueOrFalse;
+
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import zabra.network.sasl.QuorumSaslOptions;
 import zabra.server.config.ConfigKey.Applied;
-import zabra.server.config.ConfigKey.Names;
 
 /** Declares and reads the keys for SASL authentication between servers. */
 final class QuorumSaslKeys {
-    private static final List<Applied<?>> ALL = new ArrayList<>();
-
-    private QuorumSaslKeys() {}
+    static final KeyGroup KEYS = new KeyGroup("Between servers: passwords and Kerberos");
 
     static final Applied<Boolean> ENABLED =
-            key("quorum.auth.enableSasl", Values.trueOrFalse(), false);
+            KEYS.plain("quorum.auth.enableSasl", trueOrFalse(), false)
+                    .with(PROTECTS)
+                    .means(
+                            "servers can authenticate to each other, see"
+                                    + " [security.md](security.md#servers-prove-who-they-are)");
     static final Applied<Boolean> PROVES =
-            key("quorum.auth.learnerRequireSasl", Values.trueOrFalse(), false);
+            KEYS.plain("quorum.auth.learnerRequireSasl", trueOrFalse(), false)
+                    .with(PROTECTS)
+                    .means("this server authenticates when it connects to another one");
     static final Applied<Boolean> DEMANDS =
-            key("quorum.auth.serverRequireSasl", Values.trueOrFalse(), false);
-    static final Applied<String> LEARNER_SECTION =
-            key("quorum.auth.learner.saslLoginContext", Values.text(), "QuorumLearner");
+            KEYS.plain("quorum.auth.serverRequireSasl", trueOrFalse(), false)
+                    .with(PROTECTS)
+                    .means("this server refuses others that do not authenticate");
     static final Applied<String> SERVER_SECTION =
-            key("quorum.auth.server.saslLoginContext", Values.text(), "QuorumServer");
+            KEYS.plain("quorum.auth.server.saslLoginContext", text(), "QuorumServer")
+                    .with(PROTECTS)
+                    .means("section of the JAAS file for servers that connect to this one");
+    static final Applied<String> LEARNER_SECTION =
+            KEYS.plain("quorum.auth.learner.saslLoginContext", text(), "QuorumLearner")
+                    .with(PROTECTS)
+                    .means("section with the credentials of this server");
     static final Applied<String> SERVICE_PRINCIPAL =
-            key("quorum.auth.kerberos.servicePrincipal", Values.text(), "zkquorum/localhost");
+            KEYS.plain("quorum.auth.kerberos.servicePrincipal", text(), "zkquorum/localhost")
+                    .with(PROTECTS)
+                    .means(
+                            "principal of the other servers; `_HOST` stands for the host in their"
+                                    + " `server.N` line");
     static final Applied<Boolean> CANONICAL_NAMES =
-            new Applied<>(
-                    Names.prefixed("kerberos.canonicalizeHostNames"),
-                    Values.onlyTrue(),
-                    false,
-                    false);
+            KEYS.prefixed("kerberos.canonicalizeHostNames", onlyTrue(), false)
+                    .means(
+                            "the `server.N` lines have aliases, and the principals have the names"
+                                    + " that DNS has for their addresses");
 
-    static {
-        ALL.add(CANONICAL_NAMES);
-    }
-
-    /** All keys declared here. */
-    static List<Applied<?>> all() {
-        return List.copyOf(ALL);
-    }
+    private QuorumSaslKeys() {}
 
     /** The SASL options for servers; empty if SASL is off. */
     static Optional<QuorumSaslOptions> options(Settings settings) {
@@ -86,11 +94,5 @@ final class QuorumSaslKeys {
                                 + "; set "
                                 + needed
                                 + "=true, on every server first"));
-    }
-
-    private static <T> Applied<T> key(String name, Values<T> values, T fallback) {
-        Applied<T> key = new Applied<>(Names.plain(name), values, fallback, false);
-        ALL.add(key);
-        return key;
     }
 }

@@ -9,5 +9,5 @@ package zabra.server.config;
  *     had a child goes after this; 0 for never
  */
 public record ReaperConfig(int checkIntervalMillis, int perMinuteMax, long neverUsedMillisMax) {
-    public static final ReaperConfig DEFAULT = new ReaperConfig(60_000, 10_000, 0);
+    public static final ReaperConfig DEFAULT = ZnodeKeys.reaper(new Settings());
 }

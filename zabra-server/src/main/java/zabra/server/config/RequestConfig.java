@@ -24,8 +24,7 @@ public record RequestConfig(
         int largeBytesMax,
         MemoryConfig memory,
         ExtensionConfig extensions) {
-    public static final RequestConfig DEFAULT =
-            new RequestConfig(0xfffff, 0xfffff, 10_000, 0, 0, -1, 100 << 20);
+    public static final RequestConfig DEFAULT = RequestKeys.requests(new Settings());
 
     /** With the default memory budget, and without extensions. */
     public RequestConfig(

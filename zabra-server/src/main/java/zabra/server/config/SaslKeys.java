@@ -1,58 +1,67 @@
 package zabra.server.config;
 
+import static zabra.server.config.ConfigKey.Trait.PROTECTS;
+import static zabra.server.config.ConfigKey.Trait.SECRET;
+import static zabra.server.config.Values.onlyTrue;
+import static zabra.server.config.Values.text;
+
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import zabra.network.sasl.JaasPath;
 import zabra.network.sasl.LocalNames;
 import zabra.network.sasl.SaslOptions;
 import zabra.server.config.ConfigKey.Applied;
-import zabra.server.config.ConfigKey.Names;
 
 /** Declares and reads the keys for SASL logins of clients. */
 final class SaslKeys {
-    private static final List<Applied<?>> ALL = new ArrayList<>();
-
-    private SaslKeys() {}
+    static final KeyGroup KEYS = new KeyGroup("Clients: passwords and Kerberos");
 
     static final Applied<Path> JAAS_FILE =
-            key(
-                    Names.raw("java.security.auth.login.config"),
-                    new Values<>(SaslKeys::file, "the path of a JAAS file").orNothing(),
-                    null);
+            KEYS.raw(
+                            "java.security.auth.login.config",
+                            new Values<>(SaslKeys::file, "the path of a JAAS file").orNothing(),
+                            null)
+                    .with(PROTECTS)
+                    .means(
+                            "JAAS file. Its section `Server` defines how clients log in by SASL,"
+                                    + " see [security.md](security.md#users-with-passwords)");
     static final Applied<String> SECTION =
-            key(Names.prefixed("sasl.serverconfig"), Values.text(), "Server");
-    static final Applied<Boolean> TOLERATES_FAILURES = no("allowSaslFailedClients");
-    static final Applied<Boolean> REQUIRED = no("sessionRequireClientSASLAuth");
-    static final Applied<String> SUPER_USER = key(Names.prefixed("superUser"), Values.text(), "");
+            KEYS.prefixed("sasl.serverconfig", text(), "Server").means("name of that section");
+    static final Applied<Boolean> REQUIRED =
+            KEYS.prefixed("sessionRequireClientSASLAuth", onlyTrue(), false)
+                    .with(PROTECTS)
+                    .means("only clients that log in by SASL are served");
+    static final Applied<Boolean> TOLERATES_FAILURES =
+            KEYS.prefixed("allowSaslFailedClients", onlyTrue(), false)
+                    .means("a client whose login fails may continue without an identity");
+    static final Applied<String> SUPER_USER =
+            KEYS.prefixed("superUser", text(), "")
+                    .means("the SASL user who passes all checks; `superUser.…` names more of them");
     static final Applied<String> SUPER_PASSWORD =
-            new Applied<>(
-                    Names.prefixed("SASLAuthenticationProvider.superPassword"),
-                    Values.text(),
-                    "",
-                    true);
+            KEYS.prefixed("SASLAuthenticationProvider.superPassword", text(), "")
+                    .with(SECRET)
+                    .means("password of the SASL user `super`");
     static final Applied<String> ANY_USER =
-            key(Names.prefixed("letAnySaslUserDoX"), Values.text(), "");
-    static final Applied<Boolean> REMOVES_HOST = no("kerberos.removeHostFromPrincipal");
-    static final Applied<Boolean> REMOVES_REALM = no("kerberos.removeRealmFromPrincipal");
+            KEYS.prefixed("letAnySaslUserDoX", text(), "")
+                    .means("an ACL entry with this id stands for every SASL user");
+    static final Applied<Boolean> REMOVES_HOST =
+            KEYS.prefixed("kerberos.removeHostFromPrincipal", onlyTrue(), false)
+                    .means("`hbase/host1@REALM` becomes `hbase@REALM`");
+    static final Applied<Boolean> REMOVES_REALM =
+            KEYS.prefixed("kerberos.removeRealmFromPrincipal", onlyTrue(), false)
+                    .means("`bob@REALM` becomes `bob`");
     static final Applied<LocalNames> LOCAL_NAMES =
-            key(
-                    Names.prefixed("security.auth_to_local"),
-                    new Values<>(LocalNames::parse, "rules such as RULE:[2:$1] or DEFAULT")
-                            .orNothing(),
-                    LocalNames.DEFAULT);
+            KEYS.prefixed(
+                            "security.auth_to_local",
+                            new Values<>(LocalNames::parse, "rules such as RULE:[2:$1] or DEFAULT")
+                                    .orNothing(),
+                            LocalNames.DEFAULT)
+                    .showsDefault("DEFAULT")
+                    .means("rules that shorten a principal, as in `krb5.conf`");
 
-    static {
-        ALL.add(SUPER_PASSWORD);
-    }
-
-    /** All keys declared here. */
-    static List<Applied<?>> all() {
-        return List.copyOf(ALL);
-    }
+    private SaslKeys() {}
 
     /**
      * How clients log in; empty if no JAAS file is named.
@@ -82,15 +91,5 @@ final class SaslKeys {
 
     private static Path file(String text) {
         return text.isEmpty() ? null : JaasPath.parse(text);
-    }
-
-    private static <T> Applied<T> key(Names names, Values<T> values, T fallback) {
-        Applied<T> key = new Applied<>(names, values, fallback, false);
-        ALL.add(key);
-        return key;
-    }
-
-    private static Applied<Boolean> no(String name) {
-        return key(Names.prefixed(name), Values.onlyTrue(), false);
     }
 }

@@ -9,5 +9,5 @@ import java.time.Duration;
  * @param bytesPerSecond the most that it reads; positive ({@code scrub.bytesPerSecond})
  */
 public record ScrubConfig(Duration interval, long bytesPerSecond) {
-    public static final ScrubConfig DEFAULT = new ScrubConfig(Duration.ofHours(6), 4L << 20);
+    public static final ScrubConfig DEFAULT = StorageKeys.scrub(new Settings());
 }

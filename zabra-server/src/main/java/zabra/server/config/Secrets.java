@@ -39,7 +39,8 @@ public final class Secrets {
 
     private static boolean isSecret(String name) {
         ConfigKey known = KeyCatalog.named(name);
-        return (known instanceof ConfigKey.Applied<?> applied && applied.secret())
+        return (known instanceof ConfigKey.Applied<?> applied
+                        && applied.has(ConfigKey.Trait.SECRET))
                 || NAME.matcher(name).find();
     }
 

@@ -8,7 +8,7 @@ package zabra.server.config;
  * @param timeoutMillisMax {@code maxSessionTimeout}; twenty ticks unless set
  */
 public record SessionConfig(int tickMillis, int timeoutMillisMin, int timeoutMillisMax) {
-    public static final SessionConfig DEFAULT = ofTick(3000);
+    public static final SessionConfig DEFAULT = ofTick(BasicKeys.TICK_TIME.fallback());
 
     /** The bounds that follow from the tick alone. */
     public static SessionConfig ofTick(int tickMillis) {

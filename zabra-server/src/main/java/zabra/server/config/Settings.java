@@ -49,7 +49,7 @@ final class Settings {
      * are read.
      */
     void refuseIfStrict(String text, boolean byDefault) {
-        if (Objects.requireNonNullElse(get(OwnKeys.STRICT), byDefault)) {
+        if (Objects.requireNonNullElse(get(BasicKeys.STRICT), byDefault)) {
             problem(text);
             refusedByStrictness = true;
         } else {
@@ -74,7 +74,7 @@ final class Settings {
     String advice() {
         return refusedByStrictness
                 ? "To start anyway, with a warning for each such line, set "
-                        + KeyCatalog.variable(OwnKeys.STRICT.names().key())
+                        + KeyCatalog.variable(BasicKeys.STRICT.names().key())
                         + "=false"
                 : "";
     }

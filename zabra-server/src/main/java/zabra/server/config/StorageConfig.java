@@ -23,14 +23,7 @@ public record StorageConfig(
         Snapshots.Compression compression,
         long fsyncWarningMillis,
         ScrubConfig scrub) {
-    public static final StorageConfig DEFAULT =
-            new StorageConfig(
-                    100_000,
-                    4L << 30,
-                    TxnLogOptions.DEFAULT,
-                    RecoveryOptions.DEFAULT,
-                    Snapshots.Compression.NONE,
-                    1000);
+    public static final StorageConfig DEFAULT = StorageKeys.storage(new Settings(), false);
 
     /** With the default check in the background. */
     public StorageConfig(

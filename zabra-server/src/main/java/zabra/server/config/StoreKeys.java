@@ -1,8 +1,9 @@
 package zabra.server.config;
 
+import static zabra.server.config.ConfigKey.Trait.PROTECTS;
+import static zabra.server.config.ConfigKey.Trait.SECRET;
+
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import zabra.network.tls.StoreOptions;
@@ -17,29 +18,28 @@ record StoreKeys(
         Applied<Path> passwordFile,
         Applied<StoreType> type) {
     private static final Values<StoreType> TYPES =
-            Values.choice(
-                    Map.of(
-                            "jks",
-                            StoreType.JKS,
-                            "pkcs12",
-                            StoreType.PKCS12,
-                            "pem",
-                            StoreType.PEM,
-                            "bcfks",
-                            StoreType.BCFKS),
-                    "JKS, PKCS12, PEM or BCFKS");
+            Values.oneOf(StoreType.values(), "JKS, PKCS12, PEM or BCFKS");
 
-    /** Declares the keys under a prefix, and adds them to {@code all}. */
-    static StoreKeys declare(String prefix, Function<String, Names> names, List<Applied<?>> all) {
-        StoreKeys keys =
-                new StoreKeys(
-                        new Applied<>(names.apply(prefix + "location"), Values.file(), null, false),
-                        new Applied<>(names.apply(prefix + "password"), Values.text(), "", true),
-                        new Applied<>(
-                                names.apply(prefix + "passwordPath"), Values.file(), null, false),
-                        new Applied<>(names.apply(prefix + "type"), TYPES, null, false));
-        all.addAll(List.of(keys.location, keys.password, keys.passwordFile, keys.type));
-        return keys;
+    /** Declares the keys under a prefix. They share one row of the reference. */
+    static StoreKeys declare(
+            KeyGroup group,
+            String prefix,
+            Function<String, Names> names,
+            String shownDefault,
+            String meaning) {
+        return new StoreKeys(
+                group.key(names.apply(prefix + "location"), Values.file(), null)
+                        .with(PROTECTS)
+                        .showsDefault(shownDefault)
+                        .means(meaning),
+                group.key(names.apply(prefix + "password"), Values.text(), "")
+                        .with(PROTECTS)
+                        .with(SECRET)
+                        .means(meaning),
+                group.key(names.apply(prefix + "passwordPath"), Values.file(), null)
+                        .with(PROTECTS)
+                        .means(meaning),
+                group.key(names.apply(prefix + "type"), TYPES, null).with(PROTECTS).means(meaning));
     }
 
     /** The configured store; empty without a location. */

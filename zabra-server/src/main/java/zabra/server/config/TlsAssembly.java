@@ -32,7 +32,8 @@ final class TlsAssembly {
      */
     TlsConfig assemble(Optional<PeerAddress> named) {
         // Invalid values are reported even if TLS is off.
-        TlsKeys.all().forEach(settings::get);
+        TlsKeys.CLIENT_KEYS.all().forEach(settings::get);
+        TlsKeys.QUORUM_KEYS.all().forEach(settings::get);
         int port = settings.get(TlsKeys.PORT);
         String host = settings.get(TlsKeys.ADDRESS);
         if (named.isPresent()) {
@@ -59,7 +60,7 @@ final class TlsAssembly {
                 new ClientPortOptions(
                         port == 0 ? ClientPortOptions.NONE : port,
                         host,
-                        settings.get(AppliedKeys.CLIENT_PORT_BACKLOG)),
+                        settings.get(BasicKeys.CLIENT_PORT_BACKLOG)),
                 settings.get(TlsKeys.HANDSHAKES),
                 tls ? clients(port != 0 ? TlsKeys.PORT : TlsKeys.BOTH) : Optional.empty(),
                 pages(),
@@ -74,7 +75,7 @@ final class TlsAssembly {
                             "secureClientPortAddress is set but secureClientPort is not set; add a"
                                     + " line such as secureClientPort=2281"));
         }
-        if (port != 0 && port == settings.get(AppliedKeys.CLIENT_PORT)) {
+        if (port != 0 && port == settings.get(BasicKeys.CLIENT_PORT)) {
             settings.problem(
                     settings.say(
                             TlsKeys.PORT,
@@ -143,10 +144,10 @@ final class TlsAssembly {
 
     /** The admin server's TLS mode: from its own keys, else that of the other HTTP ports. */
     PortMode adminMode() {
-        if (settings.get(AdminKeys.ONLY_TLS)) {
+        if (settings.get(MonitorKeys.ADMIN_ONLY_TLS)) {
             return PortMode.TLS;
         }
-        return settings.get(AdminKeys.BOTH) ? PortMode.BOTH : pages();
+        return settings.get(MonitorKeys.ADMIN_BOTH) ? PortMode.BOTH : pages();
     }
 
     /** The admin server uses the quorum certificate, as in ZooKeeper. */
@@ -154,11 +155,14 @@ final class TlsAssembly {
         if (!adminMode().takesTls()) {
             return Optional.empty();
         }
-        ClientAuth asked = settings.get(AdminKeys.CERTIFICATE) ? ClientAuth.NEED : ClientAuth.WANT;
+        ClientAuth asked =
+                settings.get(MonitorKeys.ADMIN_CERTIFICATE) ? ClientAuth.NEED : ClientAuth.WANT;
         ConfigKey asking =
-                settings.has(AdminKeys.ONLY_TLS)
-                        ? AdminKeys.ONLY_TLS
-                        : settings.has(AdminKeys.BOTH) ? AdminKeys.BOTH : TlsKeys.CERTIFICATE;
+                settings.has(MonitorKeys.ADMIN_ONLY_TLS)
+                        ? MonitorKeys.ADMIN_ONLY_TLS
+                        : settings.has(MonitorKeys.ADMIN_BOTH)
+                                ? MonitorKeys.ADMIN_BOTH
+                                : TlsKeys.CERTIFICATE;
         return options(TlsKeys.OF_SERVERS, asking, NameRules.UNCHECKED)
                 .map(options ->
                         new TlsOptions(
@@ -238,17 +242,18 @@ final class TlsAssembly {
 
     /** The TLS options of {@code metricsProvider.httpsPort}. */
     Optional<TlsOptions> metrics() {
-        ClientAuth clientAuth = SecureMetricsKeys.clientAuth(settings);
-        return certificate(SecureMetricsKeys.KEYS, SecureMetricsKeys.PORT)
+        ClientAuth clientAuth = MonitorKeys.metricsClientAuth(settings);
+        return certificate(MonitorKeys.SECURE_METRICS_KEYS, MonitorKeys.SECURE_METRICS_PORT)
                 .map(keys ->
                         new TlsOptions(
                                 keys,
                                 trusted(
-                                        SecureMetricsKeys.TRUSTED,
-                                        SecureMetricsKeys.PORT,
+                                        MonitorKeys.SECURE_METRICS_TRUSTED,
+                                        MonitorKeys.SECURE_METRICS_PORT,
                                         clientAuth != ClientAuth.NONE),
-                                protocols(SecureMetricsKeys.PROTOCOLS, PROTOCOLS.getFirst()),
-                                settings.get(SecureMetricsKeys.CIPHERS),
+                                protocols(
+                                        MonitorKeys.SECURE_METRICS_PROTOCOLS, PROTOCOLS.getFirst()),
+                                settings.get(MonitorKeys.SECURE_METRICS_CIPHERS),
                                 clientAuth,
                                 NameRules.UNCHECKED,
                                 Revocation.UNCHECKED));

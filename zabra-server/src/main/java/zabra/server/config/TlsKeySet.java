@@ -1,6 +1,7 @@
 package zabra.server.config;
 
-import java.util.ArrayList;
+import static zabra.server.config.ConfigKey.Trait.PROTECTS;
+
 import java.util.List;
 import java.util.Map;
 import zabra.network.tls.ClientAuth;
@@ -9,7 +10,16 @@ import zabra.server.config.ConfigKey.Names;
 
 /** The TLS keys under one prefix: {@code ssl.} for clients, {@code ssl.quorum.} for servers. */
 final class TlsKeySet {
-    private final List<Applied<?>> all = new ArrayList<>();
+    static final Values<List<String>> PROTOCOLS = Values.list("TLS versions, separated by commas");
+    static final Values<List<String>> CIPHERS = Values.list("cipher suites, separated by commas");
+    private static final Values<String> PROTOCOL =
+            Values.choice(
+                    Map.of("tlsv1.3", "TLSv1.3", "tlsv1.2", "TLSv1.2", "tls", "TLSv1.3"),
+                    "TLSv1.3 or TLSv1.2");
+    private static final Values<ClientAuth> CLIENT_AUTH =
+            Values.oneOf(ClientAuth.values(), "none, want or need");
+
+    private final KeyGroup group;
     private final String prefix;
 
     /** The certificate with its key. */
@@ -31,63 +41,103 @@ final class TlsKeySet {
     final Applied<Boolean> revocationList;
     final Applied<Boolean> revocationService;
 
-    /**
-     * @param prefix of every key
-     * @param checksCallers whether callers' host names are verified by default
-     */
-    TlsKeySet(String prefix, boolean checksCallers) {
-        this.prefix = prefix;
-        keys = store("keyStore.");
-        trusted = store("trustStore.");
-        serverTrusted = store("server.trustStore.");
-        protocol =
-                key(
-                        "protocol",
-                        Values.choice(
-                                Map.of(
-                                        "tlsv1.3", "TLSv1.3", "tlsv1.2", "TLSv1.2", "tls",
-                                        "TLSv1.3"),
-                                "TLSv1.3 or TLSv1.2"),
-                        "TLSv1.3");
-        protocols =
-                key(
-                        "enabledProtocols",
-                        Values.list("TLS versions, separated by commas"),
-                        List.of());
-        ciphers = key("ciphersuites", Values.list("cipher suites, separated by commas"), List.of());
+    TlsKeySet(KeyGroup group, boolean quorum) {
+        this.group = group;
+        prefix = quorum ? "ssl.quorum." : "ssl.";
+        keys =
+                store(
+                        "keyStore.",
+                        "none",
+                        quorum
+                                ? "file with this server's certificate and key, as"
+                                        + " `ssl.keyStore.location`"
+                                : "file with the server's certificate and key; required if a client"
+                                        + " port uses TLS. The key may be in a file beside it whose"
+                                        + " name ends with `.key`");
+        trusted =
+                store(
+                        "trustStore.",
+                        "the authorities that Java trusts",
+                        quorum
+                                ? "file with the authorities that sign the servers' certificates"
+                                : "file with the authorities that sign the clients' certificates");
+        serverTrusted =
+                store(
+                        "server.trustStore.",
+                        "the common trust store",
+                        "separate trust store for incoming connections");
         clientAuth =
-                key(
-                        "clientAuth",
-                        Values.choice(
-                                Map.of(
-                                        "none", ClientAuth.NONE,
-                                        "want", ClientAuth.WANT,
-                                        "need", ClientAuth.NEED),
-                                "none, want or need"),
-                        ClientAuth.NEED);
-        names = flag("hostnameVerification", true);
-        callerNames = flag("clientHostnameVerification", checksCallers);
-        reverseLookup = flag("allowReverseDnsLookup", checksCallers);
-        revocationList = flag("crl", false);
-        revocationService = flag("ocsp", false);
+                key("clientAuth", CLIENT_AUTH, ClientAuth.NEED)
+                        .means(
+                                quorum
+                                        ? "`need`: a server that connects must have a certificate;"
+                                                + " `want`, `none`: it need not"
+                                        : "`need`: a client must have a certificate; `want`: it may"
+                                                + " have one; `none`: the server does not ask for"
+                                                + " one");
+        protocol =
+                key("protocol", PROTOCOL, "TLSv1.3")
+                        .means(
+                                quorum
+                                        ? "newest version of TLS"
+                                        : "newest version of TLS; `TLSv1.2` switches TLS 1.3 off");
+        protocols =
+                key("enabledProtocols", PROTOCOLS, List.of())
+                        .showsDefault("that and the older safe one")
+                        .means("`TLSv1.3`, `TLSv1.2` or both");
+        ciphers =
+                key("ciphersuites", CIPHERS, List.of())
+                        .showsDefault("Java's choice")
+                        .means(
+                                "cipher suites, by Java's names; those that this Java does not have"
+                                        + " are ignored");
+        names =
+                key("hostnameVerification", Values.onlyTrue(), true)
+                        .means(
+                                quorum
+                                        ? "a server's certificate must have its host name. With"
+                                              + " `ssl.quorum.keyStore.location` this is [only"
+                                              + " checked](security.md#host-names-between-servers)"
+                                              + " if you set this key, or `fips-mode=false`"
+                                        : "false: also switches `ssl.clientHostnameVerification`"
+                                                + " off");
+        callerNames =
+                key("clientHostnameVerification", Values.onlyTrue(), quorum)
+                        .means(
+                                quorum
+                                        ? "this also applies to a server that connects: its"
+                                                + " certificate must have its address, or a host of"
+                                                + " the `server.N` lines"
+                                        : "a client's certificate must have the address from which"
+                                                + " the client connects, or `localhost` if that is"
+                                                + " this machine");
+        reverseLookup =
+                key("allowReverseDnsLookup", Values.onlyTrue(), quorum)
+                        .means(
+                                "the certificate may have the host name that DNS has for the"
+                                        + " address");
+        revocationList =
+                key("crl", Values.onlyTrue(), false)
+                        .means(
+                                (quorum ? "servers" : "clients")
+                                        + "' certificates are checked against the revocation list"
+                                        + " that they name");
+        revocationService =
+                key("ocsp", Values.onlyTrue(), false)
+                        .means(
+                                quorum
+                                        ? "servers' certificates are checked by the OCSP service"
+                                                + " that they name"
+                                        : "clients' certificates are checked by the OCSP service"
+                                                + " that they name, or by the list if they name"
+                                                + " none");
     }
 
-    /** All keys declared here. */
-    List<Applied<?>> all() {
-        return List.copyOf(all);
+    private StoreKeys store(String kind, String shownDefault, String meaning) {
+        return StoreKeys.declare(group, prefix + kind, Names::prefixed, shownDefault, meaning);
     }
 
-    private StoreKeys store(String kind) {
-        return StoreKeys.declare(prefix + kind, Names::prefixed, all);
-    }
-
-    private Applied<Boolean> flag(String name, boolean fallback) {
-        return key(name, Values.onlyTrue(), fallback);
-    }
-
-    private <T> Applied<T> key(String name, Values<T> values, T fallback) {
-        Applied<T> key = new Applied<>(Names.prefixed(prefix + name), values, fallback, false);
-        all.add(key);
-        return key;
+    private <T> KeyGroup.Draft<T> key(String name, Values<T> values, T fallback) {
+        return group.prefixed(prefix + name, values, fallback).with(PROTECTS);
     }
 }

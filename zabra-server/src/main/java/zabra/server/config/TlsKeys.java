@@ -1,82 +1,120 @@
 package zabra.server.config;
 
+import static zabra.server.config.ConfigKey.Trait.PROTECTS;
+import static zabra.server.config.Values.atLeast;
+import static zabra.server.config.Values.bindAddress;
+import static zabra.server.config.Values.file;
+import static zabra.server.config.Values.onlyTrue;
+import static zabra.server.config.Values.port;
+import static zabra.server.config.Values.text;
+import static zabra.server.config.Values.trueOrFalse;
+
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import zabra.server.config.ConfigKey.Applied;
 import zabra.server.config.ConfigKey.Names;
 
 /** The keys for TLS and for authentication by client certificate. */
 final class TlsKeys {
+    static final KeyGroup CLIENT_KEYS = new KeyGroup("Clients: TLS");
+    static final KeyGroup QUORUM_KEYS = new KeyGroup("Between servers: TLS");
+
     /** The one scheme that knows a client by its certificate. */
     static final String X509 = "x509";
 
-    private static final List<Applied<?>> ALL = new ArrayList<>();
-
-    private TlsKeys() {}
-
-    static final Applied<Integer> PORT =
-            key(Names.plain("secureClientPort"), Values.whole(0, 65535, ""), 0);
-    static final Applied<String> ADDRESS =
-            key(Names.plain("secureClientPortAddress"), Values.bindAddress(), "");
-    static final Applied<Boolean> BOTH =
-            key(Names.prefixed("client.portUnification"), Values.onlyTrue(), false);
-    static final Applied<Integer> HANDSHAKES =
-            key(
-                    Names.prefixed("netty.server.outstandingHandshake.limit"),
-                    Values.whole(-1, Integer.MAX_VALUE, ""),
-                    250);
-
-    static final Applied<Boolean> SERVERS = key(Names.plain("sslQuorum"), Values.onlyTrue(), false);
-    static final Applied<Boolean> SERVERS_BOTH =
-            key(Names.plain("portUnification"), Values.onlyTrue(), false);
-
-    /** PEM files for all ports: certificate, key and authority. ZooKeeper lacks these keys. */
     static final Applied<Path> CERTIFICATE =
-            key(Names.plain("tls.certificate"), Values.file(), null);
-
-    static final Applied<Path> KEY = key(Names.plain("tls.key"), Values.file(), null);
-    static final Applied<Path> AUTHORITY = key(Names.plain("tls.authority"), Values.file(), null);
-
-    /** True by default in ZooKeeper. It disables some checks and mechanisms. */
-    static final Applied<Boolean> FIPS_MODE =
-            key(Names.prefixed("fips-mode"), Values.onlyTrue(), false);
-
-    static final Applied<String> SCHEME =
-            key(Names.prefixed("ssl.authProvider"), Values.text(), X509);
+            CLIENT_KEYS
+                    .own("tls.certificate", file(), null)
+                    .with(PROTECTS)
+                    .means(
+                            "PEM file with the server's certificate. Every port then uses TLS,"
+                                + " except `clientPort` if there is a `secureClientPort`. `ssl.…`"
+                                + " and `ssl.quorum.…` override this key and the next two");
+    static final Applied<Path> KEY =
+            CLIENT_KEYS
+                    .own("tls.key", file(), null)
+                    .showsDefault("in that file, or beside it")
+                    .with(PROTECTS)
+                    .means("PEM file with the key of the certificate");
+    static final Applied<Path> AUTHORITY =
+            CLIENT_KEYS
+                    .own("tls.authority", file(), null)
+                    .showsDefault("required with `tls.certificate`")
+                    .with(PROTECTS)
+                    .means(
+                            "PEM file with the authority that signs the certificates of servers and"
+                                    + " clients");
 
     /**
      * Not ZooKeeper's ssl.sslProvider: with that, releases accept clients that BoringSSL refuses.
      */
     static final Applied<Boolean> BORING_SSL =
-            key(Names.plain("tls.boringSsl"), Values.trueOrFalse(), false);
+            CLIENT_KEYS
+                    .own("tls.boringSsl", trueOrFalse(), false)
+                    .with(PROTECTS)
+                    .means(
+                            "the client ports use [BoringSSL](security.md#cheaper-handshakes)"
+                                    + " instead of the TLS of the JDK");
 
+    static final Applied<Integer> PORT =
+            CLIENT_KEYS
+                    .plain("secureClientPort", port(), 0)
+                    .with(PROTECTS)
+                    .means("port for clients with TLS; 0: none");
+    static final Applied<String> ADDRESS =
+            CLIENT_KEYS
+                    .plain("secureClientPortAddress", bindAddress(), "")
+                    .showsDefault("any")
+                    .with(PROTECTS)
+                    .means("address of that port");
+    static final Applied<Boolean> BOTH =
+            CLIENT_KEYS
+                    .prefixed("client.portUnification", onlyTrue(), false)
+                    .means("`clientPort` accepts connections with and without TLS");
+    static final TlsKeySet OF_CLIENTS = new TlsKeySet(CLIENT_KEYS, false);
+    static final Applied<String> SCHEME =
+            CLIENT_KEYS
+                    .prefixed("ssl.authProvider", text(), X509)
+                    .showsDefault("x509")
+                    .with(PROTECTS)
+                    .means("no other value is possible");
+    static final Applied<Integer> HANDSHAKES =
+            CLIENT_KEYS
+                    .prefixed("netty.server.outstandingHandshake.limit", atLeast(-1, ""), 250)
+                    .means("TLS handshakes at the same time; 0 or less: no limit");
     static final Applied<String> SUPER_USER =
-            key(Names.prefixed("X509AuthenticationProvider.superUser"), Values.text(), "");
-
-    /** Of the ports for clients. */
-    static final TlsKeySet OF_CLIENTS = new TlsKeySet("ssl.", false);
-
-    /** Of the two ports for servers. */
-    static final TlsKeySet OF_SERVERS = new TlsKeySet("ssl.quorum.", true);
-
-    /** A separate certificate for connections to other servers. */
+            CLIENT_KEYS
+                    .prefixed("X509AuthenticationProvider.superUser", text(), "")
+                    .means("subject of the certificate of the super user");
+    static final Applied<Boolean> SERVERS =
+            QUORUM_KEYS
+                    .plain("sslQuorum", onlyTrue(), false)
+                    .with(PROTECTS)
+                    .means(
+                            "servers use TLS for the connections between them. With"
+                                    + " `tls.certificate` the default is `true`");
+    static final Applied<Boolean> SERVERS_BOTH =
+            QUORUM_KEYS
+                    .plain("portUnification", onlyTrue(), false)
+                    .means(
+                            "this server also accepts other servers without TLS, while you change"
+                                    + " the ensemble to TLS. So do its pages");
+    static final TlsKeySet OF_SERVERS = new TlsKeySet(QUORUM_KEYS, true);
     static final StoreKeys QUORUM_CLIENT =
-            StoreKeys.declare("ssl.quorum.client.keyStore.", Names::prefixed, ALL);
+            StoreKeys.declare(
+                    QUORUM_KEYS,
+                    "ssl.quorum.client.keyStore.",
+                    Names::prefixed,
+                    "the common key store",
+                    "separate certificate for connections to other servers");
 
-    static {
-        ALL.addAll(OF_CLIENTS.all());
-        ALL.addAll(OF_SERVERS.all());
-    }
+    /** True by default in ZooKeeper. It disables some checks and mechanisms. */
+    static final Applied<Boolean> FIPS_MODE =
+            QUORUM_KEYS
+                    .prefixed("fips-mode", onlyTrue(), false)
+                    .with(PROTECTS)
+                    .means(
+                            "`false`, if it is set: servers' names are checked. `true`: servers may"
+                                    + " not use passwords");
 
-    /** All keys declared here. */
-    static List<Applied<?>> all() {
-        return List.copyOf(ALL);
-    }
-
-    private static <T> Applied<T> key(Names names, Values<T> values, T fallback) {
-        Applied<T> key = new Applied<>(names, values, fallback, false);
-        ALL.add(key);
-        return key;
-    }
+    private TlsKeys() {}
 }

@@ -6,6 +6,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -49,6 +50,14 @@ record Values<T>(Function<String, T> parse, String allowed, Otherwise<T> otherwi
 
     static Values<Integer> whole(int min, int max, String unit) {
         return new Values<>(text -> (int) number(text, min, max), range(min, max, unit));
+    }
+
+    static Values<Integer> atLeast(int min, String unit) {
+        return whole(min, Integer.MAX_VALUE, unit);
+    }
+
+    static Values<Integer> port() {
+        return whole(0, 65535, "");
     }
 
     /** Treats a negative number as 0, as ZooKeeper does. */
@@ -157,6 +166,15 @@ record Values<T>(Function<String, T> parse, String allowed, Otherwise<T> otherwi
                     return value;
                 },
                 allowed);
+    }
+
+    /** The names of these constants, in any case. */
+    static <T extends Enum<T>> Values<T> oneOf(T[] constants, String allowed) {
+        Map<String, T> choices = new HashMap<>();
+        for (T constant : constants) {
+            choices.put(constant.name().toLowerCase(Locale.ROOT), constant);
+        }
+        return choice(choices, allowed);
     }
 
     static Values<String> text() {

@@ -97,7 +97,7 @@ final class ZooCfg {
                 onlyProperty
                         ? "ZooKeeper reads it only from its command line, as -D" + given.name()
                         : "ZooKeeper does not see it behind the byte-order mark of the file";
-        boolean counts = !given.behindMark() || !AppliedKeys.lowersProtection(key);
+        boolean counts = !given.behindMark() || !key.has(ConfigKey.Trait.LOWERS_PROTECTION);
         settings.warn(
                 given.place()
                         + (counts ? " takes effect here; " : " has no effect here either; ")

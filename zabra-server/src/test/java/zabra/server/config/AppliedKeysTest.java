@@ -16,7 +16,6 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import zabra.network.http.HttpPortOptions;
 import zabra.peer.ConnectionThrottle.Options;
-import zabra.server.config.ConfigKey.Applied;
 import zabra.storage.Snapshots.Compression;
 
 /** Every key that is applied: its default, and where its value goes. */
@@ -361,9 +360,23 @@ class AppliedKeysTest {
     void everyAppliedKeyIsInTheTable() {
         Set<String> tested = new HashSet<>();
         keys().forEach(arguments -> tested.add((String) arguments.get()[0]));
-        assertThat(AppliedKeys.all())
-                .extracting(Applied::names)
-                .extracting(ConfigKey.Names::key)
+        tested.remove("reconfigEnabled"); // It is declared with the keys of an ensemble.
+        // The keys of an ensemble, TLS, SASL and the admin server have tests of their own.
+        assertThat(
+                        Stream.of(
+                                        BasicKeys.KEYS,
+                                        SessionKeys.KEYS,
+                                        RequestKeys.KEYS,
+                                        StorageKeys.KEYS,
+                                        ZnodeKeys.KEYS,
+                                        AccessKeys.KEYS,
+                                        MonitorKeys.KEYS)
+                                .flatMap(group -> group.all().stream())
+                                .filter(key -> !key.has(ConfigKey.Trait.OWN))
+                                .map(key -> key.names().key())
+                                .filter(name ->
+                                        !name.matches(
+                                                "(localSessions|admin\\.|IPAuth|metricsProvider\\.(ssl|https)).*")))
                 .containsExactlyInAnyOrderElementsOf(tested);
     }
 

@@ -362,7 +362,10 @@ class EnsembleAssemblyTest {
                                 "multiAddress.enabled"));
         keys().forEach(arguments -> tested.add((String) arguments.get()[0]));
         tested.remove("readonlymode.enabled"); // It has a meaning without an ensemble, too.
-        assertThat(EnsembleKeys.all())
+        tested.removeIf(name -> name.startsWith("localSessions")); // These are keys of sessions.
+        tested.add("reconfigEnabled"); // AppliedKeysTest has it.
+        assertThat(EnsembleKeys.KEYS.all())
+                .filteredOn(key -> !key.has(ConfigKey.Trait.OWN))
                 .extracting(Applied::names)
                 .extracting(ConfigKey.Names::key)
                 .containsExactlyInAnyOrderElementsOf(tested);

@@ -5,60 +5,76 @@ import static zabra.conventions.ReferencePage.code;
 import static zabra.conventions.ReferencePage.names;
 import static zabra.conventions.ReferencePage.prose;
 import static zabra.conventions.ReferencePage.row;
+import static zabra.conventions.ReferencePage.runs;
 import static zabra.conventions.ReferencePage.table;
 
 import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import zabra.conventions.ReferencePage;
 import zabra.server.config.ConfigKey.Applied;
+import zabra.server.config.ConfigKey.Trait;
 
-/** Keys, defaults and reasons come from the catalog. Only the page knows what a key means. */
+/** The tables of the page come from the declarations of the keys. */
 final class ConfigurationReferenceTest {
-    private static final Pattern KEY_AND_DEFAULT =
-            Pattern.compile("(?m)^(\\| `([^`]+)`[^|]*\\| )([^|]+) \\|");
-
     private final ReferencePage page = new ReferencePage("configuration.md");
 
     @Test
     void explainsEachAppliedKey() throws IOException {
-        assertThat(names(page.below("Applied")))
-                .as("write a row for each new key, and remove those of old keys")
-                .containsExactlyInAnyOrderElementsOf(
-                        KeyCatalog.keys().stream()
-                                .filter(key -> key instanceof Applied<?>)
-                                .map(key -> key.names().key())
-                                .toList());
+        for (KeyGroup group : KeyCatalog.GROUPS) {
+            StringBuilder text = new StringBuilder(table("key", "default", "meaning"));
+            for (List<Applied<?>> keys : runs(group.all(), Applied::meaning)) {
+                Applied<?> first = keys.getFirst();
+                assertThat(first.meaning()).as(first.names().key()).isNotBlank();
+                List<String> names = keys.stream().map(key -> key.names().key()).toList();
+                text.append(row(code(names), defaultOf(first), first.meaning()));
+            }
+            page.expectSection("keys of " + group.heading, text.toString());
+        }
+    }
+
+    private static String defaultOf(Applied<?> key) {
+        if (!key.shownDefault().isEmpty()) {
+            return key.shownDefault();
+        }
+        return switch (key.fallback()) {
+            case null -> "none";
+            case Boolean on when key.values().allowed().startsWith("yes") -> on ? "yes" : "no";
+            case String text when text.isEmpty() -> "none";
+            case List<?> list when list.isEmpty() -> "none";
+            case Duration time ->
+                    time.isZero() ? "0" : time.toString().substring(2).toLowerCase(Locale.ROOT);
+            case Enum<?> choice -> choice.name().toLowerCase(Locale.ROOT);
+            case Object other -> other.toString();
+        };
     }
 
     @Test
-    void hasTheDefaults() throws IOException {
-        page.expect(
-                KEY_AND_DEFAULT
-                        .matcher(page.text())
-                        .replaceAll(row ->
-                                Matcher.quoteReplacement(
-                                        row.group(1)
-                                                + defaultOf(row.group(2), row.group(3))
-                                                + " |")));
-    }
-
-    /** Keeps the page's words if the default is neither a number nor a switch. */
-    private static String defaultOf(String key, String written) {
-        if (!(KeyCatalog.inFile(key) instanceof Applied<?> applied)) {
-            return written;
+    void namesTheKeysThatZooKeeperLacks() throws IOException {
+        Map<Boolean, List<String>> byOwn =
+                KeyCatalog.keys().stream()
+                        .collect(
+                                Collectors.partitioningBy(
+                                        key ->
+                                                key instanceof Applied<?> applied
+                                                        && applied.has(Trait.OWN),
+                                        Collectors.mapping(
+                                                key -> key.names().key(), Collectors.toList())));
+        Set<String> names = new TreeSet<>();
+        for (String name : byOwn.get(true)) {
+            String prefix = name.substring(0, name.indexOf('.') + 1);
+            boolean shared = byOwn.get(false).stream().anyMatch(key -> key.startsWith(prefix));
+            names.add(shared ? name : prefix + "…");
         }
-        return switch (applied.fallback()) {
-            case Boolean on when written.matches("yes|no") -> on ? "yes" : "no";
-            case Boolean on -> on.toString();
-            case Number number -> number.toString();
-            case null, default -> written;
-        };
+
+        page.expectSection("own keys", "ZooKeeper does not have these keys: " + code(names));
     }
 
     @Test
