@@ -31,6 +31,7 @@ import zabra.tree.TreeOptions;
 final class AccidentStory {
     private static final String QUEUE = "/app/queue";
     private static final String LOCKS = "/app/locks";
+    private static final String HOSTS = "/app/hosts";
     private static final long MINUTE = 60_000;
 
     /** A znode that a culprit has deleted, and that should come back. */
@@ -78,6 +79,9 @@ final class AccidentStory {
             add(producer, QUEUE, false);
         }
         pass(30 * MINUTE);
+        if (seed % 3 == 1) {
+            hostsThatLookEphemeral();
+        }
         if (random.nextInt(3) == 0) {
             accident(pick("/app/config", "/app/users"));
             pass(pick(1000L, 5 * MINUTE, 120 * MINUTE));
@@ -87,6 +91,18 @@ final class AccidentStory {
         if (random.nextBoolean()) {
             close(worker);
         }
+    }
+
+    /** A culprit deletes persistent znodes whose names are like that of an ephemeral. */
+    private void hostsThatLookEphemeral() {
+        create(producer, HOSTS, false);
+        List<String> hosts = List.of(HOSTS + "/db0", HOSTS + "/db1", HOSTS + "/db2");
+        hosts.forEach(host -> create(producer, host, false));
+        create(producer, HOSTS + "/web1", true);
+        long session = open();
+        hosts.forEach(host -> harm(session, host));
+        close(session);
+        pass(pick(1000L, 5 * MINUTE));
     }
 
     boolean hasShortConsumers() {

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import zabra.cli.UndoServer.Value;
 import zabra.client.CreateMode;
 import zabra.client.ZabraClient;
@@ -386,6 +387,30 @@ final class UndoCommandTest {
         assertThat(run(0, "undo @/a ~/zoo.cfg --yes").err())
                 .contains("also deleted znodes outside " + root + "/a: 2");
         assertThat(names()).containsExactly("", "/a", "/a/x");
+    }
+
+    @Test
+    void locksThatAreReleasedElsewhereAreNoPartOfTheAccident() throws Exception {
+        create(app, "", "/a", "/a/config", "/b");
+        app.create(root + "/b/lock", null, CreateMode.EPHEMERAL, Acl.OPEN).await();
+        delete(app, "/a/config", "/b/lock");
+        assertThat(run(0, "undo @/a ~/zoo.cfg --yes").err()).doesNotContain("higher path");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/web1", "/db1"})
+    void anEphemeralMakesNoOtherZnodeTemporary(String ephemeral) throws Exception {
+        root += ephemeral.substring(1);
+        create(app, "", "/config", "/db1");
+        try (ZabraClient first = server.connect()) {
+            delete(first, "/db1");
+        }
+        app.create(root + ephemeral, "/db1".getBytes(UTF_8), CreateMode.EPHEMERAL, Acl.OPEN)
+                .await();
+        try (ZabraClient second = server.connect()) {
+            delete(second, "/config");
+        }
+        assertThat(undo(1, "").out()).contains("Candidates: 2.").doesNotContain("temporary");
     }
 
     @Test

@@ -108,11 +108,12 @@ public final class BackupLoop {
     /** Copies everything that is committed now, or fails. */
     public long copyAll(Ticker ticker) throws IOException, InterruptedException {
         long stored = copy();
-        if (awaited == Long.MAX_VALUE) {
-            return stored;
+        if (awaited != Long.MAX_VALUE) {
+            ticker.await();
+            stored = copy();
         }
-        ticker.await();
-        return copy();
+        backup.requireKnownHistory();
+        return stored;
     }
 
     /** Copies until the thread is interrupted. No failure ends it. */

@@ -63,6 +63,22 @@ final class Comparison {
         return compareZnodes(shorter, longer);
     }
 
+    /**
+     * Whether the log of another series has the last transaction of an unreadable one. The name of
+     * an object gives the zxid and the time of that transaction.
+     */
+    boolean endsWithin(Series unreadable, Series other) throws IOException {
+        long zxid = unreadable.lastZxid();
+        Optional<Piece> end = unreadable.lastLog().filter(piece -> piece.to() == zxid);
+        return end.isPresent()
+                && !unreadable.isUnlisted()
+                && other.covers(zxid)
+                && header(other, zxid)
+                        .filter(txn ->
+                                txn.zxid() == zxid && txn.timeMillis() == end.get().timeMillis())
+                        .isPresent();
+    }
+
     private Result compareLogs(Series shorter, Series longer, long zxid) throws IOException {
         if (!shorter.covers(zxid) || !longer.covers(zxid)) {
             return Result.UNKNOWN;

@@ -159,6 +159,13 @@ public final class ContinuousBackup {
         return stored;
     }
 
+    /** Fails if the last upkeep has found a directory whose history this user cannot tell. */
+    void requireKnownHistory() throws IOException {
+        if (!retention.unknownHistory().isEmpty()) {
+            throw new IOException("the copy is complete, but " + retention.unknownHistory());
+        }
+    }
+
     private void append(long committed, Instant now) throws IOException {
         boolean newKey = writer == null && resume();
         boolean begins = writer == null || !writer.matchesServer();

@@ -106,12 +106,25 @@ public final class Histories {
         return false;
     }
 
-    /** The series whose history is unknown, because something cannot be read. */
+    /** The series that are left out, because something cannot be read. */
     public List<Series> unreadable() {
         return unreadable;
     }
 
-    /** Says why one of these series is left out. */
+    /** Those of {@link #unreadable} that may hold another history, or a later end. */
+    public List<Series> unknown() throws IOException {
+        List<Series> unknown = new ArrayList<>(unreadable);
+        for (Series series : unreadable) {
+            for (Series other : histories.stream().flatMap(List::stream).toList()) {
+                if (comparison.endsWithin(series, other)) {
+                    unknown.remove(series);
+                }
+            }
+        }
+        return unknown;
+    }
+
+    /** Says why an unreadable series is left out. */
     public String problem(Series series) {
         return store.unreadable()
                 .getOrDefault(

@@ -39,6 +39,8 @@ final class Retention {
 
     private final Set<String> reportedUnreadable = new HashSet<>();
 
+    private volatile String unknownHistory = "";
+
     Retention(ContinuousBackup.Settings settings, Consumer<String> notes, BackupMetrics metrics) {
         this.settings = settings;
         this.notes = notes;
@@ -79,6 +81,7 @@ final class Retention {
         if (!histories.unreadable().contains(current)) {
             reportOthers(histories, current, now);
         }
+        reportUnknown(histories.unknown());
         if (settings.keep().isEmpty()) {
             return;
         }
@@ -129,6 +132,24 @@ final class Retention {
                 && old.isWhole()
                 && !store.unreadable().containsKey(old.name())) {
             trim(old, cutoff);
+        }
+    }
+
+    /** Why a restore would refuse the store, as the last run has found; empty if it would not. */
+    String unknownHistory() {
+        return unknownHistory;
+    }
+
+    private void reportUnknown(List<Series> unknown) {
+        unknownHistory = "";
+        if (!unknown.isEmpty()) {
+            unknownHistory =
+                    "%s may hold another history: this user cannot read %s. So a restore by this user refuses the store. Give all files of the store to this user, for example with chown -R"
+                            .formatted(
+                                    store.describe(""),
+                                    String.join(", ", unknown.stream().map(Series::name).toList()));
+            metrics.failed();
+            notes.accept(unknownHistory);
         }
     }
 

@@ -310,13 +310,6 @@ public final class Series {
         return unlisted;
     }
 
-    /** Whether it may end later than another one. Two histories can use the same zxids. */
-    public boolean mayEndAfter(Series other) {
-        return unlisted
-                || lastZxid() > other.lastZxid()
-                || (lastLog != null && lastLog.timeMillis() > other.lastTimeMillis);
-    }
-
     /** Whether it has its {@link Piece#guard}. */
     boolean isGuarded() {
         return guarded;

@@ -286,7 +286,7 @@ public final class Accidents {
         long outside = taken.stream().mapToLong(DeleteRun::outside).sum();
         if (outside > 0) {
             doubts.add(
-                    "the accident also deleted znodes outside %s: %d. They stay deleted. To get them back, give a higher path"
+                    "the accident also deleted znodes outside %s: %d, not counting what looks like the application's work. They stay deleted. To get them back, give a higher path"
                             .formatted(facts.root(), outside));
         }
         for (DeleteRun run : taken) {

@@ -8,7 +8,7 @@ package zabra.tools.history;
  * @param backwards rises by one for each step to a lower sequence number, and falls by two for each
  *     step to a higher one. Consumers go up, and a recursive delete often goes down
  * @param tookRoot whether it deleted the root of the subtree
- * @param outside the deletes of the same run outside the subtree
+ * @param outside the deletes of the same run outside the subtree, without the ordinary ones
  * @param mayBeCut whether it may have begun in a part of the log that the files lack
  * @param generation how often a deleted lasting znode was created again before the run began
  */

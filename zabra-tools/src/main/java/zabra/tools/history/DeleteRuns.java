@@ -39,6 +39,9 @@ final class DeleteRuns {
         /** The run before another write. It ends there, unless a lasting znode follows. */
         private DeleteRun settled;
 
+        private boolean deletesOutside;
+
+        /** The deletes outside the subtree that do not look like the application's work. */
         private long outside;
 
         /** When the deletes began, also those outside the subtree. */
@@ -51,6 +54,7 @@ final class DeleteRuns {
 
     private final String root;
     private final Habits habits;
+    private final Habits allHabits;
     private final Consumer<DeleteRun> found;
     private final Map<Long, Writer> writers = new LinkedHashMap<>();
 
@@ -64,9 +68,10 @@ final class DeleteRuns {
     private boolean afterGap = true;
     private long completeFromMillis;
 
-    DeleteRuns(String root, Habits habits, Consumer<DeleteRun> found) {
+    DeleteRuns(String root, Habits habits, Habits allHabits, Consumer<DeleteRun> found) {
         this.root = root;
         this.habits = habits;
+        this.allHabits = allHabits;
         this.found = found;
     }
 
@@ -191,12 +196,13 @@ final class DeleteRuns {
                 || (writer.settled != null && writer.settled.changes().hasPausedAt(txn))) {
             end(writer);
         }
-        if (writer.run == null && writer.settled == null && writer.outside == 0) {
+        if (writer.run == null && writer.settled == null && !writer.deletesOutside) {
             writer.firstDeleteMillis = txn.timeMillis();
         }
         writer.lastDeleteMillis = txn.timeMillis();
         if (!isInside(path)) {
-            writer.outside++;
+            writer.deletesOutside = true;
+            writer.outside += allHabits.isOrdinary(path) ? 0 : 1;
             return;
         }
         if (writer.run != null && writer.run.tookRoot()) {
@@ -246,7 +252,7 @@ final class DeleteRuns {
         writer.entry = entry;
         return before.isEmpty()
                         || entry.isEmpty()
-                        || habits.isEphemeral(path)
+                        || habits.looksEphemeral(path)
                         || !Paths.parent(before).equals(Paths.parent(entry))
                 ? 0
                 : Long.signum(Habits.number(entry) - Habits.number(before));
@@ -261,6 +267,7 @@ final class DeleteRuns {
         }
         writer.run = null;
         writer.settled = null;
+        writer.deletesOutside = false;
         writer.outside = 0;
         writer.entry = "";
     }

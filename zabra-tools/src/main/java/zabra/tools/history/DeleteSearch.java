@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import zabra.protocol.Paths;
 import zabra.protocol.txn.LoggedTxn;
 
 /**
@@ -29,6 +30,12 @@ public final class DeleteSearch {
     private final Set<Long> ids;
     private final int keptMax;
     private final Habits habits;
+
+    /**
+     * Those of the whole tree. Other subtrees must not push out what {@code habits} has learned.
+     */
+    private final Habits allHabits = new Habits(Paths.ROOT);
+
     private final DeleteRuns runs;
     private final PriorityQueue<DeleteRun> kept =
             new PriorityQueue<>(
@@ -54,17 +61,18 @@ public final class DeleteSearch {
         this.until = until;
         ids = Set.copyOf(choice.ids());
         habits = new Habits(root);
-        runs = new DeleteRuns(root, habits, this::keep);
+        runs = new DeleteRuns(root, habits, allHabits, this::keep);
     }
 
     /** Fails if the files have no transaction between the moments. */
     public Deletes read(
             Source source, Scratch room, Consumer<String> warnings, Consumer<String> progress)
             throws IOException {
-        habits.learn(source.histories().getFirst().files());
+        Habits.learn(source.histories().getFirst().files(), List.of(habits, allHabits));
         new LogWalk(
                         txn -> {
                             habits.learn(txn);
+                            allHabits.learn(txn);
                             return true;
                         },
                         warnings,
@@ -88,9 +96,7 @@ public final class DeleteSearch {
                 last,
                 runs.total(),
                 all,
-                plain
-                        ? Set.of()
-                        : new Losses(source, root, habits, progress).undone(all, oldest, room),
+                plain ? Set.of() : new Losses(source, root, progress).undone(all, oldest, room),
                 new Deletes.Rest(
                         List.copyOf(sums.values()), unnamed, runs.automatic(), droppedMillis),
                 oldest,

@@ -84,7 +84,7 @@ public final class Habits {
     }
 
     /** Learns the ephemerals that are older than the log. */
-    void learn(StoredHistory files) throws IOException {
+    static void learn(StoredHistory files, List<Habits> learners) throws IOException {
         List<StoredHistory.DataFile> snapshots = files.snapshots();
         if (snapshots.isEmpty()) {
             return;
@@ -96,9 +96,11 @@ public final class Habits {
                     new DelegatingVisitor(new EmptyVisitor()) {
                         @Override
                         public void znode(ZnodeRecord znode) {
-                            if (PastTree.OPTIONS.session(znode.ephemeralOwner) != 0
-                                    && isBelowRoot(znode.path())) {
-                                add(znode.path()).ephemeral = true;
+                            if (PastTree.OPTIONS.session(znode.ephemeralOwner) != 0) {
+                                learners.stream()
+                                        .filter(habits -> habits.isBelowRoot(znode.path()))
+                                        .forEach(habits ->
+                                                habits.add(znode.path()).ephemeral = true);
                             }
                         }
                     });
@@ -135,7 +137,7 @@ public final class Habits {
 
     /** Whether the application itself deletes such znodes. Never true for the root. */
     public boolean isOrdinary(String path) {
-        if (isEphemeral(path)) {
+        if (looksEphemeral(path)) {
             return true;
         }
         for (String each = path; isBelowRoot(each); each = Paths.parent(each)) {
@@ -147,7 +149,8 @@ public final class Habits {
         return false;
     }
 
-    boolean isEphemeral(String path) {
+    /** A guess from the shape of the path. It says nothing certain about one znode. */
+    boolean looksEphemeral(String path) {
         Shape shape = shapes.get(shape(path));
         return shape != null && shape.ephemeral;
     }

@@ -12,9 +12,23 @@ import zabra.tools.text.TreeOrder;
 
 /**
  * Tells which runs of deletes are undone. Any other run took a znode that nobody has created again,
- * or data that its znode has not had since: an application may write its defaults there.
+ * or data that its znode has not had since: an application may write its defaults there. Only the
+ * files decide, never the names of znodes: a delete of an unknown znode is not undone.
  */
-record Losses(Source source, String root, Habits habits, Consumer<String> progress) {
+record Losses(Source source, String root, Consumer<String> progress) {
+    /** What the files show of a znode. {@code data} is empty if the znode has none. */
+    private record Znode(boolean ephemeral, Slice data) {
+        Znode {
+            data = data == null ? Slice.of(new byte[0]) : data;
+        }
+
+        boolean replaces(Znode deleted) {
+            return !ephemeral
+                    && deleted != null
+                    && (deleted.data.length() == 0 || deleted.data.equals(data));
+        }
+    }
+
     /**
      * The first zxids of the runs that are undone.
      *
@@ -43,7 +57,7 @@ record Losses(Source source, String root, Habits habits, Consumer<String> progre
         return undone;
     }
 
-    /** Returns null if the files give no such tree. Only the data in the log counts then. */
+    /** Returns null if the files give no such tree. Only the znodes in the log count then. */
     private SortedTree treeBefore(long zxid, Scratch room) {
         Moment before = new Moment(Moment.Kind.BEFORE_ZXID, zxid);
         try {
@@ -62,33 +76,45 @@ record Losses(Source source, String root, Habits habits, Consumer<String> progre
             while (znode != null && TreeOrder.compare(znode.path(), path) < 0) {
                 znode = znodes.next();
             }
-            Slice data = znode != null && znode.path().equals(path) ? znode.data() : null;
-            Map<Long, Slice> taken = new HashMap<>();
+            // The tree can be newer than the first change.
+            Znode known =
+                    znode != null && znode.path().equals(path) && znode.stat().mzxid < change.zxid()
+                            ? new Znode(isSession(znode.stat().ephemeralOwner), znode.data())
+                            : null;
+            Map<Long, Znode> taken = new HashMap<>();
             for (; change != null && change.path().equals(path); change = changes.next()) {
-                data = follow(change, data, runs, taken);
+                known = follow(change, known, runs, taken);
             }
-            if (!habits.isEphemeral(path)) {
-                missed.addAll(taken.keySet());
-            }
+            missed.addAll(taken.keySet());
         }
         return missed;
     }
 
-    /** Updates what each run has taken from one path. Returns the data after the change. */
-    private static Slice follow(
-            SortedChanges.Entry change, Slice data, Selection runs, Map<Long, Slice> taken) {
-        return switch (change.kind()) {
-            case DELETE -> {
-                runs.partOf(change).ifPresent(run -> taken.putIfAbsent(run.firstZxid(), data));
-                yield null;
-            }
-            case CREATE, SET -> {
-                taken.values()
-                        .removeIf(old ->
-                                old == null || old.length() == 0 || old.equals(change.data()));
-                yield change.data();
-            }
-            case ACL, NEW_CHILD -> data;
-        };
+    /**
+     * Updates what each run has taken from one path. Returns the znode after the change. A znode is
+     * null if it is unknown.
+     */
+    private static Znode follow(
+            SortedChanges.Entry change, Znode before, Selection runs, Map<Long, Znode> taken) {
+        Znode after =
+                switch (change.kind()) {
+                    case DELETE -> null;
+                    case CREATE -> new Znode(isSession(change.number()), change.data());
+                    case SET -> new Znode(before != null && before.ephemeral(), change.data());
+                    case ACL, NEW_CHILD -> before;
+                };
+        if (after != null) {
+            taken.values().removeIf(after::replaces);
+        } else if (change.kind() == SortedChanges.Kind.DELETE
+                && (before == null || !before.ephemeral())) {
+            runs.partOf(change)
+                    .filter(run -> !taken.containsKey(run.firstZxid()))
+                    .ifPresent(run -> taken.put(run.firstZxid(), before));
+        }
+        return after;
+    }
+
+    private static boolean isSession(long ephemeralOwner) {
+        return PastTree.OPTIONS.session(ephemeralOwner) != 0;
     }
 }

@@ -53,6 +53,15 @@ public record Moment(Kind kind, long value) {
         return position(txn) < value;
     }
 
+    /** False if this is a time, and the point has none. */
+    boolean isBefore(Point point) {
+        return switch (kind) {
+            case END, ZXID -> value < point.zxid();
+            case BEFORE_ZXID -> value <= point.zxid();
+            case TIME, TIME_AGO -> value < point.timeMillis().orElse(Long.MIN_VALUE);
+        };
+    }
+
     private long position(LoggedTxn txn) {
         return kind == Kind.TIME || kind == Kind.TIME_AGO ? txn.timeMillis() : txn.zxid();
     }

@@ -53,6 +53,7 @@ public final class Source implements Closeable {
     private final Map<Series, String> unreadable = new LinkedHashMap<>();
     private final Path scratch;
     private final BackupKeys keys;
+    private List<Series> unknown = List.of();
     private PieceStore store;
     private Path unpacked;
     private Path directory;
@@ -205,6 +206,7 @@ public final class Source implements Closeable {
             unreadable.put(one, found.problem(one));
             notes.accept("Leaving out " + store.describe(one.name()) + ": " + found.problem(one));
         }
+        unknown = found.unknown();
         List<Series> all = new ArrayList<>();
         found.all().forEach(all::addAll);
         all.addAll(found.empty());
@@ -271,21 +273,25 @@ public final class Source implements Closeable {
         return named;
     }
 
+    /** An unreadable series may have a later end, or be the only copy of the real data. */
+    private void requireOneHistory() throws IOException {
+        if (!unknown.isEmpty()) {
+            throw new IOException(
+                    "the data that you want may be in %s: %s. Nothing proves that the other directories have the same history. Use a user who can read the whole store. Or name %s instead of the store, which may end earlier or have other data"
+                            .formatted(
+                                    store.describe(unknown.getFirst().name()),
+                                    unreadable.get(unknown.getFirst()),
+                                    String.join(
+                                            " or ",
+                                            histories.stream().map(History::name).toList())));
+        }
+    }
+
     /** Those that have the end. The end of another series would silently be an earlier moment. */
-    private List<History> furthest() throws IOException {
+    private List<History> furthest() {
         Series best = series.get(histories.getFirst().name());
         if (best == null) {
             return histories;
-        }
-        for (Map.Entry<Series, String> other : unreadable.entrySet()) {
-            if (other.getKey().mayEndAfter(best)) {
-                throw new IOException(
-                        "the end of the backup may be in %s: %s. Use a user who can read that. Or name %s instead of the store, which may end earlier"
-                                .formatted(
-                                        store.describe(other.getKey().name()),
-                                        other.getValue(),
-                                        store.describe(best.name())));
-            }
         }
         return histories.stream()
                 .filter(history -> series.get(history.name()).lastZxid() == best.lastZxid())
@@ -331,6 +337,7 @@ public final class Source implements Closeable {
 
     /** The last transaction in the files. */
     public Optional<Point> end() throws IOException {
+        requireOneHistory();
         List<History> furthest = furthest();
         for (History history : furthest.subList(0, furthest.size() - 1)) {
             try {
@@ -344,6 +351,7 @@ public final class Source implements Closeable {
 
     private <T> PastTree<T> build(Moment moment, Replay replay, Supplier<ReplayTarget<T>> targets)
             throws IOException {
+        requireOneHistory();
         List<String> reasons = new ArrayList<>();
         for (History history : moment.equals(Moment.END) ? furthest() : histories) {
             try {
@@ -363,14 +371,16 @@ public final class Source implements Closeable {
         throw new MissingMomentException(problem + String.join("; ", reasons), advice(moment));
     }
 
-    private String advice(Moment moment) {
+    private String advice(Moment moment) throws IOException {
         if (moment.equals(Moment.END)) {
             return histories.size() == 1
                     ? ""
                     : ". You can name another directory of the store, which may end earlier: "
                             + histories.get(1).name();
         }
-        return ". For the last transaction, use 'end'"
+        return (beginsAfter(moment)
+                        ? ". The files begin later. Name a later moment, or use an older backup"
+                        : ". For the last transaction, use 'end'")
                 + (leftOut.isEmpty()
                         ? ""
                         : ". These directories are not encrypted, so name one with --no-key to read"
@@ -380,6 +390,15 @@ public final class Source implements Closeable {
                         ? ". The files from before a restore are in "
                                 + directory.resolveSibling("saved-N")
                         : "");
+    }
+
+    private boolean beginsAfter(Moment moment) throws IOException {
+        for (History history : histories) {
+            if (history.first().filter(moment::isBefore).isEmpty()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** What the rules of a restore need to know of a tree of this source. */

@@ -458,7 +458,32 @@ final class HistoriesTest {
         makeUnreadable(series("one").getFirst(), unlisted);
         assertThatThrownBy(() -> treeAt(place, "end"))
                 .hasMessageContainingAll("may be in", readable + " instead of the store");
-        assertThat(treeAt(place, "0x5").point().zxid()).isEqualTo(5);
+        assertThat(treeAt(place.resolve(readable), "0x5").point().zxid()).isEqualTo(5);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLongerHistoryDoesNotHideAnUnreadableOne(boolean unlisted) throws IOException {
+        copy("one", server(0, 1, 10), 10);
+        makeUnreadable(series("one").getFirst(), unlisted);
+        now = now.plusSeconds(4);
+        List<String> changes = new ArrayList<>();
+        ContinuousBackup backup =
+                new ContinuousBackup(
+                        server(500_000, 1, 30).files(),
+                        new ContinuousBackup.Settings(store, "one", Optional.empty()),
+                        Runnable::run,
+                        notes::add,
+                        new BackupMetrics(() -> now, changes::add));
+        assertThat(backup.copy(30, "", now)).isEqualTo(30);
+        assertThat(changes).contains("#failed");
+        assertThat(notes).anyMatch(note -> note.contains("may hold another history"));
+        assertThatThrownBy(backup::requireKnownHistory).hasMessageContaining("cannot read one-");
+        String readable = series("one").getLast().name();
+        for (String moment : List.of("end", "0x5")) {
+            assertThatThrownBy(() -> treeAt(place, moment))
+                    .hasMessageContaining(readable + " instead of the store");
+        }
     }
 
     @ParameterizedTest

@@ -56,6 +56,14 @@ final class SourceTest {
     }
 
     @Test
+    void theEndIsNoAdviceForAMomentBeforeTheFiles() {
+        assertThatThrownBy(() -> treeAt(data, "00:00:00"))
+                .hasMessageContaining("older backup")
+                .hasMessageNotContaining("'end'");
+        assertThatThrownBy(() -> treeAt(data, "0x999")).hasMessageContaining("use 'end'");
+    }
+
+    @Test
     void aGapHidesOnlyItsOwnMoments() throws IOException {
         Files.delete(server.file("log.4"));
         assertThatThrownBy(() -> treeAt(data, "00:00:05"))
