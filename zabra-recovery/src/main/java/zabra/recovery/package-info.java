@@ -4,4 +4,7 @@
  * zabra.recovery.Plan} or a {@link zabra.recovery.Refusal}. {@link zabra.recovery.Install} writes a
  * plan. The commands and the simulator run the same code.
  */
+@NullMarked
 package zabra.recovery;
+
+import org.jspecify.annotations.NullMarked;

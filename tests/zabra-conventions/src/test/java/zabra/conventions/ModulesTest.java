@@ -82,8 +82,7 @@ final class ModulesTest {
                                     "zabra.protocol",
                                     "javax.net",
                                     "javax.security",
-                                    "org.ietf.jgss",
-                                    "org.jspecify")),
+                                    "org.ietf.jgss")),
                     Map.entry(
                             "testkit",
                             List.of(
@@ -93,8 +92,7 @@ final class ModulesTest {
                                     "zabra.network",
                                     "zabra.server",
                                     "org.slf4j",
-                                    "org.junit",
-                                    "org.jspecify")),
+                                    "org.junit")),
                     Map.entry(
                             "bench",
                             List.of(
@@ -207,6 +205,7 @@ final class ModulesTest {
         String name = target.getPackageName();
         return target.isPrimitive()
                 || LANGUAGE.contains(name.split("\\.", 2)[0])
+                || isIn(name, "org.jspecify")
                 || isIn(name, Zabra.ROOT + module)
                 || allowed.stream().anyMatch(prefix -> isIn(name, prefix));
     }

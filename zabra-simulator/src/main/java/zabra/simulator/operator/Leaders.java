@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 import zabra.simulator.check.Violation;
 import zabra.simulator.machine.Machine;
 import zabra.simulator.world.World;
@@ -22,7 +23,7 @@ final class Leaders {
     private final Map<Machine, Integer> leading = new LinkedHashMap<>();
 
     /** The tree that the next leader must have; null if the election decides. */
-    private Set<String> expected;
+    private @Nullable Set<String> expected;
 
     Leaders(World world, List<Machine> machines, OnlyPlannedLosses rule, Writers writers) {
         this.world = world;
@@ -31,7 +32,7 @@ final class Leaders {
         this.writers = writers;
     }
 
-    void expect(Set<String> tree) {
+    void expect(@Nullable Set<String> tree) {
         expected = tree;
     }
 

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import zabra.protocol.Zxid;
 import zabra.recovery.Decision;
 import zabra.recovery.Plan;
@@ -45,7 +46,7 @@ public final class Operator {
     private final List<Command> typed = new ArrayList<>();
 
     /** Undoes the last restore that a server has accepted; null for none. */
-    private Command.Back back;
+    private Command.@Nullable Back back;
 
     private Instant clock = Instant.parse("2026-06-01T00:00:00Z");
 
@@ -232,7 +233,11 @@ public final class Operator {
             }
         }
         // An exact restore may have had no effect. Going back then separates the servers.
-        boolean separates = command instanceof Command.Back undo && undo.ofExact();
+        boolean separates =
+                command instanceof Command.Back
+                        && typed.stream()
+                                .anyMatch(each ->
+                                        each instanceof Command.Back undo && undo.ofExact());
         if (changed.size() == machines.size() && !separates && haveOneHistory()) {
             machines.forEach(Machine::start);
             awaitWrite("servers that have all run " + command + " serve");

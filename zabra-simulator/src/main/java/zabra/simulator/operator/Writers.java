@@ -71,7 +71,8 @@ final class Writers {
             return;
         }
         if (client != null) {
-            clients.remove(machine).walkAway();
+            client.walkAway();
+            clients.remove(machine);
         }
         if (machine.isServing()) {
             String name = "w" + ++names;
