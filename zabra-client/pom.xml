@@ -13,7 +13,7 @@
     <description>Asynchronous client for Zabra and ZooKeeper</description>
 
     <properties>
-        <maven.compiler.release>17</maven.compiler.release>
+        <maven.compiler.release>${library.release}</maven.compiler.release>
         <internal>false</internal>
     </properties>
 

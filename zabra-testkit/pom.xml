@@ -13,7 +13,7 @@
     <description>Zabra servers for tests of any ZooKeeper client</description>
 
     <properties>
-        <maven.compiler.release>17</maven.compiler.release>
+        <maven.compiler.release>${library.release}</maven.compiler.release>
         <internal>false</internal>
     </properties>
 
@@ -49,6 +49,7 @@
                 <version>3.9.0</version>
                 <executions>
                     <execution>
+                        <?m2e ignore?>
                         <phase>prepare-package</phase>
                         <goals>
                             <goal>copy-dependencies</goal>

@@ -13,7 +13,7 @@
     <description>The records of the client protocol and their encoding</description>
 
     <properties>
-        <maven.compiler.release>17</maven.compiler.release>
+        <maven.compiler.release>${library.release}</maven.compiler.release>
         <internal>false</internal>
     </properties>
 
