@@ -1,11 +1,12 @@
 package zabra.server.capacity;
 
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import zabra.json.JsonObject;
 import zabra.server.status.CapacityWarning;
-import zabra.server.status.Metric;
 
 /**
  * One measurement of all limits, in the forms for administrators, for everybody and for metrics.
@@ -31,13 +32,12 @@ public final class CapacityReport {
     }
 
     /** The largest share of each kind. */
-    public List<Metric> metrics() {
-        return Stream.of(CapacityKind.values()).map(this::metric).toList();
-    }
-
-    private Metric metric(CapacityKind kind) {
-        double share = of(kind).findFirst().map(Usage::share).orElse(0.0);
-        return new Metric.Keyed(kind.key(), new Metric.Decimal("capacity_used_ratio", share));
+    public Map<String, Double> shares() {
+        Map<String, Double> shares = new LinkedHashMap<>();
+        for (CapacityKind kind : CapacityKind.values()) {
+            shares.put(kind.key(), of(kind).findFirst().map(Usage::share).orElse(0.0));
+        }
+        return shares;
     }
 
     private Stream<Usage> firstOfEachKind(int count) {

@@ -1,6 +1,5 @@
 package zabra.server.events;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 import org.slf4j.Logger;
@@ -9,7 +8,7 @@ import zabra.consensus.zab.Role;
 import zabra.peer.ensemble.MemberView;
 import zabra.peer.port.Clock;
 import zabra.peer.stats.Distribution;
-import zabra.server.status.Metric;
+import zabra.server.status.MetricTable;
 import zabra.server.status.ServerStatus.Sizes;
 
 /**
@@ -167,21 +166,30 @@ public final class EnsembleStats {
         return clock.monotonicMillis() - servingSince;
     }
 
-    public List<Metric> metrics() {
-        List<Metric> all = new ArrayList<>();
-        all.add(new Metric.Count("proposal_count", resetWanted ? 0 : proposalCount.sum()));
-        all.add(new Metric.Count("commit_count", commits.asLeader()));
-        all.add(new Metric.Count("learner_commit_received_count", commits.asLearner()));
-        all.add(new Metric.Count("learner_proposal_received_count", logged.asLearner()));
-        all.add(new Metric.Count("looking_count", lookingCount.get()));
-        all.add(new Metric.Count("lost_learner_count", lostLearnerCount.get()));
-        all.add(new Metric.Count("slow_disk_handover_count", diskHandoverCount.get()));
-        all.add(Metric.Summary.of("election_time", elections));
-        all.add(Metric.Summary.of("unavailable_time", unavailable));
-        all.add(Metric.Summary.of("leader_unavailable_time", leaderUnavailable));
-        all.add(Metric.Summary.of("follower_sync_time", followerSyncs));
-        all.add(Metric.Summary.of("observer_sync_time", observerSyncs));
-        return all;
+    /** Declares the metrics of these statistics. */
+    public static void declare(MetricTable<EnsembleStats> t) {
+        t.shared("proposal_count", "proposals made as the leader")
+                .count(s -> s.resetWanted ? 0 : s.proposalCount.sum());
+        t.shared("commit_count", "transactions applied as the leader")
+                .count(s -> s.commits.asLeader());
+        t.shared("learner_commit_received_count", "transactions applied in another role")
+                .count(s -> s.commits.asLearner());
+        t.shared("learner_proposal_received_count", "transactions logged in another role")
+                .count(s -> s.logged.asLearner());
+        t.shared("looking_count", "how often the server looked for a leader")
+                .count(s -> s.lookingCount.get());
+        t.own("lost_learner_count", "how often a leader lost another server")
+                .count(s -> s.lostLearnerCount.get());
+        t.own("slow_disk_handover_count", "how often a leader stepped down for its slow disk")
+                .count(s -> s.diskHandoverCount.get());
+        t.shared("election_time", "how long elections took").summary(s -> s.elections);
+        t.shared("unavailable_time", "the times without service").summary(s -> s.unavailable);
+        t.shared("leader_unavailable_time", "the times without service before this server led")
+                .summary(s -> s.leaderUnavailable);
+        t.shared("follower_sync_time", "from an election to service as a follower")
+                .summary(s -> s.followerSyncs);
+        t.shared("observer_sync_time", "from finding a leader to service as an observer")
+                .summary(s -> s.observerSyncs);
     }
 
     /** Resets the statistics. Any thread. */

@@ -12,7 +12,6 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
-import java.util.stream.Stream;
 import zabra.network.client.ClientListener;
 import zabra.network.client.EventLoops;
 import zabra.peer.Peer;
@@ -120,7 +119,8 @@ public final class LiveServerStatus implements ServerStatus {
                         admin,
                         heap,
                         member.map(Function.identity()),
-                        this::refusesGrowth);
+                        this::refusesGrowth,
+                        capacity);
     }
 
     @Override
@@ -389,7 +389,7 @@ public final class LiveServerStatus implements ServerStatus {
 
     @Override
     public List<Metric> metrics() {
-        return Stream.concat(metrics.all().stream(), capacity.report().metrics().stream()).toList();
+        return metrics.all();
     }
 
     @Override

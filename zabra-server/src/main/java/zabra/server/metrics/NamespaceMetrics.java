@@ -4,61 +4,75 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.ToLongFunction;
-import zabra.network.client.EventLoops;
 import zabra.peer.Peer;
-import zabra.peer.stats.LaneStats;
+import zabra.peer.stats.Distribution;
 import zabra.peer.stats.NamespaceStats;
-import zabra.peer.stats.ReplicaStats;
 import zabra.server.status.Metric;
+import zabra.server.status.MetricTable;
 import zabra.tree.Quotas;
 
-/** Collects traffic and quota metrics for each namespace, which is a child of the root znode. */
+/**
+ * Declares the traffic and quota metrics for each namespace, which is a child of the root znode.
+ */
 final class NamespaceMetrics {
-    private static final String EXCEEDED = "quota_exceeded_error_per_namespace";
-
     /** Clients can create quotas, and each is four lines of every report. */
     private static final int QUOTAS_MAX = 5_000;
 
-    private final Peer peer;
-    private final EventLoops loops;
+    private NamespaceMetrics() {}
 
-    NamespaceMetrics(Peer peer, EventLoops loops) {
-        this.peer = peer;
-        this.loops = loops;
+    static void declare(MetricTable<ServerMetrics> t) {
+        t.byKey(s -> traffic(reads(s)))
+                .shared("read_per_namespace", "bytes of reads")
+                .summaryOf(NamespaceMetrics::merged);
+        t.byKey(s -> traffic(List.of(s.replica.namespaceWrites())))
+                .shared("write_per_namespace", "bytes of writes")
+                .summaryOf(NamespaceMetrics::merged);
+        MetricTable<Map<String, Quota>> quotas = t.part(s -> quotas(s.peer));
+        quotas.byKey(all -> all)
+                .shared("quota_count_limit_per_namespace", "the quota of znodes")
+                .gauge(Quota::countLimit);
+        quotas.byKey(all -> all)
+                .shared("quota_bytes_limit_per_namespace", "the quota of bytes")
+                .gauge(Quota::bytesLimit);
+        quotas.byKey(all -> all)
+                .shared("quota_count_usage_per_namespace", "znodes that count for the quota")
+                .gauge(quota -> quota.usage().count());
+        quotas.byKey(all -> all)
+                .shared("quota_bytes_usage_per_namespace", "bytes that count for the quota")
+                .gauge(quota -> quota.usage().bytes());
+        t.byKey(s -> s.replica.exceededQuotas().all())
+                .shared("quota_exceeded_error_per_namespace", "writes that a full quota refused")
+                .count(Distribution::count);
     }
 
-    List<Metric> all() {
-        ReplicaStats replica = peer.replica().stats();
-        List<NamespaceStats> reads = new ArrayList<>();
-        reads.add(replica.namespaceReads());
-        loops.stats().stream().map(LaneStats::namespaceReads).forEach(reads::add);
-        List<Metric> all = new ArrayList<>();
-        trafficTo(all, "read_per_namespace", reads);
-        trafficTo(all, "write_per_namespace", List.of(replica.namespaceWrites()));
-        quotasTo(all);
-        replica.exceededQuotas()
-                .all()
-                .forEach((key, writes) ->
-                        all.add(new Metric.Keyed(key, new Metric.Count(EXCEEDED, writes.count()))));
+    private static List<NamespaceStats> reads(ServerMetrics server) {
+        List<NamespaceStats> reads = new ArrayList<>(List.of(server.replica.namespaceReads()));
+        server.loops.stats().forEach(lane -> reads.add(lane.namespaceReads()));
+        return reads;
+    }
+
+    private static Map<String, List<Distribution>> traffic(List<NamespaceStats> parts) {
+        Map<String, List<Distribution>> all = new TreeMap<>();
+        for (NamespaceStats part : parts) {
+            for (Map.Entry<String, Distribution> bytes : part.all().entrySet()) {
+                if (bytes.getValue().count() > 0) {
+                    all.computeIfAbsent(bytes.getKey(), _ -> new ArrayList<>())
+                            .add(bytes.getValue());
+                }
+            }
+        }
         return all;
     }
 
-    private static void trafficTo(List<Metric> all, String name, List<NamespaceStats> parts) {
-        Map<String, Metric.Summary> sums = new TreeMap<>();
-        for (NamespaceStats part : parts) {
-            part.all()
-                    .forEach((key, bytes) -> {
-                        if (bytes.count() > 0) {
-                            sums.merge(key, Metric.Summary.of(name, bytes), Metric.Summary::plus);
-                        }
-                    });
-        }
-        sums.forEach((key, sum) -> all.add(new Metric.Keyed(key, sum)));
+    private static Metric merged(String name, List<Distribution> parts) {
+        return parts.stream()
+                .map(part -> Metric.Summary.of(name, part))
+                .reduce(Metric.Summary::plus)
+                .orElseThrow();
     }
 
     /** If a namespace has several quotas, reports the one with the shortest path. */
-    private void quotasTo(List<Metric> all) {
+    private static Map<String, Quota> quotas(Peer peer) {
         Map<String, Quota> quotas = new TreeMap<>();
         long stamp = peer.treeLock().readLock();
         try {
@@ -77,17 +91,7 @@ final class NamespaceMetrics {
         } finally {
             peer.treeLock().unlockRead(stamp);
         }
-        gaugesTo(all, quotas, "count_limit", Quota::countLimit);
-        gaugesTo(all, quotas, "bytes_limit", Quota::bytesLimit);
-        gaugesTo(all, quotas, "count_usage", quota -> quota.usage().count());
-        gaugesTo(all, quotas, "bytes_usage", quota -> quota.usage().bytes());
-    }
-
-    private static void gaugesTo(
-            List<Metric> all, Map<String, Quota> quotas, String what, ToLongFunction<Quota> value) {
-        String name = "quota_" + what + "_per_namespace";
-        quotas.forEach((key, quota) ->
-                all.add(new Metric.Keyed(key, new Metric.Gauge(name, value.applyAsLong(quota)))));
+        return quotas;
     }
 
     /** A hard limit comes before one that only warns; -1 for none. */

@@ -1,19 +1,16 @@
 package zabra.server.metrics;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import zabra.protocol.OpCode;
-import zabra.server.status.Metric;
 
 /** ZooKeeper's {@code op_count_} metrics. The variants of a request share one counter. */
 final class OperationCounts {
     private OperationCounts() {}
 
-    static List<Metric> of(ToLongFunction<OpCode> requests) {
+    static Map<String, Long> of(ToLongFunction<OpCode> requests) {
         Map<String, Long> counts = new TreeMap<>();
         for (OpCode op : OpCode.values()) {
             OpCode counted = countedAs(op.base());
@@ -23,9 +20,7 @@ final class OperationCounts {
                 counts.merge("total", count, Long::sum);
             }
         }
-        List<Metric> all = new ArrayList<>();
-        counts.forEach((name, count) -> all.add(new Metric.Count("op_count_" + name, count)));
-        return all;
+        return counts;
     }
 
     /** Null if the operation is not counted. */

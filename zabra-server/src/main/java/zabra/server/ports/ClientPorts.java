@@ -2,8 +2,7 @@ package zabra.server.ports;
 
 import java.io.IOException;
 import java.net.BindException;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import zabra.network.client.ClientListener;
@@ -17,7 +16,7 @@ import zabra.protocol.quorum.PeerAddress;
 import zabra.server.config.TlsConfig;
 import zabra.server.run.ServerExit;
 import zabra.server.run.StartException;
-import zabra.server.status.Metric;
+import zabra.server.status.MetricTable;
 
 /** The ports where clients connect, by plain text and by TLS. */
 public final class ClientPorts {
@@ -119,16 +118,17 @@ public final class ClientPorts {
                 Caller.CLIENT);
     }
 
-    /** The TLS metrics. */
-    public List<Metric> metrics() {
-        List<Metric> all = new ArrayList<>();
-        all.add(new Metric.Gauge("outstanding_tls_handshake", handshakes.outstanding()));
-        all.add(new Metric.Count("unsuccessful_handshake", handshakes.failedCount()));
-        all.add(new Metric.Count("tls_handshake_exceeded", handshakes.exceededCount()));
-        if (!certificates.isEmpty()) {
-            all.add(new Metric.Gauge("tls_certificate_days_left", certificates.daysLeft()));
-        }
-        return all;
+    /** Declares the TLS metrics. */
+    public static void declare(MetricTable<ClientPorts> t) {
+        t.shared("outstanding_tls_handshake", "TLS handshakes in progress")
+                .gauge(s -> s.handshakes.outstanding());
+        t.shared("unsuccessful_handshake", "failed TLS handshakes")
+                .count(s -> s.handshakes.failedCount());
+        t.shared("tls_handshake_exceeded", "how often there were too many TLS handshakes")
+                .count(s -> s.handshakes.exceededCount());
+        t.ifPresent(s -> Optional.of(s.certificates).filter(all -> !all.isEmpty()))
+                .own("tls_certificate_days_left", "days until the certificate expires")
+                .gauge(all -> all.daysLeft());
     }
 
     /** Test containers and scripts wait for this line. */

@@ -21,12 +21,14 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import zabra.peer.stats.Distribution;
 import zabra.server.status.Metric;
 import zabra.server.status.MetricList;
+import zabra.server.status.MetricTable;
 import zabra.server.status.QuorumStatus;
 import zabra.server.status.ServerStatus;
 
@@ -36,6 +38,22 @@ import zabra.server.status.ServerStatus;
  */
 public final class PrometheusReport implements MetricList.Sink {
     public static final String CONTENT_TYPE = PrometheusTextFormatWriter.CONTENT_TYPE;
+
+    /** The metrics that only this page has. */
+    public static final MetricTable<ServerStatus> TABLE = new MetricTable<>();
+
+    static {
+        TABLE.own("is_serving", "1 if the server serves reads and writes, else 0")
+                .flag(s -> s.isServing() && !s.isReadOnly());
+        TABLE.own("is_leader", "1 on the leader, else 0")
+                .flag(s -> s.member().flatMap(QuorumStatus::leader).isPresent());
+        TABLE.ifPresent(s -> ifKnown(s.dataDirBytes()))
+                .own("dirs_datadir_bytes", "the size of the snapshots' directory")
+                .gauge(Long::longValue);
+        TABLE.ifPresent(s -> ifKnown(s.logDirBytes()))
+                .own("dirs_logdir_bytes", "the size of the log's directory")
+                .gauge(Long::longValue);
+    }
 
     /** Bounds of buckets, in microseconds. */
     private static final long[] BOUNDS = {
@@ -71,20 +89,14 @@ public final class PrometheusReport implements MetricList.Sink {
     /** All metrics that are available at the moment. */
     public static String metrics(ServerStatus status) {
         PrometheusReport report = new PrometheusReport();
-        boolean leads = status.member().flatMap(QuorumStatus::leader).isPresent();
-        report.whole("is_serving", status.isServing() && !status.isReadOnly() ? 1 : 0);
-        report.whole("is_leader", leads ? 1 : 0);
-        report.size("dirs_datadir_bytes", status.dataDirBytes());
-        report.size("dirs_logdir_bytes", status.logDirBytes());
+        TABLE.write(status, report::metric);
         MetricList.write(status, report);
         JvmMetrics.write(report);
         return report.text();
     }
 
-    private void size(String name, long bytes) {
-        if (bytes >= 0) {
-            whole(name, bytes);
-        }
+    private static Optional<Long> ifKnown(long bytes) {
+        return bytes < 0 ? Optional.empty() : Optional.of(bytes);
     }
 
     /**

@@ -2,6 +2,12 @@ package zabra.server.status;
 
 import com.sun.management.UnixOperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
+import java.util.List;
+import java.util.Optional;
+import zabra.server.status.QuorumStatus.Leader;
+import zabra.server.status.ServerStatus.Latency;
+import zabra.server.status.ServerStatus.Sizes;
+import zabra.server.status.ServerStatus.Uncertified;
 
 /**
  * Lists all metrics of a server in one order, for {@code mntr}, the admin server and Prometheus.
@@ -16,68 +22,86 @@ public final class MetricList {
         void metric(Metric metric);
     }
 
+    /** The metrics that precede {@link ServerStatus#metrics}. */
+    public static final MetricTable<ServerStatus> TABLE = new MetricTable<>();
+
+    static {
+        declareClients(TABLE);
+        declareMember(TABLE.ifPresent(ServerStatus::member));
+        MetricTable<UnixOperatingSystemMXBean> os = TABLE.ifPresent(_ -> unix());
+        os.shared("open_file_descriptor_count", "open files and sockets")
+                .gauge(UnixOperatingSystemMXBean::getOpenFileDescriptorCount);
+        os.shared("max_file_descriptor_count", "the limit of open files and sockets")
+                .gauge(UnixOperatingSystemMXBean::getMaxFileDescriptorCount);
+    }
+
     private MetricList() {}
 
     /** Writes all metrics to the sink. */
     public static void write(ServerStatus status, Sink sink) {
-        gaugesTo(sink, status);
-        status.member().ifPresent(member -> memberTo(sink, member));
-        descriptorsTo(sink);
+        TABLE.write(status, sink::metric);
         status.metrics().forEach(sink::metric);
     }
 
-    private static void gaugesTo(Sink sink, ServerStatus status) {
-        ServerStatus.Latency latency = status.latency();
-        ServerStatus.Sizes response = status.responseBytes();
-        sink.decimal("avg_latency", latency.average());
-        sink.whole("max_latency", latency.max());
-        sink.whole("min_latency", latency.min());
-        sink.whole("packets_received", status.packetsReceived());
-        sink.whole("packets_sent", status.packetsSent());
-        sink.whole("num_alive_connections", status.connectionCount());
-        sink.whole("outstanding_requests", status.outstandingRequests());
-        sink.whole("uptime", status.uptimeMillis());
-        sink.whole("znode_count", status.znodeCount());
-        sink.whole("watch_count", status.watchCount());
-        sink.whole("ephemerals_count", status.ephemeralCount());
-        sink.whole("approximate_data_size", status.dataBytes());
-        sink.whole("global_sessions", status.globalSessionCount());
-        sink.whole("local_sessions", status.localSessionCount());
-        sink.whole("last_client_response_size", response.last());
-        sink.whole("max_client_response_size", response.max());
-        sink.whole("min_client_response_size", response.min());
-        sink.whole("auth_failed_count", status.authFailedCount());
-        sink.whole("fsync_threshold_exceed_count", status.slowSyncs());
-        ServerStatus.Uncertified uncertified = status.uncertified();
-        sink.whole("non_mtls_remote_conn_count", uncertified.remote());
-        sink.whole("non_mtls_local_conn_count", uncertified.local());
+    private static void declareClients(MetricTable<ServerStatus> t) {
+        MetricTable<Latency> latency = t.part(ServerStatus::latency);
+        latency.shared("avg_latency", "the average time of a request").decimal(Latency::average);
+        latency.shared("max_latency", "the longest time of a request").gauge(Latency::max);
+        latency.shared("min_latency", "the shortest time of a request").gauge(Latency::min);
+        t.shared("packets_received", "packets from clients").gauge(ServerStatus::packetsReceived);
+        t.shared("packets_sent", "replies and watch events").gauge(ServerStatus::packetsSent);
+        t.shared("num_alive_connections", "open client connections")
+                .gauge(ServerStatus::connectionCount);
+        t.shared("outstanding_requests", "requests that have no answer yet")
+                .gauge(ServerStatus::outstandingRequests);
+        t.shared("uptime", "time since the start").gauge(ServerStatus::uptimeMillis);
+        t.shared("znode_count", "znodes").gauge(ServerStatus::znodeCount);
+        t.shared("watch_count", "watches on this server").gauge(ServerStatus::watchCount);
+        t.shared("ephemerals_count", "ephemeral znodes").gauge(ServerStatus::ephemeralCount);
+        t.shared("approximate_data_size", "bytes of paths and data").gauge(ServerStatus::dataBytes);
+        t.shared("global_sessions", "sessions that the ensemble knows")
+                .gauge(ServerStatus::globalSessionCount);
+        t.shared("local_sessions", "sessions that only this server knows")
+                .gauge(ServerStatus::localSessionCount);
+        MetricTable<Sizes> replies = t.part(ServerStatus::responseBytes);
+        replies.shared("last_client_response_size", "bytes of the last reply").gauge(Sizes::last);
+        replies.shared("max_client_response_size", "bytes of the longest reply").gauge(Sizes::max);
+        replies.shared("min_client_response_size", "bytes of the shortest reply").gauge(Sizes::min);
+        t.shared("auth_failed_count", "failed authentications")
+                .gauge(ServerStatus::authFailedCount);
+        t.own("fsync_threshold_exceed_count", "slow syncs").gauge(ServerStatus::slowSyncs);
+        MetricTable<Uncertified> plain = t.part(ServerStatus::uncertified);
+        plain.shared("non_mtls_remote_conn_count", "remote connections without a certificate")
+                .gauge(Uncertified::remote);
+        plain.shared("non_mtls_local_conn_count", "local connections without a certificate")
+                .gauge(Uncertified::local);
     }
 
-    private static void memberTo(Sink sink, QuorumStatus member) {
-        sink.whole("quorum_size", member.voterCount());
-        member.leader()
-                .ifPresent(leader -> {
-                    sink.whole("learners", leader.learners());
-                    // What learners were called before 3.6; many monitors still ask for it.
-                    sink.whole("followers", leader.learners());
-                    sink.whole("synced_followers", leader.syncedFollowers());
-                    sink.whole("synced_non_voting_followers", leader.syncedNonVoting());
-                    sink.whole("synced_observers", leader.syncedObservers());
-                    sink.whole("pending_syncs", leader.pendingSyncs());
-                    sink.whole("leader_uptime", leader.uptimeMillis());
-                });
-        member.proposalBytes()
-                .ifPresent(sizes -> {
-                    sink.whole("last_proposal_size", sizes.last());
-                    sink.whole("max_proposal_size", sizes.max());
-                    sink.whole("min_proposal_size", sizes.min());
-                });
-    }
-
-    private static void descriptorsTo(Sink sink) {
-        if (ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean os) {
-            sink.whole("open_file_descriptor_count", os.getOpenFileDescriptorCount());
-            sink.whole("max_file_descriptor_count", os.getMaxFileDescriptorCount());
+    private static void declareMember(MetricTable<QuorumStatus> member) {
+        member.shared("quorum_size", "voters").gauge(QuorumStatus::voterCount);
+        MetricTable<Leader> t = member.ifPresent(QuorumStatus::leader);
+        // Many monitors still ask for the second name, which is from before ZooKeeper 3.6.
+        for (String name : List.of("learners", "followers")) {
+            t.shared(name, "on the leader: connected servers").gauge(Leader::learners);
         }
+        t.shared("synced_followers", "on the leader: followers that are up to date")
+                .gauge(Leader::syncedFollowers);
+        t.shared("synced_non_voting_followers", "on the leader: serving followers without a vote")
+                .gauge(Leader::syncedNonVoting);
+        t.shared("synced_observers", "on the leader: observers that serve clients")
+                .gauge(Leader::syncedObservers);
+        t.shared("pending_syncs", "on the leader: servers that are catching up")
+                .gauge(Leader::pendingSyncs);
+        t.shared("leader_uptime", "how long this server has led").gauge(Leader::uptimeMillis);
+        MetricTable<Sizes> proposals = member.ifPresent(QuorumStatus::proposalBytes);
+        proposals.shared("last_proposal_size", "bytes of the last proposal").gauge(Sizes::last);
+        proposals.shared("max_proposal_size", "bytes of the longest proposal").gauge(Sizes::max);
+        proposals.shared("min_proposal_size", "bytes of the shortest proposal").gauge(Sizes::min);
+    }
+
+    private static Optional<UnixOperatingSystemMXBean> unix() {
+        return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean os
+                ? Optional.of(os)
+                : Optional.empty();
     }
 }

@@ -38,7 +38,7 @@ final class CapacityReportTest {
                 .asString()
                 .contains("90 %")
                 .doesNotContain("secret");
-        assertThat(report.metrics().toString()).contains("0.9").doesNotContain("secret");
+        assertThat(report.shares().toString()).contains("0.9").doesNotContain("secret");
     }
 
     @Test

@@ -2,10 +2,13 @@ package zabra.server.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import zabra.consensus.zab.Role;
 import zabra.peer.ensemble.MemberView;
 import zabra.server.status.Metric;
+import zabra.server.status.MetricTable;
 import zabra.server.status.ServerStatus.Sizes;
 
 class EnsembleStatsTest {
@@ -22,10 +25,11 @@ class EnsembleStatsTest {
     }
 
     private Metric metric(String name) {
-        return stats.metrics().stream()
-                .filter(metric -> metric.name().equals(name))
-                .findFirst()
-                .orElseThrow();
+        MetricTable<EnsembleStats> table = new MetricTable<>();
+        EnsembleStats.declare(table);
+        List<Metric> all = new ArrayList<>();
+        table.write(stats, all::add);
+        return all.stream().filter(metric -> metric.name().equals(name)).findFirst().orElseThrow();
     }
 
     @Test
