@@ -66,15 +66,7 @@ final class TlsKeySet {
                         "server.trustStore.",
                         "the common trust store",
                         "separate trust store for incoming connections");
-        clientAuth =
-                key("clientAuth", CLIENT_AUTH, ClientAuth.NEED)
-                        .means(
-                                quorum
-                                        ? "`need`: a server that connects must have a certificate;"
-                                                + " `want`, `none`: it need not"
-                                        : "`need`: a client must have a certificate; `want`: it may"
-                                                + " have one; `none`: the server does not ask for"
-                                                + " one");
+        clientAuth = declareClientAuth(quorum);
         protocol =
                 key("protocol", PROTOCOL, "TLSv1.3")
                         .means(
@@ -91,26 +83,8 @@ final class TlsKeySet {
                         .means(
                                 "cipher suites, by Java's names; those that this Java does not have"
                                         + " are ignored");
-        names =
-                key("hostnameVerification", Values.onlyTrue(), true)
-                        .means(
-                                quorum
-                                        ? "a server's certificate must have its host name. With"
-                                              + " `ssl.quorum.keyStore.location` this is [only"
-                                              + " checked](security.md#host-names-between-servers)"
-                                              + " if you set this key, or `fips-mode=false`"
-                                        : "false: also switches `ssl.clientHostnameVerification`"
-                                                + " off");
-        callerNames =
-                key("clientHostnameVerification", Values.onlyTrue(), quorum)
-                        .means(
-                                quorum
-                                        ? "this also applies to a server that connects: its"
-                                                + " certificate must have its address, or a host of"
-                                                + " the `server.N` lines"
-                                        : "a client's certificate must have the address from which"
-                                                + " the client connects, or `localhost` if that is"
-                                                + " this machine");
+        names = declareNames(quorum);
+        callerNames = declareCallerNames(quorum);
         reverseLookup =
                 key("allowReverseDnsLookup", Values.onlyTrue(), quorum)
                         .means(
@@ -131,6 +105,40 @@ final class TlsKeySet {
                                         : "clients' certificates are checked by the OCSP service"
                                                 + " that they name, or by the list if they name"
                                                 + " none");
+    }
+
+    private Applied<ClientAuth> declareClientAuth(boolean quorum) {
+        return key("clientAuth", CLIENT_AUTH, ClientAuth.NEED)
+                .means(
+                        quorum
+                                ? "`need`: a server that connects must have a certificate;"
+                                        + " `want`, `none`: it need not"
+                                : "`need`: a client must have a certificate; `want`: it may"
+                                        + " have one; `none`: the server does not ask for"
+                                        + " one");
+    }
+
+    private Applied<Boolean> declareNames(boolean quorum) {
+        return key("hostnameVerification", Values.onlyTrue(), true)
+                .means(
+                        quorum
+                                ? "a server's certificate must have its host name. With"
+                                        + " `ssl.quorum.keyStore.location` this is [only"
+                                        + " checked](security.md#host-names-between-servers)"
+                                        + " if you set this key, or `fips-mode=false`"
+                                : "false: also switches `ssl.clientHostnameVerification`" + " off");
+    }
+
+    private Applied<Boolean> declareCallerNames(boolean quorum) {
+        return key("clientHostnameVerification", Values.onlyTrue(), quorum)
+                .means(
+                        quorum
+                                ? "this also applies to a server that connects: its"
+                                        + " certificate must have its address, or a host of"
+                                        + " the `server.N` lines"
+                                : "a client's certificate must have the address from which"
+                                        + " the client connects, or `localhost` if that is"
+                                        + " this machine");
     }
 
     private StoreKeys store(String kind, String shownDefault, String meaning) {

@@ -235,7 +235,7 @@ public final class DeclaredMetrics {
         t.own("heap_in_use_ratio", "the heap after the last collection")
                 .decimal(s -> s.heap.inUseRatio());
         t.own("heap_refuses_growth", "1 while creates are refused")
-                .flag(s -> s.full.getAsBoolean());
+                .flag(s -> s.status.refusesGrowth());
         t.byKey(ServerMetrics::memory)
                 .own("memory_bytes", "use [by kind](internals/bounds.md#keys-of-the-metrics)")
                 .gauge(Long::longValue);

@@ -110,17 +110,7 @@ public final class LiveServerStatus implements ServerStatus {
         this.connections = new OpenConnections(listener, clock, config);
         this.metrics =
                 new ServerMetrics(
-                        peer,
-                        loops,
-                        listener,
-                        ports,
-                        events,
-                        disks,
-                        admin,
-                        heap,
-                        member.map(Function.identity()),
-                        this::refusesGrowth,
-                        capacity);
+                        peer, loops, listener, ports, events, disks, admin, heap, this, capacity);
     }
 
     @Override

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.ToLongFunction;
 import zabra.network.client.ClientListener;
 import zabra.network.client.EventLoops;
@@ -28,6 +27,7 @@ import zabra.server.run.HeapMonitor;
 import zabra.server.status.LearnerStatus;
 import zabra.server.status.Metric;
 import zabra.server.status.QuorumStatus;
+import zabra.server.status.ServerStatus;
 import zabra.server.status.ServerStatus.Latency;
 
 /** The running parts that {@link DeclaredMetrics} reads, and the counts at the last reset. */
@@ -42,7 +42,7 @@ final class ServerMetrics {
     final AdminCounts admin;
     final HeapMonitor heap;
     final Optional<QuorumStatus> member;
-    final BooleanSupplier full;
+    final ServerStatus status;
     final CapacityMonitor capacity;
 
     private final Map<OpCode, CountSinceReset> operations = new EnumMap<>(OpCode.class);
@@ -51,9 +51,6 @@ final class ServerMetrics {
     /** The values of {@link DeclaredMetrics#SINCE_RESET} at the last {@code srst}, by name. */
     private volatile Map<String, Long> atReset = Map.of();
 
-    /**
-     * @param full whether writes that add data are refused
-     */
     ServerMetrics(
             Peer peer,
             EventLoops loops,
@@ -63,8 +60,7 @@ final class ServerMetrics {
             DiskStats disks,
             AdminCounts admin,
             HeapMonitor heap,
-            Optional<QuorumStatus> member,
-            BooleanSupplier full,
+            ServerStatus status,
             CapacityMonitor capacity) {
         this.peer = peer;
         this.loops = loops;
@@ -74,9 +70,9 @@ final class ServerMetrics {
         this.disks = disks;
         this.admin = admin;
         this.heap = heap;
-        this.member = member;
-        this.full = full;
+        this.status = status;
         this.capacity = capacity;
+        member = status.member();
         replica = peer.replica().stats();
         localReads = new CountSinceReset(() -> sum(LaneStats::localReads));
         for (OpCode op : OpCode.values()) {
