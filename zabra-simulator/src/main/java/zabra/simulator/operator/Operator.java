@@ -220,7 +220,8 @@ public final class Operator {
             leaders.expect(Writers.in(restore.archive().treeAt(restore.moment())));
         }
         startInAnyOrder();
-        if (oneAtATime) {
+        // A server with an exact restore may have copied the data of one that was left out.
+        if (oneAtATime || (command instanceof Command.Exact && changed.size() < machines.size())) {
             return;
         }
         for (Terminal terminal : shuffled()) {
