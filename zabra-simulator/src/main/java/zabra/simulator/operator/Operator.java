@@ -48,6 +48,9 @@ public final class Operator {
     /** Undoes the last restore that a server has accepted; null for none. */
     private Command.@Nullable Back back;
 
+    /** Whether a restore has met a server that did not serve. Going back returns to that state. */
+    private boolean oneStayedOut;
+
     private Instant clock = Instant.parse("2026-06-01T00:00:00Z");
 
     /**
@@ -196,6 +199,7 @@ public final class Operator {
 
     private void everywhere(Command command) throws IOException {
         typed.add(command);
+        oneStayedOut |= !(command instanceof Command.Back) && typed.size() > 1 && !allServe();
         boolean oneAtATime = dice.oneIn(4);
         boolean forgets = dice.oneIn(2);
         for (Terminal terminal : oneAtATime ? List.<Terminal>of() : shuffled()) {
@@ -242,7 +246,9 @@ public final class Operator {
         if (changed.size() == machines.size() && !separates && haveOneHistory()) {
             machines.forEach(Machine::start);
             awaitWrite("servers that have all run " + command + " serve");
-            await("each of them serves", () -> machines.stream().allMatch(Machine::isServing));
+            if (!(command instanceof Command.Back) || !oneStayedOut) {
+                await("each of them serves", this::allServe);
+            }
         }
     }
 
@@ -332,6 +338,10 @@ public final class Operator {
         List<Terminal> order = new ArrayList<>(terminals);
         Collections.shuffle(order, dice);
         return order;
+    }
+
+    private boolean allServe() {
+        return machines.stream().allMatch(Machine::isServing);
     }
 
     private void awaitWrite(String promise) {
