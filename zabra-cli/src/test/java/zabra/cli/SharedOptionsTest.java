@@ -29,6 +29,7 @@ import zabra.server.ZabraServer;
 import zabra.tools.connect.ClientSettings;
 import zabra.tools.connect.Connector;
 import zabra.tools.connect.Credential;
+import zabra.tools.connect.ServerAddress;
 import zabra.tools.connect.ServerProbe;
 import zabra.tools.data.BackupTool;
 import zabra.tools.data.DataLocation;
@@ -246,10 +247,10 @@ final class SharedOptionsTest {
         InetSocketAddress address =
                 InetSocketAddress.createUnresolved("127.0.0.1", server.clientPort());
         Connector nobody = ClientSettings.read(null, null).connector();
-        assertThat(ServerProbe.of(address, nobody).hasLimits()).isFalse();
+        assertThat(ServerProbe.of(ServerAddress.of(address), nobody).hasLimits()).isFalse();
         assertThat(
                         ServerProbe.of(
-                                        address,
+                                        ServerAddress.of(address),
                                         nobody.with(
                                                 List.of(new Credential("digest", "bob:secret"))))
                                 .hasLimits())

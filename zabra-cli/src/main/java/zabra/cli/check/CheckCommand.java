@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -200,9 +199,7 @@ public final class CheckCommand extends Subcommand {
                 connection.hasServers()
                         ? connection.addresses()
                         : Stream.of(subject.split(",", -1)).map(this::address).toList();
-        return addresses.stream()
-                .map(address -> new ServerAddress(OptionalLong.empty(), address, false))
-                .toList();
+        return addresses.stream().map(ServerAddress::of).toList();
     }
 
     private InetSocketAddress address(String text) {

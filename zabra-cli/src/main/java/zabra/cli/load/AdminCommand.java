@@ -9,8 +9,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.TypeConversionException;
 import zabra.cli.client.ConnectionOptions;
 import zabra.cli.terminal.Subcommand;
+import zabra.json.JsonRecords;
 import zabra.protocol.Paths;
-import zabra.server.reports.Row;
+import zabra.server.reports.Result;
 import zabra.tools.load.LoadText;
 import zabra.tools.load.Servers;
 
@@ -18,16 +19,17 @@ import zabra.tools.load.Servers;
 abstract class AdminCommand extends Subcommand {
     @Mixin final ConnectionOptions connection = new ConnectionOptions();
 
-    interface Work {
-        Row run(Servers servers) throws IOException, InterruptedException;
+    interface Work<T extends Record> {
+        Result<T> run(Servers servers) throws IOException, InterruptedException;
     }
 
-    final int show(Work work, Function<Row, List<String>> text)
+    final <T extends Record> int show(Work<T> work, Function<Result<T>, List<String>> text)
             throws IOException, InterruptedException {
         try (Servers servers = connection.allServers()) {
-            Row result = work.run(servers);
-            report.result(result::json, () -> String.join("\n", text.apply(result)));
-            new LoadText(result).warnings().forEach(report::warn);
+            Result<T> result = work.run(servers);
+            report.result(
+                    () -> JsonRecords.write(result), () -> String.join("\n", text.apply(result)));
+            LoadText.warnings(result).forEach(report::warn);
             return 0;
         } catch (CompletionException e) {
             throw new IOException(e.getCause().getMessage(), e.getCause());

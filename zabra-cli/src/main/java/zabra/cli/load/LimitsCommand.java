@@ -11,7 +11,6 @@ import zabra.cli.terminal.Failure;
 import zabra.peer.tenant.LimitRule;
 import zabra.tools.load.Limits;
 import zabra.tools.load.LoadText;
-import zabra.tools.load.View;
 
 /** {@code zabra limit}. */
 @Command(
@@ -157,7 +156,7 @@ public final class LimitsCommand extends AdminCommand {
                             case SET -> new Limits(servers).set(rule);
                             case REMOVE -> new Limits(servers).remove(name);
                         },
-                result -> new LoadText(result).view(View.LIMITS));
+                result -> LoadText.WHOLE.limits(result.report()));
     }
 
     private LimitRule rule() {

@@ -55,18 +55,18 @@ public final class SessionCommand extends AdminCommand {
             case LIST ->
                     show(
                             servers -> new Sessions(servers).list(limited, filter),
-                            result -> new LoadText(result).sessions());
+                            result -> LoadText.WHOLE.sessions(result.report()));
             case SHOW ->
                     show(
                             servers -> new Sessions(servers).show(id),
-                            result -> new LoadText(result).session());
+                            result -> LoadText.WHOLE.session(result.report()));
             case DISCONNECT ->
                     show(
                             servers -> new Sessions(servers).disconnect(id),
                             result ->
                                     List.of(
                                             "Disconnected "
-                                                    + result.text("address")
+                                                    + result.report().row().client().address()
                                                     + ". It may return with session "
                                                     + id
                                                     + "."));
@@ -78,7 +78,7 @@ public final class SessionCommand extends AdminCommand {
                                             "Expired session "
                                                     + id
                                                     + ". Ephemerals deleted: "
-                                                    + result.text("ephemeralCount")));
+                                                    + result.report().row().ephemeralCount()));
         };
     }
 

@@ -7,7 +7,7 @@ import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Option;
 import zabra.protocol.Paths;
 import zabra.server.reports.EnsembleLoad;
-import zabra.server.reports.Row;
+import zabra.server.reports.Result;
 import zabra.tools.load.LoadText;
 import zabra.tools.load.Servers;
 import zabra.tools.load.View;
@@ -54,7 +54,8 @@ final class TopOptions {
     }
 
     /** Asks the servers for the view, or for all views. */
-    Row read(Servers servers, boolean all) throws IOException, InterruptedException {
+    Result<EnsembleLoad> read(Servers servers, boolean all)
+            throws IOException, InterruptedException {
         String only =
                 filter.session != null
                         ? "/session/" + filter.session
@@ -69,8 +70,9 @@ final class TopOptions {
                 all || view == View.SUBTREES);
     }
 
-    List<String> lines(Row result, int rowsMax) {
-        LoadText text = new LoadText(result, rowsMax, byBytes);
-        return Stream.concat(Stream.of(text.summary(), ""), text.view(view).stream()).toList();
+    List<String> lines(Result<EnsembleLoad> result, int rowsMax) {
+        List<String> tables = new LoadText(rowsMax, byBytes).view(result, view);
+        String summary = LoadText.summary(result.report().traffic());
+        return Stream.concat(Stream.of(summary, ""), tables.stream()).toList();
     }
 }

@@ -12,7 +12,8 @@ import org.jline.utils.NonBlockingReader;
 import zabra.cli.terminal.Failure;
 import zabra.cli.terminal.ShutdownHook;
 import zabra.protocol.Printable;
-import zabra.server.reports.Row;
+import zabra.server.reports.EnsembleLoad;
+import zabra.server.reports.Result;
 import zabra.tools.load.LoadText;
 import zabra.tools.load.Servers;
 import zabra.tools.load.View;
@@ -33,7 +34,7 @@ record TopScreen(Servers servers, TopOptions options) {
 
     void run() throws IOException, InterruptedException {
         // A wrong address or login ends the command here.
-        Row first = options.read(servers, false);
+        Result<EnsembleLoad> first = options.read(servers, false);
         try (Terminal terminal = TerminalBuilder.builder().system(true).dumb(true).build()) {
             Attributes before = terminal.enterRawMode();
             Runnable restore =
@@ -73,8 +74,8 @@ record TopScreen(Servers servers, TopOptions options) {
     }
 
     /** The tables are as long as the screen allows. */
-    private List<String> page(Row result, Terminal terminal) {
-        List<String> page = new ArrayList<>(new LoadText(result).warnings());
+    private List<String> page(Result<EnsembleLoad> result, Terminal terminal) {
+        List<String> page = new ArrayList<>(LoadText.warnings(result));
         int height = terminal.getSize().getRows();
         int room = (height > 0 ? height : DEFAULT_HEIGHT) - 2;
         int rows = Math.max(1, room);

@@ -20,6 +20,7 @@ public final class WhoCommand extends AdminCommand {
     protected int run() throws IOException, InterruptedException {
 
         return show(
-                servers -> new Sessions(servers).who(path), result -> new LoadText(result).who());
+                servers -> new Sessions(servers).who(path),
+                result -> LoadText.WHOLE.who(result.report()));
     }
 }

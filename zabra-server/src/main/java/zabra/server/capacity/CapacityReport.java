@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import zabra.json.JsonObject;
+import zabra.server.reports.Reports;
 import zabra.server.status.CapacityWarning;
 
 /**
@@ -22,8 +22,8 @@ public final class CapacityReport {
     }
 
     /** For administrators only, because it names paths and sessions. */
-    public JsonObject json() {
-        return new JsonObject().put("capacity", firstOfEachKind(Usage.LISTED_MAX).map(Usage::json));
+    public Reports.Capacity table() {
+        return new Reports.Capacity(firstOfEachKind(Usage.LISTED_MAX).map(Usage::row).toList());
     }
 
     /** At most one of each kind, the fullest first. */

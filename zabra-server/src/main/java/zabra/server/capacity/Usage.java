@@ -1,8 +1,9 @@
 package zabra.server.capacity;
 
 import java.util.Locale;
-import zabra.json.JsonObject;
+import java.util.Optional;
 import zabra.protocol.Printable;
+import zabra.server.reports.Reports;
 import zabra.server.status.CapacityWarning;
 
 /**
@@ -56,17 +57,17 @@ public record Usage(CapacityKind kind, String subject, long used, long limit) {
                 kind.id, share(), sentence(kind.unnamed), kind.advice(), kind.isReplicated());
     }
 
-    JsonObject json() {
-        return new JsonObject()
-                .put("kind", kind.id)
-                .put("subject", subject)
-                .put("used", used)
-                .put("limit", limit)
-                .put("unit", kind.unit)
-                .put("share", share())
-                .put("warning", isWarning())
-                .put("message", message())
-                .put("advice", kind.advice())
-                .put("replicated", kind.isReplicated());
+    Reports.Usage row() {
+        return new Reports.Usage(
+                kind.id,
+                Optional.of(subject),
+                Optional.of(used),
+                Optional.of(limit),
+                Optional.of(kind.unit),
+                share(),
+                isWarning(),
+                message(),
+                kind.advice(),
+                kind.isReplicated());
     }
 }

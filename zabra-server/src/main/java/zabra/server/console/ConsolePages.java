@@ -139,7 +139,7 @@ final class ConsolePages implements HttpPage {
                         .put("identities", ApiRequest.json(client.identities()))
                         .put("body", ApiRequest.read(call.body()).fields());
         try {
-            return members.send(server, SERVICE, request, FORWARD_MILLIS).await().fields();
+            return members.ask(server, SERVICE, request, FORWARD_MILLIS);
         } catch (ApiException e) {
             if (!e.code().equals("NO_ANSWER")) {
                 throw e;

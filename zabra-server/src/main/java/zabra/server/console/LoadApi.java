@@ -2,15 +2,18 @@ package zabra.server.console;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.BiFunction;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import zabra.json.JsonRecords;
+import zabra.json.JsonRecords.Inline;
 import zabra.server.reports.Answer;
 import zabra.server.reports.EnsembleLoad;
 import zabra.server.reports.ReportSource;
-import zabra.server.reports.Row;
+import zabra.server.reports.Reports;
+import zabra.server.reports.Result;
 import zabra.server.reports.SessionQuery;
 import zabra.server.reports.Sessions;
 import zabra.server.status.ServerStatus;
@@ -19,56 +22,37 @@ import zabra.server.status.ServerStatus;
  * Answers the calls that show or change the clients of all members, with the code of {@code zabra
  * top}. Thread-safe.
  */
-final class LoadApi {
+record LoadApi(
+        MemberRequests members,
+        ServerStatus status,
+        TreeBrowser browser,
+        Predicate<UserSession> administrators) {
     private static final int SESSION_ROWS = 100;
     private static final int TEXT_CHARACTERS_MAX = 16_000;
 
     private interface Query {
-        Row run(ReportSource servers, ApiRequest request)
+        Result<?> run(ReportSource servers, ApiRequest request)
                 throws ApiException, IOException, InterruptedException;
     }
 
-    private final MemberRequests members;
-    private final ServerStatus status;
-    private final TreeBrowser browser;
-    private final Predicate<UserSession> administrators;
+    private record Outlook(
+            @Inline EnsembleLoad.Events events, @Inline EnsembleLoad.Capacity capacity) {}
 
-    LoadApi(
-            MemberRequests members,
-            ServerStatus status,
-            TreeBrowser browser,
-            Predicate<UserSession> administrators) {
-        this.members = members;
-        this.status = status;
-        this.browser = browser;
-        this.administrators = administrators;
-    }
+    private record VersionedLimits(@Inline EnsembleLoad.Limits limits, int version) {}
 
     void addTo(ConsolePages pages) {
         pages.add("outlook", ConsolePages.Access.READ, this::outlook);
-        Map.<String, Query>of(
-                        "load", merged("/load", EnsembleLoad::addTraffic),
-                        "subtrees", merged("/subtrees", EnsembleLoad::addSubtrees),
-                        "events", merged("/events", EnsembleLoad::addEvents),
-                        "capacity", merged("/capacity", EnsembleLoad::addCapacity),
-                        "limits", merged("/limits", LoadApi::addLimits),
-                        "znode",
-                                (servers, request) ->
-                                        new Sessions(servers)
-                                                .who(
-                                                        "/"
-                                                                + text(request, "of")
-                                                                        .replaceFirst("^/", "")),
-                        "sessions",
-                                (servers, request) ->
-                                        new Sessions(servers)
-                                                .show(
-                                                        session(
-                                                                text(request, "of")
-                                                                        .replaceFirst("^/", ""))),
-                        "session-list", LoadApi::sessionPage)
-                .forEach((name, query) ->
-                        pages.add(name, ConsolePages.Access.READ, forAdministrators(query)));
+        BiConsumer<String, Query> read =
+                (name, query) ->
+                        pages.add(name, ConsolePages.Access.READ, forAdministrators(query));
+        read.accept("load", merged("/load", EnsembleLoad::traffic));
+        read.accept("subtrees", merged("/subtrees", EnsembleLoad::sizes));
+        read.accept("events", merged("/events", EnsembleLoad::events));
+        read.accept("capacity", merged("/capacity", EnsembleLoad::capacity));
+        read.accept("limits", merged("/limits", LoadApi::limits));
+        read.accept("znode", (all, request) -> new Sessions(all).who("/" + subject(request)));
+        read.accept("sessions", (all, call) -> new Sessions(all).show(session(subject(call))));
+        read.accept("session-list", LoadApi::sessionPage);
         pages.add(
                 "disconnect",
                 ConsolePages.Access.WRITE,
@@ -95,33 +79,34 @@ final class LoadApi {
                 request,
                 (servers, _) -> {
                     List<Answer> answers = servers.askAll(ReportService.OVERVIEW);
-                    return EnsembleLoad.addCapacity(
-                            EnsembleLoad.addEvents(Answer.heading(answers), answers), answers);
+                    return Result.of(
+                            answers,
+                            new Outlook(
+                                    EnsembleLoad.events(answers), EnsembleLoad.capacity(answers)));
                 });
     }
 
-    private static Query merged(String report, BiFunction<Row, List<Answer>, Row> merge) {
+    private static Query merged(String report, Function<List<Answer>, Record> merge) {
         return (servers, request) -> {
             List<Answer> answers = servers.askAll(report + text(request, "of"));
-            return merge.apply(Answer.heading(answers), answers);
+            return Result.of(answers, merge.apply(answers));
         };
     }
 
     /**
      * With the oldest version among the rows, so that a change fails unless all rows were current.
      */
-    private static Row addLimits(Row result, List<Answer> answers) {
-        return EnsembleLoad.addLimits(result, answers)
-                .put(
-                        "version",
-                        answers.stream()
-                                .filter(Answer::isGood)
-                                .mapToInt(each -> (int) each.report().number("version"))
-                                .min()
-                                .orElseThrow());
+    private static VersionedLimits limits(List<Answer> answers) {
+        return new VersionedLimits(
+                EnsembleLoad.limits(answers),
+                answers.stream()
+                        .filter(Answer::isGood)
+                        .mapToInt(each -> each.as(Reports.Limits.class).version())
+                        .min()
+                        .orElseThrow());
     }
 
-    private static Row sessionPage(ReportSource servers, ApiRequest request)
+    private static Result<?> sessionPage(ReportSource servers, ApiRequest request)
             throws ApiException, IOException, InterruptedException {
         return new Sessions(servers)
                 .page(
@@ -130,6 +115,10 @@ final class LoadApi {
                                 SESSION_ROWS,
                                 request.flag("limited"),
                                 text(request, "text")));
+    }
+
+    private static String subject(ApiRequest request) throws ApiException {
+        return text(request, "of").replaceFirst("^/", "");
     }
 
     private static String text(ApiRequest request, String name) throws ApiException {
@@ -164,7 +153,7 @@ final class LoadApi {
 
     private Object run(ReportSource servers, ApiRequest request, Query query) throws ApiException {
         try {
-            return query.run(servers, request).fields();
+            return JsonRecords.write(query.run(servers, request));
         } catch (Sessions.NotFoundException e) {
             throw new ApiException(404, "NONODE", sentence(e));
         } catch (IOException e) {

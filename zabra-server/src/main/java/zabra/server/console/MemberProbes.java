@@ -1,13 +1,10 @@
 package zabra.server.console;
 
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import zabra.consensus.quorum.Member;
-import zabra.consensus.quorum.Membership;
 import zabra.network.client.SrvrClient;
 import zabra.network.tls.Certificates;
 import zabra.peer.port.Clock;
@@ -15,6 +12,7 @@ import zabra.protocol.WordAnswer;
 import zabra.protocol.quorum.PeerAddress;
 import zabra.server.config.ServerConfig;
 import zabra.server.status.ServerStatus;
+import zabra.server.survey.Survey;
 
 /**
  * Asks the members for their state with {@code srvr}, which ZooKeeper answers too. It asks only
@@ -35,7 +33,8 @@ final class MemberProbes {
     private final SrvrClient client;
     private final boolean securePort;
 
-    private Map<Long, CompletableFuture<State>> round = Map.of();
+    private Set<Long> asked = Set.of();
+    private CompletableFuture<Map<Long, State>> round;
     private long roundMillis;
 
     MemberProbes(ServerConfig config, ServerStatus status, Certificates certificates, Clock clock) {
@@ -65,41 +64,29 @@ final class MemberProbes {
                 : State.LOOKING;
     }
 
-    /** The state of each member. Waits for two seconds at most. */
-    Map<Long, State> ask(Membership membership) {
-        Map<Long, State> states = new HashMap<>();
-        round(membership).forEach((sid, state) -> states.put(sid, state.join()));
-        return states;
-    }
-
-    private synchronized Map<Long, CompletableFuture<State>> round(Membership membership) {
-        if (clock.monotonicMillis() - roundMillis >= PERIOD_MILLIS
-                || !round.keySet().equals(membership.members().keySet())) {
+    /** The state of each member, after two seconds at most. */
+    synchronized CompletableFuture<Map<Long, State>> ask(Map<Long, Member> members) {
+        if (round == null
+                || clock.monotonicMillis() - roundMillis >= PERIOD_MILLIS
+                || !asked.equals(members.keySet())) {
             roundMillis = clock.monotonicMillis();
-            // The leader answers first, so that the time between two answers does not look like
-            // lag.
-            Member leader = membership.members().get(status.member().orElseThrow().leaderId());
-            CompletableFuture<State> first =
-                    leader == null
-                            ? CompletableFuture.completedFuture(State.SILENT)
-                            : start(leader);
-            round =
-                    membership.members().values().stream()
-                            .collect(
-                                    Collectors.toMap(
-                                            Member::sid,
-                                            member ->
-                                                    member.equals(leader)
-                                                            ? first
-                                                            : first.thenCompose(
-                                                                    _ -> start(member))));
+            asked = members.keySet();
+            Member leader = members.get(status.member().orElseThrow().leaderId());
+            round = Survey.start(() -> survey(members, leader));
         }
         return round;
     }
 
-    private CompletableFuture<State> start(Member member) {
-        return CompletableFuture.supplyAsync(() -> probe(member), Console.THREADS)
-                .completeOnTimeout(State.SILENT, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+    /** The leader answers first, so that the time between two answers does not look like lag. */
+    private Map<Long, State> survey(Map<Long, Member> members, Member leader) {
+        State first = leader == null ? State.SILENT : probeBriefly(leader);
+        return Survey.askEach(
+                members.keySet(),
+                sid -> members.get(sid).equals(leader) ? first : probeBriefly(members.get(sid)));
+    }
+
+    private State probeBriefly(Member member) {
+        return Survey.within(PERIOD_MILLIS, State.SILENT, () -> probe(member));
     }
 
     private State probe(Member member) {

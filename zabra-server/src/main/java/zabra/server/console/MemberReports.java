@@ -1,13 +1,12 @@
 package zabra.server.console;
 
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
+import zabra.json.JsonObject;
 import zabra.server.reports.Answer;
 import zabra.server.reports.ReportSource;
-import zabra.server.reports.Row;
+import zabra.server.reports.Result;
 
 /** The {@link ReportService}s of these members, as one user of the console asks them. */
 record MemberReports(MemberRequests members, List<Long> ids, UserSession user)
@@ -18,32 +17,21 @@ record MemberReports(MemberRequests members, List<Long> ids, UserSession user)
     @Override
     public List<Answer> askAll(String path) throws IOException {
         List<Answer> answers =
-                askAgain(
-                        ids.stream().map(sid -> new Answer(sid, "", Row.empty(), "")).toList(),
-                        path);
+                askAgain(ids.stream().map(sid -> new Answer(sid, "", null, "")).toList(), path);
         if (answers.stream().noneMatch(Answer::isGood)) {
             throw new IOException(
-                    Answer.missing(Answer.heading(answers)).collect(Collectors.joining("; ")));
+                    Result.missing(answers.stream().map(Result::server))
+                            .collect(Collectors.joining("; ")));
         }
         return answers;
     }
 
     @Override
-    public List<Answer> askAgain(List<Answer> before, String path) {
-        Map<Long, MemberRequests.Pending> asked = new HashMap<>();
-        before.stream()
-                .filter(Answer::isGood)
-                .forEach(each -> asked.put(each.sid(), send(each, false, path)));
-        return before.stream()
-                .map(each -> each.isGood() ? await(each.sid(), asked.get(each.sid())) : each)
-                .toList();
-    }
-
-    private static Answer await(long sid, MemberRequests.Pending pending) {
+    public Answer ask(Answer server, String path) {
         try {
-            return new Answer(sid, "", pending.await(), "");
+            return new Answer(server.sid(), "", send(server, false, path), "");
         } catch (ApiException e) {
-            return new Answer(sid, "", Row.empty(), e.getMessage());
+            return new Answer(server.sid(), "", null, e.getMessage());
         }
     }
 
@@ -67,7 +55,7 @@ record MemberReports(MemberRequests members, List<Long> ids, UserSession user)
 
     private boolean finds(Answer server, boolean delete, String path) throws IOException {
         try {
-            send(server, delete, path).await();
+            send(server, delete, path);
             return true;
         } catch (ApiException e) {
             if (e.code().equals("NONODE")) {
@@ -78,11 +66,8 @@ record MemberReports(MemberRequests members, List<Long> ids, UserSession user)
         }
     }
 
-    private MemberRequests.Pending send(Answer server, boolean delete, String path) {
-        return members.send(
-                server.sid(),
-                ReportService.NAME,
-                ReportService.request(user, delete, path),
-                ANSWER_SECONDS * 1000);
+    private Object send(Answer server, boolean delete, String path) throws ApiException {
+        JsonObject request = ReportService.request(user, delete, path);
+        return members.ask(server.sid(), ReportService.NAME, request, ANSWER_SECONDS * 1000);
     }
 }

@@ -15,8 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import zabra.json.JsonObject;
 import zabra.json.JsonReader;
+import zabra.json.JsonRecords;
 import zabra.peer.network.MemberCalls;
-import zabra.server.reports.Row;
+import zabra.server.survey.Survey;
 
 /**
  * Lets a console use the services of each member, also of this one. Thread-safe.
@@ -66,44 +67,40 @@ public final class MemberRequests {
         services.put(name, service);
     }
 
-    /** A request that is on its way. */
-    record Pending(CompletableFuture<byte[]> reply) {
-        /**
-         * Waits for the service's value. Without a reply the code is {@code NO_ANSWER}, and the
-         * request may have run.
-         */
-        Row await() throws ApiException {
-            Row result;
-            try {
-                result = Row.of(JsonReader.read(new String(reply.join(), StandardCharsets.UTF_8)));
-            } catch (CompletionException e) {
-                throw ApiException.noAnswer(
-                        Objects.toString(e.getCause().getMessage(), "timed out"));
-            } catch (IOException e) {
-                throw ApiException.noAnswer(e.getMessage());
-            }
-            if (result.fields().containsKey("value")) {
-                return result.row("value");
-            }
-            throw new ApiException(
-                    Math.clamp((long) result.number("status"), 400, 599),
-                    result.text("error"),
-                    result.text("message"));
+    /** A reply has either the value of a service, or the fields of an {@link ApiException}. */
+    public record Reply(Map<String, Object> value, int status, String error, String message) {}
+
+    private static Map<String, Object> await(CompletableFuture<byte[]> bytes) throws ApiException {
+        Object json;
+        try {
+            json = JsonReader.read(new String(bytes.join(), StandardCharsets.UTF_8));
+        } catch (CompletionException e) {
+            throw ApiException.noAnswer(Objects.toString(e.getCause().getMessage(), "timed out"));
+        } catch (IOException e) {
+            throw ApiException.noAnswer(e.getMessage());
         }
+        Reply reply = JsonRecords.read(Reply.class, json);
+        if (json instanceof Map<?, ?> fields && fields.containsKey("value")) {
+            return reply.value();
+        }
+        throw new ApiException(
+                Math.clamp(reply.status(), 400, 599), reply.error(), reply.message());
     }
 
-    Pending send(long to, String service, JsonObject request, int timeoutMillis) {
+    /**
+     * Waits for the value of a member's service. Without a reply the code is {@code NO_ANSWER}, and
+     * the request may have run.
+     */
+    Object ask(long to, String service, JsonObject request, int timeoutMillis) throws ApiException {
         request.put("service", service);
         if (to == sid) {
-            return new Pending(
-                    CompletableFuture.supplyAsync(
-                                    () -> reply(() -> run(ApiRequest.parse(request.toString()))),
-                                    Console.THREADS)
+            return await(
+                    Survey.start(() -> reply(() -> run(ApiRequest.parse(request.toString()))))
                             .orTimeout(timeoutMillis, TimeUnit.MILLISECONDS));
         }
         String ticket = UUID.randomUUID().toString();
         offered.put(ticket, request);
-        return new Pending(
+        return await(
                 call(to, "run", ticket, timeoutMillis)
                         .whenComplete((_, _) -> offered.remove(ticket)));
     }
@@ -149,8 +146,7 @@ public final class MemberRequests {
 
     private ApiRequest fetch(long from, String ticket) throws ApiException {
         try {
-            return new ApiRequest(
-                    new Pending(call(from, "fetch", ticket, FETCH_MILLIS)).await().fields());
+            return new ApiRequest(await(call(from, "fetch", ticket, FETCH_MILLIS)));
         } catch (ApiException e) {
             throw ApiException.noAnswer(
                     "it cannot call back the quorum port of server "

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.json.JsonObject;
@@ -17,32 +16,19 @@ import zabra.server.status.LearnerStatus;
 import zabra.server.status.QuorumStatus;
 import zabra.server.status.ServerStatus;
 import zabra.server.status.ServerVersion;
+import zabra.server.survey.Survey;
 
 /**
  * Answers the calls of the view Overview. It needs no session, so it works without a quorum.
  * Thread-safe.
  */
-final class OverviewApi {
+record OverviewApi(
+        ServerConfig config,
+        ServerStatus status,
+        TreeBrowser browser,
+        MemberProbes probes,
+        ChartSamples samples) {
     private static final Set<String> VOTING_MODES = Set.of("leader", "follower");
-
-    private final ServerConfig config;
-    private final ServerStatus status;
-    private final TreeBrowser browser;
-    private final MemberProbes probes;
-    private final ChartSamples samples;
-
-    OverviewApi(
-            ServerConfig config,
-            ServerStatus status,
-            TreeBrowser browser,
-            MemberProbes probes,
-            ChartSamples samples) {
-        this.config = config;
-        this.status = status;
-        this.browser = browser;
-        this.probes = probes;
-        this.samples = samples;
-    }
 
     /** What every view shows about this server. */
     JsonObject server(UserSession user) {
@@ -84,7 +70,7 @@ final class OverviewApi {
 
     private JsonObject ensemble(QuorumStatus quorum) {
         Membership membership = quorum.membership();
-        Map<Long, MemberProbes.State> states = probes.ask(membership);
+        Map<Long, MemberProbes.State> states = probes.ask(membership.members()).join();
         Map<Long, LearnerStatus> learners = new HashMap<>();
         quorum.learners().stream()
                 .filter(LearnerStatus::serving)
@@ -108,15 +94,7 @@ final class OverviewApi {
                             .put("lag", lag(state, leaderZxid)));
         }
         boolean survives =
-                !voting.isEmpty()
-                        && voting.stream()
-                                .allMatch(lost ->
-                                        membership
-                                                .quorums()
-                                                .containsQuorum(
-                                                        voting.stream()
-                                                                .filter(sid -> !sid.equals(lost))
-                                                                .collect(Collectors.toSet())));
+                !voting.isEmpty() && Survey.needed(membership.quorums(), voting).isEmpty();
         return new JsonObject()
                 .put("leader", leader < 0 ? null : leader)
                 .put("whyIdle", hasQuorum ? "" : status.whyIdle())
@@ -138,12 +116,7 @@ final class OverviewApi {
      * The transactions that the leader has applied and the member has not; null if that is unknown.
      */
     private static Long lag(MemberProbes.State state, long leaderZxid) {
-        if (state.zxid() < 0 || leaderZxid < 0) {
-            return null;
-        }
-        return Zxid.epoch(state.zxid()) < Zxid.epoch(leaderZxid)
-                ? Zxid.counter(leaderZxid)
-                : Math.max(0, leaderZxid - state.zxid());
+        return state.zxid() < 0 || leaderZxid < 0 ? null : Survey.behind(state.zxid(), leaderZxid);
     }
 
     private JsonObject json(Member member, MemberProbes.State state) {

@@ -1,9 +1,12 @@
 package zabra.server.console;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import zabra.json.JsonObject;
+import zabra.json.JsonRecords;
 import zabra.peer.connection.ConnectionContext;
 import zabra.peer.port.AdminRequests;
 import zabra.protocol.ErrorCode;
@@ -11,7 +14,8 @@ import zabra.protocol.Id;
 import zabra.protocol.OpCode;
 import zabra.server.config.AuthConfig;
 import zabra.server.events.Timeline;
-import zabra.server.reports.Row;
+import zabra.server.reports.Reports;
+import zabra.server.status.CapacityWarning;
 import zabra.server.status.ServerStatus;
 
 /**
@@ -24,6 +28,8 @@ public final class ReportService {
 
     /** The timeline and the capacity warnings. It needs no quorum, and no administrator. */
     static final String OVERVIEW = "/overview";
+
+    private record Overview(List<Timeline.Entry> timeline, List<Reports.Usage> capacity) {}
 
     /** Reports run one at a time, and go on after their callers have timed out. */
     private final Semaphore waiting = new Semaphore(32);
@@ -75,38 +81,38 @@ public final class ReportService {
         if (!status.isServing()) {
             throw new ApiException(503, "NO_QUORUM", "it has no quorum");
         }
-        return ask(request, request.flag("delete") ? OpCode.DELETE : OpCode.GET_DATA, path)
-                .fields();
+        return ask(request, request.flag("delete") ? OpCode.DELETE : OpCode.GET_DATA, path);
     }
 
     private JsonObject overview(ApiRequest request, List<Id> identities) throws ApiException {
-        return new JsonObject()
-                .put(
-                        "timeline",
-                        browser.showsMembers(identities)
-                                ? timeline.entries().stream().map(Timeline.Entry::json)
-                                : List.of())
-                .put(
-                        "capacity",
+        return JsonRecords.write(
+                new Overview(
+                        browser.showsMembers(identities) ? timeline.entries() : List.of(),
                         clients.isAdministrator(identities)
-                                ? ask(request, OpCode.GET_DATA, "/capacity").list("capacity")
-                                : warningsWithoutSubjects());
+                                ? JsonRecords.read(
+                                                Reports.Capacity.class,
+                                                ask(request, OpCode.GET_DATA, "/capacity"))
+                                        .capacity()
+                                : status.capacityWarnings().stream()
+                                        .map(ReportService::usage)
+                                        .toList()));
     }
 
-    private List<JsonObject> warningsWithoutSubjects() {
-        return status.capacityWarnings().stream()
-                .map(each ->
-                        new JsonObject()
-                                .put("kind", each.kind())
-                                .put("share", each.share())
-                                .put("warning", true)
-                                .put("message", each.message())
-                                .put("advice", each.advice())
-                                .put("replicated", each.replicated()))
-                .toList();
+    private static Reports.Usage usage(CapacityWarning warning) {
+        return new Reports.Usage(
+                warning.kind(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                warning.share(),
+                true,
+                warning.message(),
+                warning.advice(),
+                warning.replicated());
     }
 
-    private Row ask(ApiRequest request, OpCode op, String path) throws ApiException {
+    private Object ask(ApiRequest request, OpCode op, String path) throws ApiException {
         CompletableFuture<AdminRequests.Answer> result = new CompletableFuture<>();
         AdminRequests.Request asked =
                 new AdminRequests.Request(
@@ -124,8 +130,6 @@ public final class ReportService {
         if (answer.error() != ErrorCode.OK) {
             throw ApiException.of(answer.error());
         }
-        return answer.text() == null
-                ? Row.empty()
-                : Row.of(ApiRequest.parse(answer.text()).fields());
+        return answer.text() == null ? Map.of() : ApiRequest.parse(answer.text()).fields();
     }
 }

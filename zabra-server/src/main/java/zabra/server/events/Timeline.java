@@ -3,7 +3,6 @@ package zabra.server.events;
 import java.util.List;
 import java.util.TreeSet;
 import zabra.consensus.quorum.Membership;
-import zabra.json.JsonObject;
 import zabra.peer.ensemble.MemberView;
 import zabra.peer.load.RecentList;
 import zabra.peer.port.Clock;
@@ -13,11 +12,7 @@ import zabra.peer.port.Clock;
  */
 public final class Timeline {
     /** One event. The time is in milliseconds since the epoch. */
-    public record Entry(long time, String kind, String text) {
-        public JsonObject json() {
-            return new JsonObject().put("time", time).put("kind", kind).put("text", text);
-        }
-    }
+    public record Entry(long time, String kind, String text) {}
 
     private final Clock clock;
     private final RecentList<Entry> entries = new RecentList<>(200);

@@ -2,9 +2,6 @@ package zabra.server.health;
 
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
@@ -12,27 +9,17 @@ import zabra.network.client.SrvrClient;
 import zabra.network.http.HttpAnswer;
 import zabra.network.http.HttpClient;
 import zabra.protocol.quorum.PeerAddress;
+import zabra.server.survey.Survey;
 
-/** Asks the other voters for their health pages, on the port that all servers share. Any thread. */
-public final class VoterPages {
+/**
+ * Asks the other voters for their health pages. Any thread.
+ *
+ * @param self the number of this server
+ * @param port where every server serves its health pages
+ */
+public record VoterPages(long self, Membership membership, int port, HttpClient client) {
     /** Name resolution has no timeout of its own. */
     private static final int ANSWER_MILLIS = 4_000;
-
-    private final long self;
-    private final Membership membership;
-    private final int port;
-    private final HttpClient client;
-
-    /**
-     * @param self the number of this server
-     * @param port where every server serves its health pages
-     */
-    public VoterPages(long self, Membership membership, int port, HttpClient client) {
-        this.self = self;
-        this.membership = membership;
-        this.port = port;
-        this.client = client;
-    }
 
     /** Each voter's answer by server id; empty if it gave none. May block for seconds. */
     Map<Long, Optional<HttpAnswer>> ask(String path) {
@@ -64,19 +51,11 @@ public final class VoterPages {
     }
 
     private <T> Map<Long, T> askAll(Function<Member, T> question, T noAnswer) {
-        Map<Long, CompletableFuture<T>> asked = new TreeMap<>();
-        for (long sid : membership.voters()) {
-            if (sid != self) {
-                asked.put(
-                        sid,
-                        CompletableFuture.supplyAsync(
-                                        () -> question.apply(membership.members().get(sid)),
-                                        task -> Thread.ofVirtual().name("zabra-ask").start(task))
-                                .completeOnTimeout(noAnswer, ANSWER_MILLIS, TimeUnit.MILLISECONDS));
-            }
-        }
-        Map<Long, T> answers = new TreeMap<>();
-        asked.forEach((sid, answer) -> answers.put(sid, answer.join()));
-        return answers;
+        Map<Long, Member> members = membership.members();
+        return Survey.askEach(
+                membership.voters().stream().filter(sid -> sid != self).toList(),
+                sid ->
+                        Survey.within(
+                                ANSWER_MILLIS, noAnswer, () -> question.apply(members.get(sid))));
     }
 }

@@ -5,7 +5,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import zabra.json.JsonObject;
+import zabra.json.JsonRecords;
 import zabra.network.client.ClientListener;
 import zabra.peer.Peer;
 import zabra.peer.load.Accounting;
@@ -23,6 +23,7 @@ import zabra.protocol.Printable;
 import zabra.server.capacity.CapacityMonitor;
 import zabra.server.capacity.ChildPages;
 import zabra.server.events.ServerEvents;
+import zabra.server.reports.Reports;
 import zabra.server.reports.SessionQuery;
 import zabra.tree.prepare.AskedChange;
 
@@ -112,23 +113,23 @@ public final class AdminZnodes implements AdminRequests {
             return ChildPages.answer(
                     peer, step.next().name(), step.next().rest(), request.identities());
         }
-        JsonObject report =
+        Record report =
                 switch (step.name()) {
                     case "load" -> load(step.next());
                     case "subtrees" -> tree.subtrees();
-                    case "capacity" -> capacity.report().json();
+                    case "capacity" -> capacity.report().table();
                     case "events" -> ReportJson.events(peer.accounting(), events.timeline());
                     case "limits" -> ReportJson.limits(peer.limits().current());
                     case "znode" -> tree.znode(step.rest());
                     case "sessions" -> tree.session(step.session());
                     case "session-list" ->
                             new SessionPage(peer, sessions)
-                                    .json(SessionQuery.parse(step.rest().substring(1)));
+                                    .report(SessionQuery.parse(step.rest().substring(1)));
                     default -> null;
                 };
         return report == null
                 ? AdminRequests.Answer.of(ErrorCode.NONODE)
-                : new AdminRequests.Answer(ErrorCode.OK, report.toString());
+                : new AdminRequests.Answer(ErrorCode.OK, JsonRecords.write(report).toString());
     }
 
     private boolean act(AdminRequests.Request request, Step step) {
@@ -154,7 +155,7 @@ public final class AdminZnodes implements AdminRequests {
         return done;
     }
 
-    private JsonObject load(Step step) {
+    private Reports.Load load(Step step) {
         SampleWindow window =
                 switch (step.name()) {
                     case "now" -> peer.accounting().now();
@@ -168,7 +169,7 @@ public final class AdminZnodes implements AdminRequests {
         long now = clock.monotonicMillis();
         return new LoadReport(
                         window.samples(now).stream().filter(filter).toList(), window.seconds(now))
-                .json();
+                .report();
     }
 
     private static Predicate<Sample> filter(Step step) {

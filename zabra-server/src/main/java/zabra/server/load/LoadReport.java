@@ -5,12 +5,13 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import zabra.json.JsonObject;
 import zabra.peer.load.Sample;
 import zabra.protocol.OpCode;
 import zabra.protocol.Paths;
+import zabra.server.reports.Reports;
 
 /** Sums samples up to the tables of the busiest clients, identities, paths and subtrees. */
 record LoadReport(List<Sample> samples, double seconds) {
@@ -24,36 +25,23 @@ record LoadReport(List<Sample> samples, double seconds) {
         }
     }
 
-    JsonObject json() {
+    Reports.Load report() {
         Rate total = new Rate();
         samples.forEach(total::add);
-        return new JsonObject()
-                .put("seconds", seconds)
-                .put("total", total.addTo(new JsonObject(), seconds))
-                .put("clients", table(sample -> List.of(Source.of(sample)), this::client))
-                .put(
-                        "identities",
-                        table(
-                                sample -> sample.client().identities(),
-                                name -> new JsonObject().put("identity", name)))
-                .put(
-                        "paths",
-                        table(
-                                sample ->
-                                        sample.path().isEmpty()
-                                                ? List.of()
-                                                : List.of(sample.path()),
-                                LoadReport::path))
-                .put("subtrees", table(sample -> Subtrees.above(sample.path()), LoadReport::path));
-    }
-
-    private static JsonObject path(String path) {
-        return new JsonObject().put("path", path);
+        return new Reports.Load(
+                seconds,
+                total.perSecond(seconds),
+                table(sample -> List.of(Source.of(sample)), this::client),
+                table(sample -> sample.client().identities(), Reports.IdentityLoad::new),
+                table(
+                        sample -> sample.path().isEmpty() ? List.of() : List.of(sample.path()),
+                        Reports.PathLoad::new),
+                table(sample -> Subtrees.above(sample.path()), Reports.PathLoad::new));
     }
 
     /** The busiest keys by requests, and those by bytes. */
-    private <K> List<JsonObject> table(
-            Function<Sample, List<K>> keys, Function<K, JsonObject> row) {
+    private <K, T> List<T> table(
+            Function<Sample, List<K>> keys, BiFunction<K, Reports.Rates, T> row) {
         Map<K, Rate> rates = group(samples, keys);
         Comparator<K> byRequests = Comparator.comparingDouble(key -> -rates.get(key).requests());
         Comparator<K> byBytes = Comparator.comparingDouble(key -> -rates.get(key).bytes());
@@ -61,7 +49,7 @@ record LoadReport(List<Sample> samples, double seconds) {
                 .flatMap(order -> rates.keySet().stream().sorted(order).limit(ReportJson.ROWS))
                 .distinct()
                 .sorted(byRequests)
-                .map(key -> rates.get(key).addTo(row.apply(key), seconds))
+                .map(key -> row.apply(key, rates.get(key).perSecond(seconds)))
                 .toList();
     }
 
@@ -75,7 +63,7 @@ record LoadReport(List<Sample> samples, double seconds) {
     }
 
     /** Its path is the deepest one that has more than half of its requests at or below it. */
-    private JsonObject client(Source source) {
+    private Reports.ClientLoad client(Source source, Reports.Rates rates) {
         List<Sample> own =
                 samples.stream().filter(sample -> Source.of(sample).equals(source)).toList();
         double all = own.stream().mapToDouble(sample -> sample.weight() * sample.requests()).sum();
@@ -96,8 +84,7 @@ record LoadReport(List<Sample> samples, double seconds) {
                 Collections.max(
                         operations.keySet(),
                         Comparator.comparingDouble(each -> operations.get(each).requests()));
-        return ReportJson.client(own.getLast().client())
-                .put("path", path)
-                .put("operation", ReportJson.name(op));
+        Reports.Client client = Reports.Client.of(own.getLast().client());
+        return new Reports.ClientLoad(client, path, ReportJson.name(op), rates);
     }
 }

@@ -1,9 +1,9 @@
 package zabra.server.load;
 
-import zabra.json.JsonObject;
 import zabra.peer.load.Sample;
 import zabra.protocol.Effect;
 import zabra.protocol.OpCode;
+import zabra.server.reports.Reports.Rates;
 
 /** The load that a group of samples stands for. */
 final class Rate {
@@ -33,11 +33,11 @@ final class Rate {
         return bytes;
     }
 
-    /** Adds the rates per second. The error is two standard deviations of the requests. */
-    JsonObject addTo(JsonObject row, double seconds) {
-        return row.put("requests", requests / seconds)
-                .put("writes", writes / seconds)
-                .put("bytes", bytes / seconds)
-                .put("error", 2 * Math.sqrt(variance) / seconds);
+    Rates perSecond(double seconds) {
+        return new Rates(
+                requests / seconds,
+                writes / seconds,
+                bytes / seconds,
+                2 * Math.sqrt(variance) / seconds);
     }
 }

@@ -1,32 +1,25 @@
 package zabra.server.load;
 
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.regex.Pattern;
-import zabra.json.JsonObject;
 import zabra.peer.load.Accounting;
-import zabra.peer.load.ClientInfo;
 import zabra.peer.load.EndedSessions;
 import zabra.peer.load.SlowRequest;
 import zabra.peer.tenant.ActiveLimit;
 import zabra.peer.tenant.LimitRule;
 import zabra.peer.tenant.TenantLimits;
 import zabra.server.events.Timeline;
+import zabra.server.reports.Reports;
 
-/** The JSON of clients, events and limits. */
+/** Makes the reports on events and limits. */
 final class ReportJson {
     /** The length of a table. */
     static final int ROWS = 20;
 
     private ReportJson() {}
-
-    static JsonObject client(ClientInfo client) {
-        JsonObject json =
-                new JsonObject()
-                        .put("session", "0x" + Long.toHexString(client.sessionId()))
-                        .put("address", client.address())
-                        .put("identities", client.identities());
-        return client.limitedBy() == null ? json : json.put("limitedBy", client.limitedBy());
-    }
 
     /** {@code getData} for {@code GET_DATA}. */
     static String name(Enum<?> value) {
@@ -35,43 +28,40 @@ final class ReportJson {
                 .replaceAll(letter -> letter.group(1).toUpperCase(Locale.ROOT));
     }
 
-    static JsonObject events(Accounting accounting, Timeline timeline) {
-        return new JsonObject()
-                .put("slow", accounting.slow().entries().stream().map(ReportJson::slow))
-                .put("ended", accounting.ended().entries().stream().map(ReportJson::ended))
-                .put("timeline", timeline.entries().stream().map(Timeline.Entry::json));
+    static Reports.Events events(Accounting accounting, Timeline timeline) {
+        return new Reports.Events(
+                accounting.slow().entries().stream().map(ReportJson::slow).toList(),
+                accounting.ended().entries().stream().map(ReportJson::ended).toList(),
+                timeline.entries());
     }
 
-    private static JsonObject slow(SlowRequest slow) {
-        return client(slow.client())
-                .put("time", slow.time())
-                .put("operation", name(slow.op()))
-                .put("path", slow.path())
-                .put("millis", slow.millis())
-                .put("stage", name(slow.stage()))
-                .put("stageMillis", slow.stageMillis());
+    private static Reports.Slow slow(SlowRequest slow) {
+        return new Reports.Slow(
+                Reports.Client.of(slow.client()),
+                slow.time(),
+                name(slow.op()),
+                slow.path(),
+                slow.millis(),
+                name(slow.stage()),
+                slow.stageMillis());
     }
 
-    private static JsonObject ended(EndedSessions.Entry ended) {
-        return client(ended.client())
-                .put("time", ended.time())
-                .put("reason", name(ended.reason()))
-                .put("detail", ended.detail())
-                .put("lastConnected", ended.lastConnected());
+    private static Reports.Ended ended(EndedSessions.Entry ended) {
+        Reports.Client client = Reports.Client.of(ended.client());
+        return new Reports.Ended(
+                client, ended.time(), name(ended.reason()), ended.detail(), ended.lastConnected());
     }
 
-    static JsonObject limits(TenantLimits.Version version) {
-        return new JsonObject()
-                .put("version", version.znodeVersion())
-                .put("problems", version.problems())
-                .put("limits", version.limits().stream().map(ReportJson::limit));
+    static Reports.Limits limits(TenantLimits.Version version) {
+        List<Reports.Limit> limits = version.limits().stream().map(ReportJson::limit).toList();
+        return new Reports.Limits(version.znodeVersion(), version.problems(), limits);
     }
 
-    private static JsonObject limit(ActiveLimit limit) {
+    private static Reports.Limit limit(ActiveLimit limit) {
         LimitRule rule = limit.rule();
-        JsonObject max = new JsonObject();
-        JsonObject used = new JsonObject();
-        JsonObject exceeded = new JsonObject();
+        Map<String, Number> max = new LinkedHashMap<>();
+        Map<String, Number> used = new LinkedHashMap<>();
+        Map<String, Number> exceeded = new LinkedHashMap<>();
         rule.max()
                 .forEach((resource, amount) -> {
                     max.put(resource.key(), amount);
@@ -80,15 +70,15 @@ final class ReportJson {
                         used.put(resource.key(), limit.used().get(resource));
                     }
                 });
-        return new JsonObject()
-                .put("name", rule.name())
-                .put("path", rule.path())
-                .put("identity", rule.identity())
-                .put("address", rule.address())
-                .put("perSession", rule.perSession())
-                .put("mode", rule.mode())
-                .put("max", max)
-                .put("used", used)
-                .put("exceeded", exceeded);
+        return new Reports.Limit(
+                rule.name(),
+                rule.path(),
+                rule.identity(),
+                rule.address(),
+                rule.perSession(),
+                rule.mode(),
+                max,
+                used,
+                exceeded);
     }
 }

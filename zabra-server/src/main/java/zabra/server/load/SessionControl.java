@@ -48,6 +48,10 @@ record SessionControl(Peer peer, ClientListener listener, Clock clock) {
         return connection.info().withLimit(connection.limitedBy(clock.monotonicMillis()));
     }
 
+    ClientInfo info(long id, Map<Long, ClientConnection> connections) {
+        return connections.containsKey(id) ? info(connections.get(id)) : ClientInfo.unknown(id);
+    }
+
     /** The connections of this server, by the ids of their sessions. */
     Map<Long, ClientConnection> connections() {
         Map<Long, ClientConnection> all = new HashMap<>();

@@ -4,11 +4,14 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
-import zabra.json.JsonObject;
+import zabra.json.JsonRecords;
 import zabra.peer.Peer;
 import zabra.peer.connection.ClientConnection;
 import zabra.peer.load.ClientInfo;
+import zabra.server.reports.Reports;
+import zabra.server.reports.Reports.ListedSession;
 import zabra.server.reports.SessionQuery;
 
 /**
@@ -19,7 +22,7 @@ record SessionPage(Peer peer, SessionControl sessions) {
     /** Even in three bytes for each character, a page fits into a client's default buffer. */
     private static final int CHARACTERS_MAX = 300_000;
 
-    JsonObject json(SessionQuery query) {
+    Reports.SessionList report(SessionQuery query) {
         Map<Long, ClientConnection> connections = sessions.connections();
         List<Long> replicated = peer.readTree(tree -> new ArrayList<>(tree.sessions().keySet()));
         Iterator<Long> ids =
@@ -29,35 +32,33 @@ record SessionPage(Peer peer, SessionControl sessions) {
                         .filter(id -> Long.compareUnsigned(id, query.after()) > 0)
                         .sorted(Long::compareUnsigned)
                         .iterator();
-        List<JsonObject> rows = new ArrayList<>();
+        List<ListedSession> rows = new ArrayList<>();
         int characters = 0;
         boolean more = false;
         while (ids.hasNext() && !more) {
             long id = ids.next();
-            ClientConnection connection = connections.get(id);
-            ClientInfo client =
-                    connection == null ? ClientInfo.unknown(id) : sessions.info(connection);
+            ClientInfo client = sessions.info(id, connections);
             if (query.matches(client)) {
-                JsonObject row = row(client, connection);
-                characters += row.toString().length();
+                ListedSession row = row(client, connections.get(id));
+                characters += JsonRecords.write(row).toString().length();
                 more = rows.size() == query.rows() || characters > CHARACTERS_MAX;
                 if (!more) {
                     rows.add(row);
                 }
             }
         }
-        return new JsonObject().put("sessions", rows).put("more", more);
+        return new Reports.SessionList(rows, more);
     }
 
-    private JsonObject row(ClientInfo client, ClientConnection connection) {
+    private ListedSession row(ClientInfo client, ClientConnection connection) {
         long id = client.sessionId();
-        JsonObject row = ReportJson.client(client).put("connected", connection != null);
-        peer.readTree(tree ->
-                row.put("timeoutMillis", tree.sessions().get(id))
-                        .put("ephemeralCount", tree.ephemeralCount(id)));
-        return connection == null
-                ? row
-                : row.put("timeoutMillis", connection.session().timeoutMillis())
-                        .put("connectedSince", connection.stats().establishedMillis());
+        Optional<ClientConnection> own = Optional.ofNullable(connection);
+        return new ListedSession(
+                Reports.Client.of(client),
+                own.isPresent(),
+                own.map(each -> each.session().timeoutMillis())
+                        .orElseGet(() -> peer.readTree(tree -> tree.sessions().get(id))),
+                peer.readTree(tree -> tree.ephemeralCount(id)),
+                own.map(each -> each.stats().establishedMillis()));
     }
 }

@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import zabra.json.JsonObject;
 import zabra.peer.Peer;
 import zabra.peer.connection.ClientConnection;
 import zabra.peer.connection.WaitReason;
@@ -18,6 +17,8 @@ import zabra.peer.load.Accounting;
 import zabra.peer.load.ClientInfo;
 import zabra.protocol.Stat;
 import zabra.protocol.Zxid;
+import zabra.server.reports.Reports;
+import zabra.server.reports.Reports.Client;
 import zabra.tree.SubtreeSize;
 import zabra.tree.ZnodeView;
 import zabra.tree.watch.Watcher;
@@ -27,26 +28,21 @@ record TreeReports(Peer peer, SessionControl sessions) {
     private static final int LISTED_MAX = 100;
     private static final int WATCH_SAMPLES = 5_000;
 
-    JsonObject subtrees() {
+    Reports.Sizes subtrees() {
         Set<String> listed = new HashSet<>();
         List<SubtreeSize> byCount =
                 peer.readTree(tree -> tree.largestSubtrees(ReportJson.ROWS, SubtreeSize::znodes));
         List<SubtreeSize> byBytes =
                 peer.readTree(tree -> tree.largestSubtrees(ReportJson.ROWS, SubtreeSize::bytes));
-        return new JsonObject()
-                .put(
-                        "largest",
-                        Stream.concat(byCount.stream(), byBytes.stream())
-                                .filter(size -> listed.add(size.path()))
-                                .map(size ->
-                                        new JsonObject()
-                                                .put("path", size.path())
-                                                .put("znodes", size.znodes())
-                                                .put("bytes", size.bytes())))
-                .put("watched", watched());
+        return new Reports.Sizes(
+                Stream.concat(byCount.stream(), byBytes.stream())
+                        .filter(size -> listed.add(size.path()))
+                        .map(size -> new Reports.Size(size.path(), size.znodes(), size.bytes()))
+                        .toList(),
+                watched());
     }
 
-    private Stream<JsonObject> watched() {
+    private List<Reports.Watches> watched() {
         List<Map.Entry<String, Integer>> sample = new ArrayList<>();
         peer.watches().sample(WATCH_SAMPLES, (path, count) -> sample.add(Map.entry(path, count)));
         Map<String, Integer> counts = new TreeMap<>();
@@ -57,13 +53,11 @@ record TreeReports(Peer peer, SessionControl sessions) {
         return counts.entrySet().stream()
                 .sorted(Map.Entry.comparingByValue(Comparator.reverseOrder()))
                 .limit(ReportJson.ROWS)
-                .map(each ->
-                        new JsonObject()
-                                .put("path", each.getKey())
-                                .put("watches", each.getValue()));
+                .map(each -> new Reports.Watches(each.getKey(), each.getValue()))
+                .toList();
     }
 
-    JsonObject znode(String path) {
+    Reports.Znode znode(String path) {
         ZnodeView view = new ZnodeView();
         Stat stat = peer.readTree(tree -> tree.find(path, view) ? view.stat() : null);
         long owner = stat == null ? 0 : stat.ephemeralOwner();
@@ -71,66 +65,50 @@ record TreeReports(Peer peer, SessionControl sessions) {
         peer.watches()
                 .forEachWatcherOf(path, (watcher, kind) -> watchers.add(Map.entry(watcher, kind)));
         List<LockQueue.Entry> queue = peer.readTree(tree -> LockQueue.read(tree, path));
-        return new JsonObject()
-                .put("exists", stat != null)
-                .put("pzxid", stat == null ? null : Zxid.toString(stat.pzxid()))
-                .put("queueLength", queue == null ? null : queue.size())
-                .put(
-                        "queue",
-                        queue == null || queue.isEmpty()
-                                ? List.of()
-                                : queue(LockQueue.sorted(queue)))
-                .put(
-                        "owner",
-                        owner == 0
-                                ? null
-                                : ReportJson.client(
-                                        sessions.find(owner).orElse(ClientInfo.unknown(owner))))
-                .put("watcherCount", watchers.size())
-                .put(
-                        "watchers",
-                        watchers.stream()
-                                .limit(LISTED_MAX)
-                                .map(each ->
-                                        ReportJson.client(((ClientHandle) each.getKey()).info())
-                                                .put("kind", each.getValue())));
+        return new Reports.Znode(
+                stat != null,
+                stat == null ? null : Zxid.toString(stat.pzxid()),
+                queue == null ? null : queue.size(),
+                queue == null || queue.isEmpty() ? List.of() : queue(LockQueue.sorted(queue)),
+                owner == 0
+                        ? null
+                        : Client.of(sessions.find(owner).orElse(ClientInfo.unknown(owner))),
+                watchers.size(),
+                watchers.stream().limit(LISTED_MAX).map(TreeReports::watch).toList());
     }
 
-    private List<JsonObject> queue(List<LockQueue.Entry> entries) {
+    private static Reports.Watch watch(Map.Entry<Watcher, String> kind) {
+        return new Reports.Watch(Client.of(((ClientHandle) kind.getKey()).info()), kind.getValue());
+    }
+
+    private List<Reports.Waiter> queue(List<LockQueue.Entry> entries) {
         Map<Long, ClientConnection> connections = sessions.connections();
-        List<JsonObject> rows = new ArrayList<>();
+        List<Reports.Waiter> rows = new ArrayList<>();
         for (int i = 0; i < Math.min(entries.size(), LISTED_MAX); i++) {
             LockQueue.Entry entry = entries.get(i);
-            ClientConnection connection = connections.get(entry.sessionId());
-            rows.add(
-                    ReportJson.client(
-                                    connection == null
-                                            ? ClientInfo.unknown(entry.sessionId())
-                                            : sessions.info(connection))
-                            .put("name", entry.name())
-                            .put("role", LockQueue.role(entries, i))
-                            .put("since", entry.since()));
+            ClientInfo client = sessions.info(entry.sessionId(), connections);
+            String role = LockQueue.role(entries, i);
+            rows.add(new Reports.Waiter(Client.of(client), entry.name(), role, entry.since()));
         }
         return rows;
     }
 
     /** Null if there is no such session. */
-    JsonObject session(long sessionId) {
+    Reports.Session session(long sessionId) {
         Optional<ClientInfo> client = sessions.find(sessionId);
         Integer timeout = peer.readTree(tree -> tree.sessions().get(sessionId));
         if (client.isEmpty() && timeout == null) {
             return null;
         }
         List<String> ephemerals = peer.readTree(tree -> tree.ephemerals(sessionId));
-        return ReportJson.client(client.orElse(ClientInfo.unknown(sessionId)))
-                .put("connected", client.isPresent())
-                .put(
-                        "waitsFor",
-                        sessions.waitReasons(sessionId)
-                                .map(reasons -> reasons.stream().map(WaitReason::label))
-                                .orElse(null))
-                .put("timeoutMillis", timeout)
-                .put("ephemeralCount", ephemerals.size())
-                .put("ephemerals", ephemerals.stream().limit(LISTED_MAX).map(Accounting::cut));
+        return new Reports.Session(
+                Client.of(client.orElse(ClientInfo.unknown(sessionId))),
+                client.isPresent(),
+                sessions.waitReasons(sessionId)
+                        .map(reasons -> reasons.stream().map(WaitReason::label).toList())
+                        .orElse(null),
+                timeout,
+                ephemerals.size(),
+                ephemerals.stream().limit(LISTED_MAX).map(Accounting::cut).toList());
     }
 }

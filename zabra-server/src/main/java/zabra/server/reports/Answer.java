@@ -1,51 +1,37 @@
 package zabra.server.reports;
 
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
-import zabra.protocol.Printable;
+import zabra.json.JsonRecords;
+import zabra.json.JsonRecords.Inline;
 
 /**
  * What one server has answered.
  *
  * @param address empty if it is not known
+ * @param json null if there is no report
  * @param problem empty if there is a report
  */
-public record Answer(long sid, String address, Row report, String problem) {
+public record Answer(long sid, String address, Object json, String problem) {
+    /** A row and its server, which is null for a client that is connected to none. */
+    public record Located<T extends Record>(@Inline T row, Long server) {}
+
     public boolean isGood() {
         return problem.isEmpty();
     }
 
-    /** A table of the report, with the server in each row. */
-    Stream<Row> rows(String name) {
-        return report.rows(name).stream().map(row -> row.put("server", sid));
+    /** The answer as one of the {@link Reports}. Without an answer, that report is empty. */
+    public <R extends Record> R as(Class<R> report) {
+        return JsonRecords.read(report, json);
     }
 
-    /** The start of a result: which servers are in it. */
-    public static Row heading(List<Answer> all) {
-        return Row.empty()
-                .put("complete", all.stream().allMatch(Answer::isGood))
-                .putRows("servers", all.stream().map(Answer::server).toList());
-    }
-
-    /** One line for each server that is missing from a result. */
-    public static Stream<String> missing(Row result) {
-        return result.rows("servers").stream()
-                .filter(row -> !row.text("problem").isEmpty())
-                .map(row ->
-                        Printable.line(
-                                "server "
-                                        + row.text("server")
-                                        + " is not included: "
-                                        + row.text("problem")));
-    }
-
-    private Row server() {
-        Row row =
-                Row.empty()
-                        .put("server", sid)
-                        .put("address", address)
-                        .put("problem", isGood() ? null : problem);
-        row.fields().putAll(report.row("total").fields());
-        return row;
+    /** The rows of one table from all servers. */
+    static <R extends Record, T extends Record> Stream<Located<T>> rows(
+            List<Answer> all, Class<R> report, Function<R, List<T>> table) {
+        return all.stream()
+                .flatMap(each ->
+                        table.apply(each.as(report)).stream()
+                                .map(row -> new Located<>(row, each.sid)));
     }
 }

@@ -7,13 +7,46 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BinaryOperator;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import zabra.json.JsonRecords.Inline;
+import zabra.server.events.Timeline;
+import zabra.server.reports.Answer.Located;
+import zabra.server.reports.Reports.Ended;
+import zabra.server.reports.Reports.IdentityLoad;
+import zabra.server.reports.Reports.Load;
+import zabra.server.reports.Reports.PathLoad;
+import zabra.server.reports.Reports.Rates;
+import zabra.server.reports.Reports.Size;
+import zabra.server.reports.Reports.Sizes;
+import zabra.server.reports.Reports.Watches;
 
-/** Merges the load reports of all servers. */
-public final class EnsembleLoad {
-    private EnsembleLoad() {}
+/** The merged {@link Reports} of all servers. The names of the components appear in JSON. */
+public record EnsembleLoad(
+        @Inline Traffic traffic,
+        @Inline Sizes sizes,
+        @Inline Events events,
+        @Inline Limits limits,
+        @Inline Capacity capacity) {
+    public record Traffic(
+            double seconds,
+            Rates total,
+            List<Located<Reports.ClientLoad>> clients,
+            List<IdentityLoad> identities,
+            List<PathLoad> paths,
+            List<PathLoad> subtrees) {}
+
+    public record Events(
+            List<Located<Reports.Slow>> slow,
+            List<Located<Ended>> ended,
+            List<Located<Timeline.Entry>> timeline) {}
+
+    public record Limits(List<Located<Reports.Limit>> limits, List<String> problems) {}
+
+    public record Capacity(List<Located<Reports.Usage>> capacity, List<Long> capacityUnknown) {}
 
     /**
      * Asks for everything that {@code zabra top} shows.
@@ -21,160 +54,107 @@ public final class EnsembleLoad {
      * @param query the path of the load report, such as {@code /load/now}
      * @param withSubtrees whether to ask for sizes and watches, which takes the servers' tree lock
      */
-    public static Row read(ReportSource servers, String query, boolean withSubtrees)
+    public static Result<EnsembleLoad> read(
+            ReportSource servers, String query, boolean withSubtrees)
             throws IOException, InterruptedException {
         List<Answer> load = servers.askAll(query);
         List<Answer> events = servers.askAgain(load, "/events");
         List<Answer> limits = servers.askAgain(events, "/limits");
         List<Answer> last = withSubtrees ? servers.askAgain(limits, "/subtrees") : limits;
-        Row all =
-                Answer.heading(
-                        IntStream.range(0, load.size())
-                                .mapToObj(i -> last.get(i).isGood() ? load.get(i) : last.get(i))
-                                .toList());
-        addTraffic(all, load);
-        if (withSubtrees) {
-            addSubtrees(all, last);
-        }
-        addEvents(all, events);
-        addLimits(all, limits);
         // Older releases have no such report, which does not make the rest incomplete.
-        return addCapacity(all, servers.askAgain(last, "/capacity"));
+        Capacity capacity = capacity(servers.askAgain(last, "/capacity"));
+        return Result.of(
+                IntStream.range(0, load.size())
+                        .mapToObj(i -> last.get(i).isGood() ? load.get(i) : last.get(i))
+                        .toList(),
+                new EnsembleLoad(
+                        traffic(load), sizes(last), events(events), limits(limits), capacity));
     }
 
-    /** Adds the merged answers to {@code /load/…} to a result. */
-    public static Row addTraffic(Row all, List<Answer> load) {
-        all.put(
-                "seconds",
-                load.stream()
-                        .mapToDouble(each -> each.report().number("seconds"))
-                        .max()
-                        .orElseThrow());
-        all.put(
-                "total",
-                load.stream()
-                        .map(each -> each.report().row("total"))
-                        .reduce(Row.empty(), EnsembleLoad::addRates));
-        all.putRows("clients", descending(rows(load, "clients"), "requests"));
-        all.putRows(
-                "identities",
-                descending(
-                        merge(load, "identities", "identity", EnsembleLoad::addRates), "requests"));
-        for (String table : List.of("paths", "subtrees")) {
-            all.putRows(
-                    table,
-                    descending(merge(load, table, "path", EnsembleLoad::addRates), "requests"));
-        }
-        return all;
+    public static Traffic traffic(List<Answer> answers) {
+        List<Load> all = answers.stream().map(each -> each.as(Load.class)).toList();
+        Stream<IdentityLoad> identities =
+                merge(
+                        all.stream().flatMap(each -> each.identities().stream()),
+                        IdentityLoad::identity,
+                        (a, b) -> new IdentityLoad(a.identity(), a.rates().plus(b.rates())));
+        var clients = Answer.rows(answers, Load.class, Load::clients);
+        return new Traffic(
+                all.stream().mapToDouble(Load::seconds).max().orElse(0),
+                all.stream().map(Load::total).reduce(new Rates(0, 0, 0, 0), Rates::plus),
+                descending(clients, each -> each.row().rates().requests()),
+                descending(identities, each -> each.rates().requests()),
+                paths(all.stream().flatMap(each -> each.paths().stream())),
+                paths(all.stream().flatMap(each -> each.subtrees().stream())));
     }
 
-    /** The same for {@code /subtrees}. */
-    public static Row addSubtrees(Row all, List<Answer> subtrees) {
-        all.putRows(
-                "largest",
-                descending(merge(subtrees, "largest", "path", (first, _) -> first), "znodes"));
-        all.putRows(
-                "watched",
-                descending(
-                        merge(
-                                subtrees,
-                                "watched",
-                                "path",
-                                (a, b) ->
-                                        a.put(
-                                                "watches",
-                                                (long)
-                                                        (a.number("watches")
-                                                                + b.number("watches")))),
-                        "watches"));
-        return all;
+    private static List<PathLoad> paths(Stream<PathLoad> rows) {
+        BinaryOperator<PathLoad> add = (a, b) -> new PathLoad(a.path(), a.rates().plus(b.rates()));
+        return descending(merge(rows, PathLoad::path, add), each -> each.rates().requests());
     }
 
-    /** The same for {@code /events}. */
-    public static Row addEvents(Row all, List<Answer> events) {
-        all.putRows("slow", descending(rows(events, "slow"), "time"));
-        all.putRows(
-                "ended",
-                descending(
-                        byKey(rows(events, "ended"), "session", EnsembleLoad::betterInformed),
-                        "time"));
-        all.putRows("timeline", descending(rows(events, "timeline"), "time"));
-        return all;
+    /** All servers have the same znodes, but each has its own watches. */
+    public static Sizes sizes(List<Answer> answers) {
+        Stream<Size> sizes = Answer.rows(answers, Sizes.class, Sizes::largest).map(Located::row);
+        Stream<Watches> watches =
+                Answer.rows(answers, Sizes.class, Sizes::watched).map(Located::row);
+        BinaryOperator<Watches> add = (a, b) -> new Watches(a.path(), a.watches() + b.watches());
+        return new Sizes(
+                descending(merge(sizes, Size::path, (first, _) -> first), Size::znodes),
+                descending(merge(watches, Watches::path, add), Watches::watches));
     }
 
-    /** The same for {@code /limits}: one row for each limit on each server. */
-    public static Row addLimits(Row all, List<Answer> limits) {
-        return all.putRows(
-                        "limits",
-                        rows(limits, "limits")
-                                .sorted(Comparator.comparing(row -> row.text("name")))
-                                .toList())
-                .put(
-                        "problems",
-                        limits.stream()
-                                .flatMap(each -> each.report().list("problems").stream())
-                                .distinct()
-                                .toList());
+    /** All servers see a session end. The one that caused it, or had its client last, knows why. */
+    public static Events events(List<Answer> answers) {
+        var slow = Answer.rows(answers, Reports.Events.class, Reports.Events::slow);
+        var ended = Answer.rows(answers, Reports.Events.class, Reports.Events::ended);
+        var timeline = Answer.rows(answers, Reports.Events.class, Reports.Events::timeline);
+        Comparator<Located<Ended>> knowledge =
+                Comparator.comparing((Located<Ended> end) -> !end.row().reason().equals("expired"))
+                        .thenComparingLong(end -> end.row().lastConnected());
+        ended = merge(ended, end -> end.row().client().session(), BinaryOperator.maxBy(knowledge));
+        return new Events(
+                descending(slow, each -> each.row().time()),
+                descending(ended, each -> each.row().time()),
+                descending(timeline, each -> each.row().time()));
     }
 
-    /**
-     * The same for {@code /capacity}. A fact of the tree appears once, from the server on which it
-     * is nearest to its limit.
-     */
-    public static Row addCapacity(Row all, List<Answer> capacity) {
+    /** One row for each limit on each server. */
+    public static Limits limits(List<Answer> answers) {
+        return new Limits(
+                Answer.rows(answers, Reports.Limits.class, Reports.Limits::limits)
+                        .sorted(Comparator.comparing(each -> each.row().name()))
+                        .toList(),
+                answers.stream()
+                        .flatMap(each -> each.as(Reports.Limits.class).problems().stream())
+                        .distinct()
+                        .toList());
+    }
+
+    /** A fact of the tree appears once, from the server on which it is nearest to its limit. */
+    public static Capacity capacity(List<Answer> answers) {
+        var all = Answer.rows(answers, Reports.Capacity.class, Reports.Capacity::capacity);
         Set<List<String>> seen = new HashSet<>();
-        return all.putRows(
-                        "capacity",
-                        descending(rows(capacity, "capacity"), "share").stream()
-                                .filter(row ->
-                                        !row.is("replicated")
-                                                || seen.add(
-                                                        List.of(
-                                                                row.text("kind"),
-                                                                row.text("subject"))))
-                                .toList())
-                .put(
-                        "capacityUnknown",
-                        capacity.stream().filter(each -> !each.isGood()).map(Answer::sid).toList());
+        return new Capacity(
+                descending(all, each -> each.row().share()).stream()
+                        .filter(each -> !each.row().replicated() || seen.add(fact(each.row())))
+                        .toList(),
+                answers.stream().filter(each -> !each.isGood()).map(Answer::sid).toList());
     }
 
-    static Stream<Row> rows(List<Answer> answers, String table) {
-        return answers.stream().flatMap(each -> each.rows(table));
+    private static List<String> fact(Reports.Usage usage) {
+        return List.of(usage.kind(), usage.subject().orElse(""));
     }
 
-    private static Stream<Row> merge(
-            List<Answer> answers, String table, String key, BinaryOperator<Row> combine) {
-        return byKey(
-                answers.stream().flatMap(each -> each.report().rows(table).stream()), key, combine);
-    }
-
-    private static Stream<Row> byKey(Stream<Row> rows, String key, BinaryOperator<Row> combine) {
+    private static <T> Stream<T> merge(
+            Stream<T> rows, Function<T, String> key, BinaryOperator<T> combine) {
         return rows
-                .collect(
-                        Collectors.toMap(
-                                row -> row.text(key), row -> row, combine, LinkedHashMap::new))
+                .collect(Collectors.toMap(key, row -> row, combine, LinkedHashMap::new))
                 .values()
                 .stream();
     }
 
-    public static List<Row> descending(Stream<Row> rows, String field) {
-        return rows.sorted(Comparator.comparingDouble(row -> -row.number(field))).toList();
-    }
-
-    private static Row addRates(Row sum, Row more) {
-        for (String rate : List.of("requests", "writes", "bytes")) {
-            sum.put(rate, sum.number(rate) + more.number(rate));
-        }
-        return sum.put("error", Math.hypot(sum.number("error"), more.number("error")));
-    }
-
-    /**
-     * Every server sees a session end. The one that caused it, or had its client last, knows why.
-     */
-    private static Row betterInformed(Row first, Row second) {
-        return BinaryOperator.maxBy(
-                        Comparator.comparing((Row row) -> !row.text("reason").equals("expired"))
-                                .thenComparingDouble(row -> row.number("lastConnected")))
-                .apply(first, second);
+    public static <T> List<T> descending(Stream<T> rows, ToDoubleFunction<T> amount) {
+        return rows.sorted(Comparator.comparingDouble(amount).reversed()).toList();
     }
 }

@@ -2,6 +2,7 @@ package zabra.server.reports;
 
 import java.io.IOException;
 import java.util.List;
+import zabra.server.survey.Survey;
 
 /**
  * The members of an ensemble, as one user can ask them. Paths are relative to {@code
@@ -18,8 +19,13 @@ public interface ReportSource {
      */
     List<Answer> askAll(String path) throws IOException, InterruptedException;
 
+    /** Asks one server, and waits for its answer or its problem. Any thread may call this. */
+    Answer ask(Answer server, String path);
+
     /** Asks the servers that have answered before. The others keep their problems. */
-    List<Answer> askAgain(List<Answer> before, String path) throws InterruptedException;
+    default List<Answer> askAgain(List<Answer> before, String path) {
+        return Survey.askAll(before, each -> each.isGood() ? ask(each, path) : each);
+    }
 
     /** Returns false if that server has nothing at the path. */
     boolean delete(Answer server, String path) throws IOException, InterruptedException;

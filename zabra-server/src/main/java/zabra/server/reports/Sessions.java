@@ -9,9 +9,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import zabra.protocol.Paths;
+import zabra.server.reports.Answer.Located;
+import zabra.server.reports.Reports.Client;
+import zabra.server.reports.Reports.ListedSession;
+import zabra.server.reports.Reports.Session;
+import zabra.server.reports.Reports.SessionList;
+import zabra.server.reports.Reports.Waiter;
+import zabra.server.reports.Reports.Znode;
 
 /**
  * Finds sessions on any server of an ensemble, and ends them. Ids are written as {@code 0x1a2b}.
@@ -28,135 +36,131 @@ public record Sessions(ReportSource servers) {
         }
     }
 
+    /** The result of {@link #who}. {@code owner} and {@code queueLength} may be null. */
+    public record Who(
+            String path,
+            boolean exists,
+            Located<Client> owner,
+            long watcherCount,
+            List<Located<Reports.Watch>> watchers,
+            Integer queueLength,
+            List<Located<Waiter>> queue) {}
+
+    /** {@code next} is the id behind which the next page begins; null on the last page. */
+    public record Page(List<Located<ListedSession>> sessions, String next) {}
+
+    /** The result of {@link #list}. */
+    public record All(List<Located<ListedSession>> sessions) {}
+
     /** Who owns or watches a znode, and who holds it or waits for it as a lock. */
-    public Row who(String path) throws IOException, InterruptedException {
+    public Result<Who> who(String path) throws IOException, InterruptedException {
         List<Answer> answers = servers.askAll("/znode" + (path.equals(Paths.ROOT) ? "" : path));
-        Row owner =
-                answers.stream()
-                        .filter(each -> !each.report().text("owner").isEmpty())
-                        .map(each -> located(each, each.report().row("owner")))
-                        .max(Comparator.comparing(row -> row.text("address")))
+        List<Znode> all = answers.stream().map(each -> each.as(Znode.class)).toList();
+        Located<Client> owner =
+                Answer.rows(answers, Znode.class, each -> Stream.ofNullable(each.owner()).toList())
+                        .max(Comparator.comparing(each -> each.row().address()))
+                        .map(each -> located(each.row(), each.row(), each.server()))
                         .orElse(null);
-        Row newest =
-                answers.stream()
-                        .map(Answer::report)
-                        .filter(report -> !report.text("pzxid").isEmpty())
-                        .max(Comparator.comparing(report -> Long.decode(report.text("pzxid"))))
-                        .orElse(Row.empty());
-        return Answer.heading(answers)
-                .put("path", path)
-                .put("exists", answers.stream().anyMatch(each -> each.report().is("exists")))
-                .put("owner", owner)
-                .put(
-                        "watcherCount",
-                        (long)
-                                answers.stream()
-                                        .mapToDouble(each -> each.report().number("watcherCount"))
-                                        .sum())
-                .putRows("watchers", EnsembleLoad.rows(answers, "watchers").toList())
-                .put("queueLength", newest.fields().get("queueLength"))
-                .putRows("queue", queue(newest, answers));
+        Optional<Znode> newest =
+                all.stream()
+                        .filter(each -> each.pzxid() != null)
+                        .max(Comparator.comparing(each -> Long.decode(each.pzxid())));
+        return Result.of(
+                answers,
+                new Who(
+                        path,
+                        all.stream().anyMatch(Znode::exists),
+                        owner,
+                        all.stream().mapToLong(Znode::watcherCount).sum(),
+                        Answer.rows(answers, Znode.class, Znode::watchers).toList(),
+                        newest.map(Znode::queueLength).orElse(null),
+                        newest.map(each -> queue(each, answers)).orElse(List.of())));
     }
 
     /** The queue of one report, with each client as its own server describes it. */
-    private static List<Row> queue(Row report, List<Answer> answers) {
-        Map<String, Row> connected = new HashMap<>();
-        EnsembleLoad.rows(answers, "queue")
-                .filter(row -> !row.text("address").isEmpty())
-                .forEach(row -> connected.put(row.text("name"), row));
-        return report.rows("queue").stream()
-                .map(row ->
-                        connected
-                                .getOrDefault(row.text("name"), row.put("server", null))
-                                .put("role", row.text("role")))
-                .toList();
+    private static List<Located<Waiter>> queue(Znode report, List<Answer> answers) {
+        Map<String, Located<Waiter>> connected = new HashMap<>();
+        Answer.rows(answers, Znode.class, Znode::queue)
+                .filter(each -> !each.row().client().address().isEmpty())
+                .forEach(each -> connected.put(each.row().name(), each));
+        List<Located<Waiter>> queue = new ArrayList<>();
+        for (Waiter row : report.queue()) {
+            Located<Waiter> own = connected.getOrDefault(row.name(), new Located<>(row, null));
+            Waiter waiter =
+                    new Waiter(own.row().client(), row.name(), row.role(), own.row().since());
+            queue.add(new Located<>(waiter, own.server()));
+        }
+        return queue;
     }
 
-    /**
-     * One page of all sessions. Its field {@code next} is the id behind which the next page begins,
-     * or null.
-     */
-    public Row page(SessionQuery query) throws IOException, InterruptedException {
-        return page(servers.askAll(LIST + query.encode()));
+    public Result<Page> page(SessionQuery query) throws IOException, InterruptedException {
+        List<Answer> answers = servers.askAll(LIST + query.encode());
+        return Result.of(answers, page(answers));
+    }
+
+    /** A page ends with the shortest page of a server, because that server may have more. */
+    private static Page page(List<Answer> answers) {
+        TreeMap<Long, Located<ListedSession>> byId = new TreeMap<>(Long::compareUnsigned);
+        BinaryOperator<Located<ListedSession>> newer =
+                BinaryOperator.maxBy(
+                        Comparator.comparing(each -> each.row().connectedSince().orElse(0L)));
+        Answer.rows(answers, SessionList.class, SessionList::sessions)
+                .map(each -> located(each.row(), each.row().client(), each.server()))
+                .forEach(each -> byId.merge(id(each.row()), each, newer));
+        Optional<ListedSession> end =
+                answers.stream()
+                        .map(each -> each.as(SessionList.class))
+                        .filter(SessionList::more)
+                        .map(report -> report.sessions().getLast())
+                        .min(Comparator.comparing(Sessions::id, Long::compareUnsigned));
+        end.ifPresent(last -> byId.tailMap(id(last), false).clear());
+        return new Page(
+                List.copyOf(byId.values()), end.map(last -> last.client().session()).orElse(null));
     }
 
     /** All sessions that match: see {@link SessionQuery}. */
-    public Row list(boolean limited, String text) throws IOException, InterruptedException {
-        List<Answer> answers =
-                servers.askAll(
-                        LIST + new SessionQuery(0, Integer.MAX_VALUE, limited, text).encode());
-        Row page = page(answers);
-        List<Row> all = new ArrayList<>(page.rows("sessions"));
-        while (!page.text("next").isEmpty()) {
-            answers =
-                    servers.askAgain(
-                            answers,
-                            LIST
-                                    + new SessionQuery(
-                                                    SessionQuery.id(page.text("next")),
-                                                    Integer.MAX_VALUE,
-                                                    limited,
-                                                    text)
-                                            .encode());
+    public Result<All> list(boolean limited, String text) throws IOException, InterruptedException {
+        LongFunction<String> after =
+                id -> LIST + new SessionQuery(id, Integer.MAX_VALUE, limited, text).encode();
+        List<Answer> answers = servers.askAll(after.apply(0));
+        Page page = page(answers);
+        List<Located<ListedSession>> all = new ArrayList<>(page.sessions());
+        while (page.next() != null) {
+            answers = servers.askAgain(answers, after.apply(SessionQuery.id(page.next())));
             page = page(answers);
-            all.addAll(page.rows("sessions"));
+            all.addAll(page.sessions());
         }
-        return Answer.heading(answers).putRows("sessions", all);
+        return Result.of(answers, new All(all));
     }
 
-    /**
-     * It ends where the shortest page of a server ends, because that server may have sessions
-     * behind it.
-     */
-    private static Row page(List<Answer> answers) {
-        TreeMap<Long, Row> byId = new TreeMap<>(Long::compareUnsigned);
-        for (Answer answer : answers) {
-            answer.rows("sessions")
-                    .forEach(row ->
-                            byId.merge(
-                                    id(row),
-                                    located(answer, row),
-                                    BinaryOperator.maxBy(
-                                            Comparator.comparingDouble(
-                                                    each -> each.number("connectedSince")))));
-        }
-        Optional<Long> end =
-                answers.stream()
-                        .map(Answer::report)
-                        .filter(report -> report.is("more"))
-                        .map(report -> id(report.rows("sessions").getLast()))
-                        .min(Long::compareUnsigned);
-        end.ifPresent(last -> byId.tailMap(last, false).clear());
-        return Answer.heading(answers)
-                .putRows("sessions", List.copyOf(byId.values()))
-                .put("next", end.map(last -> byId.get(last).text("session")).orElse(null));
+    private static long id(ListedSession session) {
+        return SessionQuery.id(session.client().session());
     }
 
-    private static long id(Row session) {
-        return SessionQuery.id(session.text("session"));
+    private static <T extends Record> Located<T> located(T row, Client client, Long reporter) {
+        return new Located<>(row, client.address().isEmpty() ? null : reporter);
     }
 
-    private static Row located(Answer answer, Row client) {
-        return client.put("server", client.text("address").isEmpty() ? null : answer.sid());
-    }
-
-    public Row show(String id) throws IOException, InterruptedException {
+    public Result<Located<Session>> show(String id) throws IOException, InterruptedException {
         List<Answer> reached = reach();
         return describe(reached, knowing(reached, id).getFirst());
     }
 
     /** Returns the session as it was before. */
-    public Row disconnect(String id) throws IOException, InterruptedException {
+    public Result<Located<Session>> disconnect(String id) throws IOException, InterruptedException {
         List<Answer> reached = reach();
         Answer server = knowing(reached, id).getFirst();
         if (!servers.delete(server, "/connections/" + id)) {
-            throw failure(reached, "session " + id + " is not connected to a server that answers");
+            throw new IOException(
+                    withMissing(
+                            reached,
+                            "session " + id + " is not connected to a server that answers"));
         }
         return describe(reached, server);
     }
 
     /** Returns the session as it was before, when it has ended. */
-    public Row expire(String id) throws IOException, InterruptedException {
+    public Result<Located<Session>> expire(String id) throws IOException, InterruptedException {
         List<Answer> reached = reach();
         List<Answer> knowing = knowing(reached, id);
         for (Answer server : knowing) {
@@ -165,12 +169,13 @@ public record Sessions(ReportSource servers) {
                 return describe(reached, knowing.getFirst());
             }
         }
-        throw failure(
-                reached,
-                "neither the server of session "
-                        + id
-                        + " nor the leader answers. With a server's zoo.cfg, zabra session expire"
-                        + " needs neither");
+        throw new IOException(
+                withMissing(
+                        reached,
+                        "neither the server of session "
+                                + id
+                                + " nor the leader answers. With a server's zoo.cfg, zabra session"
+                                + " expire needs neither"));
     }
 
     private void confirmEnd(Answer server, String id) throws IOException, InterruptedException {
@@ -194,7 +199,7 @@ public record Sessions(ReportSource servers) {
         List<Answer> knowing =
                 servers.askAgain(reached, "/sessions/" + id).stream()
                         .filter(Answer::isGood)
-                        .sorted(Comparator.comparing(each -> !each.report().is("connected")))
+                        .sorted(Comparator.comparing(each -> !each.as(Session.class).connected()))
                         .toList();
         if (knowing.isEmpty()) {
             // A server may have fallen silent since the first question.
@@ -207,19 +212,14 @@ public record Sessions(ReportSource servers) {
         return knowing;
     }
 
-    private static IOException failure(List<Answer> reached, String text) {
-        return new IOException(withMissing(reached, text));
-    }
-
     /** Also names the servers that gave no report, because the session may be there. */
     private static String withMissing(List<Answer> reached, String text) {
-        return Stream.concat(Stream.of(text), Answer.missing(Answer.heading(reached)))
+        return Stream.concat(Stream.of(text), Result.missing(reached.stream().map(Result::server)))
                 .collect(Collectors.joining("\n"));
     }
 
-    private static Row describe(List<Answer> reached, Answer server) {
-        Row result = Answer.heading(reached);
-        result.fields().putAll(located(server, server.report()).fields());
-        return result;
+    private static Result<Located<Session>> describe(List<Answer> reached, Answer server) {
+        Session session = server.as(Session.class);
+        return Result.of(reached, located(session, session.client(), server.sid()));
     }
 }

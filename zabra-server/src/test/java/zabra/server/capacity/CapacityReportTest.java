@@ -32,7 +32,7 @@ final class CapacityReportTest {
                 new CapacityReport(List.of(new Usage(kind, "/secret", 85, 100), fullest));
 
         assertThat(fullest.message()).contains("/secret%s", "90 %").doesNotContain("\n");
-        assertThat(report.json().toString()).contains("/secret");
+        assertThat(report.table().toString()).contains("/secret");
         assertThat(report.warnings())
                 .singleElement()
                 .asString()

@@ -2,14 +2,11 @@ package zabra.server.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import zabra.json.JsonReader;
 import zabra.peer.load.ClientInfo;
 import zabra.peer.load.Sample;
 import zabra.protocol.OpCode;
-import zabra.server.reports.Row;
 
 final class LoadReportTest {
     private static Sample newSession(String... identities) {
@@ -25,12 +22,10 @@ final class LoadReportTest {
     }
 
     @Test
-    void aCertificateIsNotBlamedForOtherSessionsOfItsHost() throws IOException {
+    void aCertificateIsNotBlamedForOtherSessionsOfItsHost() {
         List<Sample> samples = List.of(newSession(), newSession(), newSession("x509:CN=admin"));
-        assertThat(
-                        Row.of(JsonReader.read(new LoadReport(samples, 1).json().toString()))
-                                .rows("clients"))
-                .map(row -> row.number("writes") + " " + row.list("identities"))
+        assertThat(new LoadReport(samples, 1).report().clients())
+                .map(row -> row.rates().writes() + " " + row.client().identities())
                 .containsExactly("2.0 []", "1.0 [x509:CN=admin]");
     }
 }

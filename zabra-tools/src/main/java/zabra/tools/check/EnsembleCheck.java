@@ -1,6 +1,5 @@
 package zabra.tools.check;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -10,6 +9,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import zabra.consensus.quorum.Membership;
 import zabra.protocol.Zxid;
+import zabra.server.survey.Survey;
 import zabra.tools.connect.Connector;
 import zabra.tools.connect.ServerAddress;
 import zabra.tools.connect.ServerProbe;
@@ -20,31 +20,16 @@ final class EnsembleCheck {
     private static final long PAUSE_NANOS = 100_000_000L;
     private static final long CLOCK_MILLIS = 5_000;
 
-    /** A session id contains the id of its server modulo this number. */
-    private static final int SIDS = 256;
-
     private final List<ServerAddress> targets;
     private final Optional<Membership> configured;
     private final boolean allMustServe;
     private final boolean running;
-    private List<Probed> servers = List.of();
+    private List<ServerProbe> servers = List.of();
 
     /** Whether the quorum is lost while some server is stopped. */
     private boolean fragile;
 
     private CheckReport report = new CheckReport();
-
-    /** A server, its reported status, and the report for findings about it. */
-    private record Probed(ServerAddress target, ServerProbe probe, CheckReport report) {
-        OptionalLong sid() {
-            return target.sid().isPresent() ? target.sid() : probe.sid();
-        }
-
-        /** Its name at the start of a sentence. */
-        String name() {
-            return sid().isPresent() ? "Server " + sid().getAsLong() : target.toString();
-        }
-    }
 
     /**
      * @param configured the members in {@code zoo.cfg}; empty without one, or for a standalone
@@ -66,30 +51,21 @@ final class EnsembleCheck {
     /** Probes every server, and adds the findings to the report. */
     void check(Connector connector, CheckReport found) {
         report = found.about("the ensemble");
-        servers = new ArrayList<>();
-        for (ServerAddress target : targets) {
-            servers.add(
-                    new Probed(
-                            target,
-                            ServerProbe.of(target.address(), connector),
-                            found.about(target)));
-        }
+        servers = Survey.askAll(targets, target -> ServerProbe.of(target, connector));
         servers.forEach(this::describe);
-        List<Probed> serving = servingServers();
+        List<ServerProbe> serving = servingServers();
         if (serving.isEmpty()) {
             reportNoneServing();
             return;
         }
-        if (serving.stream()
-                .map(Probed::probe)
-                .anyMatch(one -> one.hasLimits() && !one.product().equals("Zabra"))) {
+        if (serving.stream().anyMatch(one -> one.hasLimits() && !one.product().equals("Zabra"))) {
             AdministratorCheck.foundLimits(report);
         }
         Optional<Membership> known =
-                serving.stream().flatMap(one -> one.probe().membership().stream()).findFirst();
+                serving.stream().flatMap(one -> one.membership().stream()).findFirst();
         if (configured.isEmpty()
                 && servers.size() == 1
-                && serving.getFirst().probe().mode().equals("standalone")) {
+                && serving.getFirst().mode().equals("standalone")) {
             reportStandalone(serving.getFirst());
             return;
         }
@@ -108,46 +84,53 @@ final class EnsembleCheck {
         versions(serving);
     }
 
-    private List<Probed> servingServers() {
-        return servers.stream().filter(one -> one.probe().serves()).toList();
+    private CheckReport about(ServerProbe server) {
+        return report.about(server.target());
+    }
+
+    /** Its name at the start of a sentence. */
+    private static String name(ServerProbe one) {
+        return one.id().isPresent() ? "Server " + one.id().getAsLong() : one.target().toString();
+    }
+
+    private List<ServerProbe> servingServers() {
+        return servers.stream().filter(ServerProbe::serves).toList();
     }
 
     /** The ids of the servers that served at the last {@link #check}. */
     List<Long> serving() {
-        return servingServers().stream().flatMap(one -> one.sid().stream().boxed()).toList();
+        return servingServers().stream().flatMap(one -> one.id().stream().boxed()).toList();
     }
 
     /** The versions of the ZooKeeper servers that answered the last {@link #check}. */
     List<String> zooKeeperVersions() {
         return servers.stream()
-                .map(Probed::probe)
                 .filter(one -> !one.product().equals("Zabra") && !one.version().isEmpty())
                 .map(ServerProbe::version)
                 .toList();
     }
 
-    private void describe(Probed server) {
-        ServerProbe probe = server.probe();
-
+    private void describe(ServerProbe probe) {
+        CheckReport own = about(probe);
         if (!probe.connectError().isEmpty()) {
-            server.report.add(
+            own.add(
                     allMustServe ? Finding.Severity.BLOCKER : Finding.Severity.WARNING,
                     "server-down",
                     "It does not answer: " + probe.connectError() + ".",
-                    server.target().isOwn()
+                    probe.target().isOwn()
                             ? "Start it, if it is to run now."
                             : "Start it, or look at the network between here and there.");
             return;
         }
         if (!probe.serves()) {
-            server.report.blocker(
+            own.blocker(
                     "server-not-serving",
-                    "It answers, but serves nobody: it has found no leader, or still reads its"
-                            + " data.",
+                    "It answers, but serves nobody: it has found no leader, or still reads"
+                            + " its data.",
                     "Wait until it serves; its log says what it waits for.");
             return;
         }
-        server.report.ok(
+        own.ok(
                 "server-good",
                 probe.product()
                         + (probe.mode().isEmpty() ? "" : ", " + probe.mode())
@@ -156,7 +139,7 @@ final class EnsembleCheck {
                                 .collect(Collectors.joining())
                         + ".");
         if (!probe.loginError().isEmpty()) {
-            server.report.warning(
+            own.warning(
                     "server-login",
                     "The login failed, so its clock and its znodes were not checked: "
                             + probe.loginError()
@@ -164,31 +147,33 @@ final class EnsembleCheck {
                     "Give a valid login with --client-configuration or --auth-file.");
         }
         if (!probe.refused().isEmpty()) {
-            server.report.warning(
+            own.warning(
                     "server-words",
                     "It may not be asked "
                             + String.join(", ", probe.refused())
                             + ": what these words tell was not looked at.",
-                    "To have it checked, too, set 4lw.commands.whitelist=srvr,mntr,conf,cons.");
+                    "To have it checked, too, set"
+                            + " 4lw.commands.whitelist=srvr,mntr,conf,cons.");
         }
         if (probe.number("digest_mismatches_count").orElse(0) > 0) {
-            server.report.warning(
+            own.warning(
                     "server-digest",
                     "It has found "
                             + probe.number("digest_mismatches_count").getAsLong()
-                            + " times that its state is not the leader's (digest mismatches).",
-                    "Compare the servers' data. A wrong one gets the right data when it starts with"
-                            + " an empty version-2.");
+                            + " times that its state is not the leader's (digest"
+                            + " mismatches).",
+                    "Compare the servers' data. A wrong one gets the right data when it"
+                            + " starts with an empty version-2.");
         }
         long ahead = probe.clockAheadMillis().orElse(0);
         if (Math.abs(ahead) > CLOCK_MILLIS) {
-            server.report.warning(
+            own.warning(
                     "server-clock",
                     "Its clock is "
                             + Math.abs(ahead) / 1000
                             + (ahead > 0 ? " s ahead of" : " s behind")
                             + " that of this machine.",
-                    "Synchronize the clocks: times of znodes jump when the leader changes.");
+                    "Synchronize the clocks: times of znodes jump when the leader" + " changes.");
         }
     }
 
@@ -216,27 +201,26 @@ final class EnsembleCheck {
     private boolean isStopped() {
         return !running
                 && configured.filter(all -> all.members().size() == servers.size()).isPresent()
-                && servers.stream().allMatch(one -> one.probe().isPortClosed());
+                && servers.stream().allMatch(ServerProbe::isPortClosed);
     }
 
     /** Only distinct members count for a quorum. */
-    private void identities(List<Probed> serving) {
+    private void identities(List<ServerProbe> serving) {
         Set<Long> seen = new TreeSet<>();
-        for (Probed server : serving) {
-            String mode = server.probe().mode();
-            OptionalLong said = server.probe().sid();
+        for (ServerProbe server : serving) {
+            CheckReport own = about(server);
+            String mode = server.mode();
+            OptionalLong said = server.sid();
             if (mode.isEmpty()) {
-                server.report.unknown(
-                        "server-role", "It does not tell its role.", "Allow the word srvr.");
-            } else if (!server.probe().isVoter() && !mode.equals("observer")) {
-                server.report.blocker(
+                own.unknown("server-role", "It does not tell its role.", "Allow the word srvr.");
+            } else if (!server.isVoter() && !mode.equals("observer")) {
+                own.blocker(
                         "server-outside",
                         "It is not in a quorum: its mode is " + mode + ".",
                         "Look at its server lines and its log.");
             } else if (said.isPresent()
-                    && ((said.getAsLong() - server.sid().getAsLong()) % SIDS != 0
-                            || !seen.add(server.sid().getAsLong()))) {
-                server.report.unknown(
+                    && (server.isOtherServer() || !seen.add(server.id().getAsLong()))) {
+                own.unknown(
                         "server-identity",
                         "Server "
                                 + said.getAsLong()
@@ -246,26 +230,28 @@ final class EnsembleCheck {
         }
     }
 
-    private void reportStandalone(Probed server) {
-        server.report.warning(
-                "server-alone",
-                "It stands alone: while it is replaced its clients wait. Their sessions go on when"
-                        + " it is back within their timeouts.",
-                "");
+    private void reportStandalone(ServerProbe server) {
+        about(server)
+                .warning(
+                        "server-alone",
+                        "It stands alone: while it is replaced its clients wait. Their sessions go"
+                                + " on when it is back within their timeouts.",
+                        "");
     }
 
     /** Checks that the servers agree on the members, and keep a quorum when one stops. */
-    private void members(Membership members, List<Probed> serving) {
-        for (Probed server : serving) {
-            Optional<Membership> theirs = server.probe().membership();
+    private void members(Membership members, List<ServerProbe> serving) {
+        for (ServerProbe server : serving) {
+            Optional<Membership> theirs = server.membership();
             if (theirs.isPresent() && !theirs.get().hasSameMembers(members)) {
-                server.report.blocker(
-                        "ensemble-members-differ",
-                        "Its server lines are not the others': it has servers "
-                                + theirs.get().members().keySet()
-                                + " with other addresses or roles.",
-                        "Give all servers the same lines first, by a restart of one after the"
-                                + " other.");
+                about(server)
+                        .blocker(
+                                "ensemble-members-differ",
+                                "Its server lines are not the others': it has servers "
+                                        + theirs.get().members().keySet()
+                                        + " with other addresses or roles.",
+                                "Give all servers the same lines first, by a restart of one after"
+                                        + " the other.");
             }
         }
         if (members.members().size() > servers.size()) {
@@ -279,12 +265,11 @@ final class EnsembleCheck {
                     "Name all of them: HOST:PORT,HOST:PORT,…");
             return;
         }
-        List<String> needed = new ArrayList<>();
-        for (Probed server : serving) {
-            if (server.probe().isVoter() && !isQuorum(members, serving, server)) {
-                needed.add(server.name());
-            }
-        }
+        List<String> needed =
+                serving.stream()
+                        .filter(one -> one.isVoter() && !isQuorum(members, serving, one))
+                        .map(EnsembleCheck::name)
+                        .toList();
         fragile = !needed.isEmpty();
         if (!fragile) {
             return;
@@ -301,27 +286,25 @@ final class EnsembleCheck {
                         : "Bring the other servers back first.");
     }
 
-    private static boolean isQuorum(Membership members, List<Probed> serving, Probed stopped) {
-        List<Probed> left =
-                serving.stream()
-                        .filter(one -> !one.equals(stopped) && one.probe().isVoter())
-                        .toList();
-        if (left.stream().allMatch(one -> one.sid().isPresent())) {
-            Set<Long> sids = new TreeSet<>();
-            left.forEach(one -> sids.add(one.sid().getAsLong()));
-            return members.quorums().containsQuorum(sids);
-        }
-        return left.size() > members.voters().size() / 2;
+    private static boolean isQuorum(
+            Membership members, List<ServerProbe> serving, ServerProbe stopped) {
+        List<ServerProbe> left =
+                serving.stream().filter(one -> !one.equals(stopped) && one.isVoter()).toList();
+        List<Long> sids = left.stream().flatMap(one -> one.id().stream().boxed()).toList();
+        return sids.size() == left.size()
+                ? members.quorums().containsQuorum(new TreeSet<>(sids))
+                : left.size() > members.voters().size() / 2;
     }
 
-    private Optional<Probed> leader(List<Probed> serving) {
-        List<Probed> leaders =
-                serving.stream().filter(one -> one.probe().mode().equals("leader")).toList();
+    private Optional<ServerProbe> leader(List<ServerProbe> serving) {
+        List<ServerProbe> leaders = serving.stream().filter(ServerProbe::leads).toList();
         if (leaders.size() > 1) {
             report.blocker(
                     "ensemble-leaders",
                     "More than one server says that it leads: "
-                            + leaders.stream().map(Probed::name).collect(Collectors.joining(", "))
+                            + leaders.stream()
+                                    .map(EnsembleCheck::name)
+                                    .collect(Collectors.joining(", "))
                             + ". They are of different ensembles, or the leader changes just now.",
                     "Check again in a minute.");
             return Optional.empty();
@@ -337,45 +320,50 @@ final class EnsembleCheck {
     }
 
     /** A follower may be some transactions behind, but must reach where the leader was. */
-    private void lag(Probed leader, List<Probed> serving) {
-        OptionalLong reached = leader.probe().zxid();
+    private void lag(ServerProbe leader, List<ServerProbe> serving) {
+        OptionalLong reached = leader.zxid();
         if (reached.isEmpty()) {
-            leader.report.unknown(
-                    "server-zxid", "It does not tell its last transaction.", "Check again.");
+            about(leader)
+                    .unknown(
+                            "server-zxid",
+                            "It does not tell its last transaction.",
+                            "Check again.");
             return;
         }
         long deadline = System.nanoTime() + CATCH_UP_NANOS;
-        for (Probed server : serving) {
-            OptionalLong zxid = server.probe().zxid();
+        for (ServerProbe server : serving) {
+            OptionalLong zxid = server.zxid();
             while (zxid.isPresent()
                     && zxid.getAsLong() < reached.getAsLong()
                     && System.nanoTime() < deadline) {
                 LockSupport.parkNanos(PAUSE_NANOS);
-                zxid = server.probe().zxid();
+                zxid = server.zxid();
             }
             if (zxid.isEmpty() || zxid.getAsLong() < reached.getAsLong()) {
-                server.report.blocker(
-                        "server-lags",
-                        "It lags behind: after 3 s it has not reached transaction "
-                                + Zxid.toString(reached.getAsLong())
-                                + " of the leader"
-                                + (zxid.isPresent()
-                                        ? ", only " + Zxid.toString(zxid.getAsLong())
-                                        : "")
-                                + ".",
-                        "Wait until it has. If it does not, look at its disk and its network.");
+                about(server)
+                        .blocker(
+                                "server-lags",
+                                "It lags behind: after 3 s it has not reached transaction "
+                                        + Zxid.toString(reached.getAsLong())
+                                        + " of the leader"
+                                        + (zxid.isPresent()
+                                                ? ", only " + Zxid.toString(zxid.getAsLong())
+                                                : "")
+                                        + ".",
+                                "Wait until it has. If it does not, look at its disk and its"
+                                        + " network.");
             }
         }
-        OptionalLong followers = leader.probe().number("followers");
+        OptionalLong followers = leader.number("followers");
         if (followers.isEmpty()) {
-            followers = leader.probe().number("learners");
+            followers = leader.number("learners");
         }
-        OptionalLong synced = leader.probe().number("synced_followers");
+        OptionalLong synced = leader.number("synced_followers");
         if (followers.isPresent()
                 && synced.isPresent()
                 && synced.getAsLong()
-                                + leader.probe().number("synced_non_voting_followers").orElse(0)
-                                + leader.probe().number("synced_observers").orElse(0)
+                                + leader.number("synced_non_voting_followers").orElse(0)
+                                + leader.number("synced_observers").orElse(0)
                         < followers.getAsLong()) {
             report.blocker(
                     "ensemble-syncing",
@@ -384,16 +372,18 @@ final class EnsembleCheck {
         }
     }
 
-    private void versions(List<Probed> serving) {
+    private void versions(List<ServerProbe> serving) {
         Set<String> products = new TreeSet<>();
-        serving.forEach(one -> products.add(one.probe().product()));
-        for (Probed server : serving) {
-            if (server.probe().version().startsWith("3.4.")) {
-                server.report.blocker(
-                        "server-version",
-                        "An ensemble of ZooKeeper 3.4 cannot be replaced one server at a time.",
-                        "Stop all servers and start Zabra on their directories, or update to"
-                                + " ZooKeeper 3.5 first.");
+        serving.forEach(one -> products.add(one.product()));
+        for (ServerProbe server : serving) {
+            if (server.version().startsWith("3.4.")) {
+                about(server)
+                        .blocker(
+                                "server-version",
+                                "An ensemble of ZooKeeper 3.4 cannot be replaced one server at a"
+                                        + " time.",
+                                "Stop all servers and start Zabra on their directories, or update"
+                                        + " to ZooKeeper 3.5 first.");
             }
         }
         if (products.stream().filter(one -> !one.equals("Zabra")).count() > 1) {
@@ -406,19 +396,15 @@ final class EnsembleCheck {
 
     /** Adds the order of replacement, unless the whole report has a problem. */
     void plan(CheckReport whole) {
-        List<Probed> serving = servingServers();
-        Probed leader =
-                serving.stream()
-                        .filter(one -> one.probe().mode().equals("leader"))
-                        .findFirst()
-                        .orElse(null);
+        List<ServerProbe> serving = servingServers();
+        ServerProbe leader = serving.stream().filter(ServerProbe::leads).findFirst().orElse(null);
         if (!whole.passed() || leader == null || serving.size() == 1) {
             return;
         }
         String others =
                 serving.stream()
                         .filter(one -> !one.equals(leader))
-                        .map(one -> one.name().replaceFirst("^S", "s"))
+                        .map(one -> name(one).replaceFirst("^S", "s"))
                         .collect(Collectors.joining(", "));
         whole.ok(
                 "ensemble-plan",
@@ -428,7 +414,7 @@ final class EnsembleCheck {
                         + ": first "
                         + others
                         + ", and last "
-                        + leader.name().replaceFirst("^S", "s")
+                        + name(leader).replaceFirst("^S", "s")
                         + ", which leads now.");
     }
 }

@@ -6,16 +6,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 import zabra.client.Znode;
 import zabra.consensus.quorum.InvalidMembershipException;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 
 /**
- * How every command surveys an ensemble: who the members are, where to ask each, and which of them
- * has answered.
+ * Who the members of an ensemble are, where a command asks each, and which of them has answered.
  */
 public final class Members {
     /** The znode that lists the members. */
@@ -53,12 +50,6 @@ public final class Members {
     public static InetSocketAddress address(Member server, Endpoints endpoints) {
         return ServerAddress.address(
                 server, endpoints.clientPort(), endpoints.connector().usesTls());
-    }
-
-    /** Asks on another thread, because a server that is down takes seconds. */
-    public static <T> CompletableFuture<T> ask(Supplier<T> question) {
-        return CompletableFuture.supplyAsync(
-                question, task -> Thread.ofVirtual().name("zabra-ask").start(task));
     }
 
     /** The {@link #lastByte} of the id of the server that has created a session. */

@@ -19,6 +19,10 @@ import zabra.server.config.ServerConfig;
  * @param isOwn whether the checked zoo.cfg belongs to this server
  */
 public record ServerAddress(OptionalLong sid, InetSocketAddress address, boolean isOwn) {
+    public static ServerAddress of(InetSocketAddress address) {
+        return new ServerAddress(OptionalLong.empty(), address, false);
+    }
+
     /** The servers of a configuration whose client address is known. */
     public static List<ServerAddress> of(ServerConfig config) {
         boolean known = port(config) != ClientPortOptions.NONE;

@@ -34,7 +34,7 @@ public final class ServerProbe {
 
     private static final WordAnswer NONE = new WordAnswer("");
 
-    private final InetSocketAddress address;
+    private final ServerAddress target;
     private final Sockets sockets;
     private final Set<String> refused = new LinkedHashSet<>();
     private String connectError = "";
@@ -50,14 +50,14 @@ public final class ServerProbe {
     private OptionalLong clockAheadMillis = OptionalLong.empty();
     private OptionalLong creator = OptionalLong.empty();
 
-    private ServerProbe(InetSocketAddress address, Sockets sockets) {
-        this.address = address;
+    private ServerProbe(ServerAddress target, Sockets sockets) {
+        this.target = target;
         this.sockets = sockets;
     }
 
     /** Asks by four-letter words and in a session. Takes seconds if the server does not answer. */
-    public static ServerProbe of(InetSocketAddress address, Connector connector) {
-        ServerProbe probe = withoutSession(address, connector.sockets());
+    public static ServerProbe of(ServerAddress target, Connector connector) {
+        ServerProbe probe = withoutSession(target, connector.sockets());
         if (probe.serves()) {
             probe.session(connector);
         }
@@ -65,8 +65,8 @@ public final class ServerProbe {
     }
 
     /** Asks a server by four-letter words only, which leaves no trace in its log. */
-    public static ServerProbe withoutSession(InetSocketAddress address, Sockets sockets) {
-        ServerProbe probe = new ServerProbe(address, sockets);
+    public static ServerProbe withoutSession(ServerAddress target, Sockets sockets) {
+        ServerProbe probe = new ServerProbe(target, sockets);
         try {
             probe.summary = probe.word("srvr");
             if (probe.serves && probe.refused.isEmpty() && probe.mode().isEmpty()) {
@@ -95,7 +95,7 @@ public final class ServerProbe {
      */
     public static long committedZxid(InetSocketAddress address, Sockets sockets)
             throws IOException {
-        ServerProbe probe = new ServerProbe(address, sockets);
+        ServerProbe probe = new ServerProbe(ServerAddress.of(address), sockets);
         probe.summary = probe.word("srvr");
         if (!probe.refused.isEmpty()) {
             throw new IOException("add srvr to 4lw.commands.whitelist");
@@ -110,7 +110,7 @@ public final class ServerProbe {
 
     private WordAnswer word(String word) throws IOException {
         WordAnswer answer =
-                new WordAnswer(FourLetterWord.ask(address, word, TIMEOUT_MILLIS, sockets));
+                new WordAnswer(FourLetterWord.ask(target.address(), word, TIMEOUT_MILLIS, sockets));
         if (answer.isRefused()) {
             refused.add(word);
         } else if (answer.isNotServing()) {
@@ -131,7 +131,8 @@ public final class ServerProbe {
     /** Creating a session is a transaction, so afterwards the current epoch has a zxid. */
     private void session(Connector connector) {
         ClientBuilder builder =
-                connector.client(ConnectString.of(address), Duration.ofMillis(TIMEOUT_MILLIS));
+                connector.client(
+                        ConnectString.of(target.address()), Duration.ofMillis(TIMEOUT_MILLIS));
         long before = System.currentTimeMillis();
         try (ZabraClient client = builder.connect()) {
             connector.credentials().forEach(each -> each.addTo(client));
@@ -220,8 +221,12 @@ public final class ServerProbe {
         return summary.mode();
     }
 
+    public boolean leads() {
+        return mode().equals("leader");
+    }
+
     public boolean isVoter() {
-        return mode().equals("leader") || mode().equals("follower");
+        return leads() || mode().equals("follower");
     }
 
     /** {@code 3.9.5}; empty where it does not say. */
@@ -246,6 +251,20 @@ public final class ServerProbe {
             return OptionalLong.of(Long.parseLong(text));
         }
         return mode().equals("standalone") ? OptionalLong.empty() : creator;
+    }
+
+    public ServerAddress target() {
+        return target;
+    }
+
+    /** The id that is expected at its address, or else the one that it reports. */
+    public OptionalLong id() {
+        return target.sid().isPresent() ? target.sid() : sid();
+    }
+
+    /** Whether it reports another id. A session tells only the last eight bits. */
+    public boolean isOtherServer() {
+        return sid().isPresent() && Members.lastByte(sid().getAsLong() - id().getAsLong()) != 0;
     }
 
     /** The members that it knows; empty if it is standalone or does not report them. */

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
+import zabra.server.survey.Survey;
 
 /**
  * The status of all servers of an ensemble at one moment.
@@ -78,14 +79,7 @@ public record EnsembleStatus(
 
     /** The voters that serve, and without which the others would be no quorum. */
     List<Long> needed() {
-        Set<Long> serving = servingVoters();
-        return serving.stream()
-                .filter(sid -> {
-                    Set<Long> left = new TreeSet<>(serving);
-                    left.remove(sid);
-                    return !membership.quorums().containsQuorum(left);
-                })
-                .toList();
+        return Survey.needed(membership.quorums(), servingVoters());
     }
 
     /** The voters that do not serve. */

@@ -3,7 +3,6 @@ package zabra.tools.ensemble;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -14,7 +13,6 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import zabra.client.ClientException;
 import zabra.client.ConnectString;
 import zabra.client.SessionState;
@@ -24,6 +22,7 @@ import zabra.consensus.quorum.Membership;
 import zabra.consensus.quorum.MembershipRequest;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.Zxid;
+import zabra.server.survey.Survey;
 import zabra.tools.connect.Connector;
 import zabra.tools.connect.Credential;
 import zabra.tools.connect.Endpoints;
@@ -57,9 +56,6 @@ public final class RemoteEnsemble implements EnsembleAdmin, AutoCloseable {
 
     /** Whether a change was sent that removes the local server. */
     private boolean removesLocal;
-
-    /** The answer from an address, and the id of the server that is expected there. */
-    private record Probed(InetSocketAddress address, OptionalLong expected, ServerProbe probe) {}
 
     public RemoteEnsemble(Endpoints endpoints) {
         this.endpoints = endpoints;
@@ -140,17 +136,16 @@ public final class RemoteEnsemble implements EnsembleAdmin, AutoCloseable {
         Membership membership = membership();
         Membership before = located == null ? membership : membership.withHostsOf(located, -1);
         located = before;
-        List<Probed> all = askAll(before, newcomer);
-        for (Probed one : all) {
-            one.probe()
-                    .membership()
+        List<ServerProbe> all = askAll(before, newcomer);
+        for (ServerProbe one : all) {
+            one.membership()
                     .filter(membership::hasSameMembers)
                     .ifPresent(theirs -> located = located.withHostsOf(theirs, -1));
         }
         return status(membership, located.equals(before) ? all : askAll(located, newcomer));
     }
 
-    private List<Probed> askAll(Membership membership, Optional<Member> newcomer) {
+    private List<ServerProbe> askAll(Membership membership, Optional<Member> newcomer) {
         Map<InetSocketAddress, OptionalLong> targets = new LinkedHashMap<>();
         Members.addresses(membership, endpoints)
                 .forEach((sid, address) -> targets.put(address, OptionalLong.of(sid)));
@@ -161,38 +156,26 @@ public final class RemoteEnsemble implements EnsembleAdmin, AutoCloseable {
         endpoints.given().forEach(address -> targets.putIfAbsent(address, OptionalLong.empty()));
         // A server that was removed has to say again which members it knows.
         numbers.values().retainAll(membership.members().keySet());
-        List<CompletableFuture<Probed>> asked = new ArrayList<>();
-        targets.forEach((address, expected) -> asked.add(ask(address, expected)));
-        return asked.stream().map(CompletableFuture::join).toList();
+        return Survey.askAll(
+                targets.keySet(), at -> probe(new ServerAddress(targets.get(at), at, false)));
     }
 
-    private CompletableFuture<Probed> ask(InetSocketAddress address, OptionalLong expected) {
-        boolean known = numbers.containsKey(address);
-        return Members.ask(() ->
-                new Probed(
-                        address,
-                        expected,
-                        known
-                                ? ServerProbe.withoutSession(address, connector.sockets())
-                                : ServerProbe.of(address, connector)));
+    private ServerProbe probe(ServerAddress target) {
+        return numbers.containsKey(target.address())
+                ? ServerProbe.withoutSession(target, connector.sockets())
+                : ServerProbe.of(target, connector);
     }
 
-    private EnsembleStatus status(Membership membership, List<Probed> all) {
-        Optional<ServerProbe> leader =
-                all.stream()
-                        .map(Probed::probe)
-                        .filter(probe -> probe.mode().equals("leader"))
-                        .findFirst();
+    private EnsembleStatus status(Membership membership, List<ServerProbe> all) {
+        Optional<ServerProbe> leader = all.stream().filter(ServerProbe::leads).findFirst();
         SortedMap<Long, MemberStatus> servers = new TreeMap<>();
-        for (Probed one : all) {
+        for (ServerProbe one : all) {
             OptionalLong number = number(one);
-            if (number.isPresent()) {
-                put(servers, server(number.getAsLong(), one, membership, leader));
-                if (one.expected().isPresent() && !one.expected().equals(number)) {
-                    put(servers, absent(one, "server " + number.getAsLong() + " answers there"));
-                }
-            } else if (one.expected().isPresent()) {
-                put(servers, server(one.expected().getAsLong(), one, membership, leader));
+            number.ifPresent(sid -> put(servers, server(sid, one, membership, leader)));
+            if (one.target().sid().isPresent() && !one.target().sid().equals(number)) {
+                put(
+                        servers,
+                        absent(one.target(), "server " + number.getAsLong() + " answers there"));
             }
         }
         for (Member member : located.members().values()) {
@@ -215,19 +198,12 @@ public final class RemoteEnsemble implements EnsembleAdmin, AutoCloseable {
         return new EnsembleStatus(membership, servers, Math.max(0, withoutVote - nonMembers));
     }
 
-    private OptionalLong number(Probed one) {
-        Long known = numbers.get(one.address());
+    private OptionalLong number(ServerProbe one) {
+        Long known = numbers.get(one.target().address());
         if (known != null) {
             return OptionalLong.of(known);
         }
-        OptionalLong said = one.probe().sid();
-        // It may have told only the last eight bits.
-        boolean same =
-                said.isPresent()
-                        && one.expected().isPresent()
-                        && Members.lastByte(said.getAsLong())
-                                == Members.lastByte(one.expected().getAsLong());
-        return same ? one.expected() : said;
+        return one.isOtherServer() ? one.sid() : one.id();
     }
 
     /** A server may be reached in two ways, and only one of them may work from here. */
@@ -238,19 +214,18 @@ public final class RemoteEnsemble implements EnsembleAdmin, AutoCloseable {
         }
     }
 
-    private static MemberStatus absent(Probed one, String why) {
-        return new MemberStatus(
-                one.expected().getAsLong(), text(one.address()), Mode.SILENT, 0, "", why, false);
+    private static MemberStatus absent(ServerAddress target, String why) {
+        String address = ServerAddress.text(target.address());
+        return new MemberStatus(target.sid().getAsLong(), address, Mode.SILENT, 0, "", why, false);
     }
 
     private MemberStatus server(
-            long sid, Probed one, Membership membership, Optional<ServerProbe> leader) {
+            long sid, ServerProbe probe, Membership membership, Optional<ServerProbe> leader) {
         long reached = leader.map(ServerProbe::firstZxid).orElse(OptionalLong.empty()).orElse(0);
-        ServerProbe probe = one.probe();
         Mode mode = mode(probe);
         boolean belongs = membership.members().containsKey(sid);
         if (belongs && probe.serves()) {
-            numbers.put(one.address(), sid);
+            numbers.put(probe.target().address(), sid);
         } else if (probe.serves()
                 && !probe.membership()
                         .map(membership::hasSameMembers)
@@ -260,7 +235,7 @@ public final class RemoteEnsemble implements EnsembleAdmin, AutoCloseable {
         }
         return new MemberStatus(
                 sid,
-                text(one.address()),
+                ServerAddress.text(probe.target().address()),
                 mode,
                 mode == Mode.ELSEWHERE ? 0 : behind(probe, reached),
                 version(probe),
@@ -310,18 +285,7 @@ public final class RemoteEnsemble implements EnsembleAdmin, AutoCloseable {
             return 0;
         }
         long zxid = probe.firstZxid().orElse(reached);
-        if (zxid < reached) {
-            zxid = probe.zxid().orElse(zxid);
-        }
-        if (zxid >= reached) {
-            return 0;
-        }
-        // The end of an older epoch is not known here: it lacks at least those of the new one.
-        return Zxid.epoch(zxid) == Zxid.epoch(reached) ? reached - zxid : Zxid.counter(reached);
-    }
-
-    private static String text(InetSocketAddress address) {
-        return ConnectString.of(address).toString();
+        return Survey.behind(zxid < reached ? probe.zxid().orElse(zxid) : zxid, reached);
     }
 
     /**

@@ -15,7 +15,7 @@ import zabra.protocol.Acl;
 import zabra.protocol.ErrorCode;
 import zabra.server.reports.Answer;
 import zabra.server.reports.EnsembleLoad;
-import zabra.server.reports.Row;
+import zabra.server.reports.Result;
 
 /** Lists and changes the limits of an ensemble. */
 public record Limits(Servers servers) {
@@ -24,26 +24,31 @@ public record Limits(Servers servers) {
     private static final List<String> SCHEMES = List.of("digest", "ip", "sasl", "x509");
 
     /** One row for each limit on each server. */
-    public Row list() throws IOException, InterruptedException {
+    public Result<EnsembleLoad.Limits> list() throws IOException, InterruptedException {
         List<Answer> answers = servers.askAll(REPORT);
-        return EnsembleLoad.addLimits(Answer.heading(answers), answers);
+        return Result.of(answers, EnsembleLoad.limits(answers));
     }
 
     /** Returns the new {@link #list}, with a warning if the limit seems to be mistyped. */
-    public Row set(LimitRule rule) throws IOException, InterruptedException {
-        Row result = change(text -> LimitText.with(text, rule));
-        List<Object> problems = new ArrayList<>(result.list("problems"));
+    public Result<EnsembleLoad.Limits> set(LimitRule rule)
+            throws IOException, InterruptedException {
+        Result<EnsembleLoad.Limits> result = change(text -> LimitText.with(text, rule));
+        List<String> problems = new ArrayList<>(result.report().problems());
         if (rule.path() != null && rule.path().contains("*")) {
             problems.add("* is no wildcard in " + rule.path() + ". A path covers its subtree");
         }
         if (rule.identity() != null && !SCHEMES.contains(rule.identity().split(":", 2)[0])) {
             problems.add("the scheme of " + rule.identity() + " is none of " + SCHEMES);
         }
-        return result.put("problems", problems);
+        return new Result<>(
+                result.complete(),
+                result.servers(),
+                new EnsembleLoad.Limits(result.report().limits(), problems));
     }
 
     /** Returns the new {@link #list}. */
-    public Row remove(String name) throws IOException, InterruptedException {
+    public Result<EnsembleLoad.Limits> remove(String name)
+            throws IOException, InterruptedException {
         return change(text -> {
             if (!LimitText.has(text, name)) {
                 throw new IllegalArgumentException("there is no limit named " + name);
@@ -52,7 +57,8 @@ public record Limits(Servers servers) {
         });
     }
 
-    private Row change(UnaryOperator<String> edit) throws IOException, InterruptedException {
+    private Result<EnsembleLoad.Limits> change(UnaryOperator<String> edit)
+            throws IOException, InterruptedException {
         List<Answer> before = servers.askAll(REPORT);
         List<ZabraClient> clients =
                 before.stream().filter(Answer::isGood).map(servers::client).toList();
@@ -70,7 +76,7 @@ public record Limits(Servers servers) {
             var _ = client.sync(LimitText.PATH);
         }
         List<Answer> after = servers.askAgain(before, REPORT);
-        return EnsembleLoad.addLimits(Answer.heading(after), after);
+        return Result.of(after, EnsembleLoad.limits(after));
     }
 
     private static List<Acl> parentAcl(ZabraClient client) throws InterruptedException {

@@ -10,6 +10,7 @@ import zabra.client.ConnectString;
 import zabra.client.SessionState;
 import zabra.client.ZabraClient;
 import zabra.client.Znode;
+import zabra.server.survey.Survey;
 import zabra.tools.connect.Connector;
 import zabra.tools.connect.Credential;
 import zabra.tools.connect.LocalTarget;
@@ -61,7 +62,7 @@ final class ServerSession implements AutoCloseable {
                         && (client.isCompletedExceptionally()
                                 || client.join().state() != SessionState.CONNECTED))) {
             ZabraClient old = open();
-            client = Members.ask(() -> connect(old));
+            client = Survey.start(() -> connect(old));
         }
         return client;
     }

@@ -2,7 +2,6 @@ package zabra.tools.load;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +9,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -24,7 +24,7 @@ import zabra.peer.port.AdminRequests;
 import zabra.protocol.ErrorCode;
 import zabra.server.reports.Answer;
 import zabra.server.reports.ReportSource;
-import zabra.server.reports.Row;
+import zabra.server.survey.Survey;
 import zabra.tools.connect.Connector;
 import zabra.tools.connect.Endpoints;
 import zabra.tools.connect.LocalTarget;
@@ -66,13 +66,10 @@ public final class Servers implements ReportSource, AutoCloseable {
     @Override
     public List<Answer> askAll(String path) throws IOException, InterruptedException {
         findMembers();
-        Map<ServerSession, CompletableFuture<String>> asked = new LinkedHashMap<>();
-        sessions.values().forEach(session -> asked.put(session, request(session, path)));
+        Map<ServerSession, Answer> bySession =
+                Survey.askEach(sessions.values(), session -> ask(session, path));
         SortedMap<Long, Answer> bySid = new TreeMap<>();
-        Map<ServerSession, Answer> bySession = new LinkedHashMap<>();
-        for (Map.Entry<ServerSession, CompletableFuture<String>> each : asked.entrySet()) {
-            Answer answer = await(each.getKey(), each.getValue());
-            bySession.put(each.getKey(), answer);
+        for (Answer answer : bySession.values()) {
             if (answer.sid() >= 0) {
                 bySid.merge(
                         answer.sid(), answer, (first, second) -> first.isGood() ? first : second);
@@ -88,22 +85,6 @@ public final class Servers implements ReportSource, AutoCloseable {
                             .collect(Collectors.joining("; ")));
         }
         return List.copyOf(bySid.values());
-    }
-
-    @Override
-    public List<Answer> askAgain(List<Answer> before, String path) throws InterruptedException {
-        List<CompletableFuture<String>> asked =
-                before.stream()
-                        .map(each -> each.isGood() ? request(sessionOf(each), path) : null)
-                        .toList();
-        List<Answer> answers = new ArrayList<>();
-        for (int i = 0; i < before.size(); i++) {
-            answers.add(
-                    asked.get(i) == null
-                            ? before.get(i)
-                            : await(sessionOf(before.get(i)), asked.get(i)));
-        }
-        return answers;
     }
 
     @Override
@@ -149,7 +130,7 @@ public final class Servers implements ReportSource, AutoCloseable {
     private static Answer missing(
             long sid, ServerSession expected, Map<ServerSession, Answer> all) {
         if (expected != null && all.get(expected).sid() < 0) {
-            return new Answer(sid, expected.address(), Row.empty(), all.get(expected).problem());
+            return new Answer(sid, expected.address(), null, all.get(expected).problem());
         }
         String failures =
                 all.values().stream()
@@ -159,25 +140,25 @@ public final class Servers implements ReportSource, AutoCloseable {
         return new Answer(
                 sid,
                 "",
-                Row.empty(),
+                null,
                 failures.isEmpty()
                         ? "its client address is not known; add it to --server"
                         : failures);
     }
 
-    private static CompletableFuture<String> request(ServerSession session, String path) {
-        return session.get(AdminRequests.PATH + path)
-                .thenApply(ServerSession::text)
-                .orTimeout(ANSWER_SECONDS, TimeUnit.SECONDS);
+    @Override
+    public Answer ask(Answer server, String path) {
+        return ask(sessionOf(server), path);
     }
 
-    private Answer await(ServerSession session, CompletableFuture<String> reply)
-            throws InterruptedException {
-        Row report = Row.empty();
+    private Answer ask(ServerSession session, String path) {
+        Object report = null;
         String problem = "";
         try {
-            report = Row.of(JsonReader.read(reply.get()));
-        } catch (ExecutionException e) {
+            CompletableFuture<Znode> reply = session.get(AdminRequests.PATH + path);
+            Znode znode = reply.orTimeout(ANSWER_SECONDS, TimeUnit.SECONDS).join();
+            report = JsonReader.read(ServerSession.text(znode));
+        } catch (CompletionException e) {
             problem = explain(e.getCause());
         } catch (IOException e) {
             problem = e.getMessage();

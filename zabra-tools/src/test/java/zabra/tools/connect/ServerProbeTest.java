@@ -31,7 +31,7 @@ final class ServerProbeTest {
     }
 
     private ServerProbe probe() {
-        return ServerProbe.withoutSession(address, Socket::new);
+        return ServerProbe.withoutSession(ServerAddress.of(address), Socket::new);
     }
 
     @Test
@@ -81,7 +81,8 @@ final class ServerProbeTest {
             server.client().create("/a", null).await();
             ServerProbe probe =
                     ServerProbe.of(
-                            server.address(), new Connector(Socket::new, false, Optional.empty()));
+                            ServerAddress.of(server.address()),
+                            new Connector(Socket::new, false, Optional.empty()));
             assertThat(probe.product()).isEqualTo("Zabra");
             assertThat(probe.mode()).isEqualTo("standalone");
             assertThat(probe.firstZxid()).hasValue(2);

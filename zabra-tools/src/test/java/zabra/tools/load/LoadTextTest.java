@@ -8,17 +8,28 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import zabra.json.JsonReader;
-import zabra.server.reports.Row;
+import zabra.server.reports.Answer;
+import zabra.server.reports.EnsembleLoad;
+import zabra.server.reports.Result;
 
 final class LoadTextTest {
-    private static Row report(String json) throws IOException {
-        return Row.of(JsonReader.read(json.replace('\'', '"')));
+    /** The result if one server gives this answer to every question. */
+    private static Result<EnsembleLoad> report(String json) throws IOException {
+        List<Answer> all = List.of(new Answer(1, "", JsonReader.read(json.replace('\'', '"')), ""));
+        return Result.of(
+                all,
+                new EnsembleLoad(
+                        EnsembleLoad.traffic(all),
+                        EnsembleLoad.sizes(all),
+                        EnsembleLoad.events(all),
+                        EnsembleLoad.limits(all),
+                        EnsembleLoad.capacity(all)));
     }
 
     @Test
-    void anEmptyReportHasEveryView() {
+    void anEmptyReportHasEveryView() throws IOException {
         for (View view : View.values()) {
-            assertThat(new LoadText(Row.empty()).view(view)).as("%s", view).endsWith("(none)");
+            assertThat(LoadText.WHOLE.view(report("{}"), view)).as("%s", view).endsWith("(none)");
         }
     }
 
@@ -33,24 +44,25 @@ final class LoadTextTest {
     })
     void bytesHaveAUnit(String bytes, String text) throws IOException {
         assertThat(
-                        new LoadText(
-                                        report(
+                        LoadText.summary(
+                                report(
                                                 "{'seconds':9.6,'total':{'requests':1234.4,'writes':0.5,'bytes':"
                                                         + bytes
-                                                        + "}}"))
-                                .summary())
+                                                        + "}}")
+                                        .report()
+                                        .traffic()))
                 .isEqualTo("Last 10 s: 1,234 requests/s, 0.50 writes/s, " + text + "/s");
     }
 
     @Test
     void aTableIsSortedBeforeItIsCut() throws IOException {
-        Row report =
+        Result<EnsembleLoad> report =
                 report(
                         "{'paths':[{'path':'/often','requests':9,'bytes':1},{'path':'/large','requests':1,'bytes':9}]}");
-        assertThat(new LoadText(report, 1, false).view(View.PATHS).toString())
+        assertThat(new LoadText(1, false).view(report, View.PATHS).toString())
                 .contains("/often")
                 .doesNotContain("/large");
-        assertThat(new LoadText(report, 1, true).view(View.PATHS).toString())
+        assertThat(new LoadText(1, true).view(report, View.PATHS).toString())
                 .contains("/large")
                 .doesNotContain("/often");
     }
@@ -58,34 +70,33 @@ final class LoadTextTest {
     @Test
     void ordinaryEndsOfSessionsComeLast() throws IOException {
         List<String> lines =
-                new LoadText(
-                                report(
-                                        "{'ended':[{'session':'0x1','reason':'closed'},{'session':'0x2','reason':'expired'}]}"))
-                        .view(View.ENDED);
+                LoadText.WHOLE.view(
+                        report(
+                                "{'ended':[{'session':'0x1','reason':'closed'},{'session':'0x2','reason':'expired'}]}"),
+                        View.ENDED);
         assertThat(lines.getLast()).contains("0x1");
     }
 
     @Test
     void controlCharactersOfClientsDoNotReachTheTerminal() throws IOException {
-        LoadText text =
-                new LoadText(
-                        report(
-                                "{'identities':[{'identity':'digest:a\\u001b[2J'}],'problems':['b\\u001b[2J']}"));
-        assertThat(text.view(View.CLIENTS).toString())
+        Result<EnsembleLoad> report =
+                report(
+                        "{'identities':[{'identity':'digest:a\\u001b[2J'}],'problems':['b\\u001b[2J']}");
+        assertThat(LoadText.WHOLE.view(report, View.CLIENTS).toString())
                 .contains("digest:a")
                 .doesNotContain("\u001b");
-        assertThat(text.warnings().toString()).contains("2J").doesNotContain("\u001b");
+        assertThat(LoadText.warnings(report).toString()).contains("2J").doesNotContain("\u001b");
     }
 
     @Test
     void identitySessionAndLimitFitIntoEightyColumns() throws IOException {
         List<String> lines =
-                new LoadText(
-                                report(
-                                        "{'clients':[{'session':'0x100a3f2c4d50001','path':'/"
-                                                + "p".repeat(200)
-                                                + "','limitedBy':'batch','identities':['ip:10.0.0.1','x509:CN=bob,OU=Payments,O=Example']}]}"))
-                        .view(View.CLIENTS);
+                LoadText.WHOLE.view(
+                        report(
+                                "{'clients':[{'session':'0x100a3f2c4d50001','path':'/"
+                                        + "p".repeat(200)
+                                        + "','limitedBy':'batch','identities':['ip:10.0.0.1','x509:CN=bob,OU=Payments,O=Example']}]}"),
+                        View.CLIENTS);
         assertThat(lines.get(1).substring(0, 79)).contains("*x509:CN=bob", "0x100a3f2c4d50001");
         assertThat(lines).contains("* is slowed by a limit: batch");
     }
@@ -93,13 +104,13 @@ final class LoadTextTest {
     @Test
     void aCapacityWarningComesFirstWithAllItsAdvice() throws IOException {
         List<String> lines =
-                new LoadText(
-                                report(
-                                        "{'capacity':[{'warning':true,'replicated':true,'message':'/a"
-                                            + " is large.','advice':'"
-                                                + "Split it. ".repeat(9)
-                                                + "End.'},{'message':'/b is small.'}]}"))
-                        .view(View.LOAD);
+                LoadText.WHOLE.view(
+                        report(
+                                "{'capacity':[{'warning':true,'replicated':true,'message':'/a"
+                                        + " is large.','advice':'"
+                                        + "Split it. ".repeat(9)
+                                        + "End.'},{'message':'/b is small.'}]}"),
+                        View.LOAD);
         assertThat(lines.getFirst()).startsWith("Warning: /a is large.").hasSizeLessThan(80);
         assertThat(lines.get(1)).endsWith("End.");
         assertThat(lines.get(2)).isEmpty();

@@ -23,8 +23,10 @@ import zabra.peer.tenant.LimitRule;
 import zabra.protocol.Acl;
 import zabra.server.ZabraServer;
 import zabra.server.config.ConfigReader;
+import zabra.server.reports.Answer.Located;
 import zabra.server.reports.EnsembleLoad;
-import zabra.server.reports.Row;
+import zabra.server.reports.Reports;
+import zabra.server.reports.Result;
 import zabra.server.reports.SessionQuery;
 import zabra.server.reports.Sessions;
 import zabra.tools.connect.Connector;
@@ -113,12 +115,10 @@ final class ServersTest {
 
     @Test
     void findsAllMembersAndNamesTheOneThatIsDown() throws Exception {
-        Row report = new Limits(servers).list();
-        assertThat(report.rows("servers"))
-                .map(row -> row.text("server"))
-                .containsExactly("1", "3", "258");
-        assertThat(report.is("complete")).isFalse();
-        assertThat(new LoadText(report).warnings())
+        Result<?> report = new Limits(servers).list();
+        assertThat(report.servers()).map(Result.Server::server).containsExactly(1L, 3L, 258L);
+        assertThat(report.complete()).isFalse();
+        assertThat(LoadText.warnings(report))
                 .singleElement()
                 .asString()
                 .startsWith("server 3 is not included");
@@ -141,19 +141,19 @@ final class ServersTest {
             client.sync("/").await();
             client.get("/shared/lock", _ -> {}).await();
         }
-        Row report = EnsembleLoad.read(servers, "/load/now", true);
-        assertThat(report.rows("watched"))
-                .filteredOn(row -> row.text("path").equals("/shared"))
-                .map(row -> row.number("watches"))
-                .containsExactly(2.0);
-        assertThat(report.rows("largest"))
-                .filteredOn(row -> row.text("path").equals("/shared"))
-                .map(row -> row.number("znodes"))
-                .containsExactly(2.0);
-        Row who = new Sessions(servers).who("/shared/lock");
-        assertThat(who.row("owner").text("session")).isEqualTo(id(first));
-        assertThat(who.row("owner").text("server")).isEqualTo("1");
-        assertThat(who.rows("watchers")).map(row -> row.text("server")).containsExactly("1", "258");
+        Reports.Sizes report = EnsembleLoad.read(servers, "/load/now", true).report().sizes();
+        assertThat(report.watched())
+                .filteredOn(row -> row.path().equals("/shared"))
+                .map(Reports.Watches::watches)
+                .containsExactly(2L);
+        assertThat(report.largest())
+                .filteredOn(row -> row.path().equals("/shared"))
+                .map(Reports.Size::znodes)
+                .containsExactly(2L);
+        Sessions.Who who = new Sessions(servers).who("/shared/lock").report();
+        assertThat(who.owner().row().session()).isEqualTo(id(first));
+        assertThat(who.owner().server()).isEqualTo(1);
+        assertThat(who.watchers()).map(Located::server).containsExactly(1L, 258L);
     }
 
     @Test
@@ -162,7 +162,7 @@ final class ServersTest {
         try (ZabraClient victim = connect(1)) {
             String id = id(victim);
             victim.create("/victim", null, CreateMode.EPHEMERAL, Acl.OPEN).await();
-            assertThat(sessions.show(id).text("server")).isEqualTo("258");
+            assertThat(sessions.show(id).report().server()).isEqualTo(258);
             sessions.expire(id);
             first.sync("/").await();
             assertThat(first.exists("/victim").await()).isEmpty();
@@ -176,10 +176,12 @@ final class ServersTest {
     @Test
     void aLimitIsOnEachServerWhenTheChangeReturns() throws Exception {
         Limits limits = new Limits(servers);
-        Row set = limits.set(LimitRule.of("jobs", Map.of("path", "/jobs/*", "requests", "5")));
-        assertThat(set.rows("limits")).map(row -> row.text("server")).containsExactly("1", "258");
-        assertThat(set.list("problems")).singleElement().asString().contains("no wildcard");
-        assertThat(limits.remove("jobs").rows("limits")).isEmpty();
+        EnsembleLoad.Limits set =
+                limits.set(LimitRule.of("jobs", Map.of("path", "/jobs/*", "requests", "5")))
+                        .report();
+        assertThat(set.limits()).map(Located::server).containsExactly(1L, 258L);
+        assertThat(set.problems()).singleElement().asString().contains("no wildcard");
+        assertThat(limits.remove("jobs").report().limits()).isEmpty();
         assertThatIOException()
                 .isThrownBy(() -> limits.remove("jobs"))
                 .withMessage("there is no limit named jobs");
@@ -191,18 +193,21 @@ final class ServersTest {
         for (String text : List.of("", "127.0.0.1")) {
             List<String> listed = new ArrayList<>();
             String after = "0x0";
-            while (!after.isEmpty()) {
-                Row page = sessions.page(new SessionQuery(SessionQuery.id(after), 1, false, text));
-                page.rows("sessions")
-                        .forEach(row -> listed.add(row.text("session") + " " + row.text("server")));
-                after = page.text("next");
+            while (after != null) {
+                Sessions.Page page =
+                        sessions.page(new SessionQuery(SessionQuery.id(after), 1, false, text))
+                                .report();
+                page.sessions()
+                        .forEach(row ->
+                                listed.add(row.row().client().session() + " " + row.server()));
+                after = page.next();
             }
             assertThat(listed)
                     .doesNotHaveDuplicates()
                     .contains(id(first) + " 1", id(second) + " 258");
         }
-        assertThat(sessions.list(false, "DIGEST:admin").rows("sessions")).hasSize(2);
-        assertThat(sessions.list(true, "").rows("sessions")).isEmpty();
+        assertThat(sessions.list(false, "DIGEST:admin").report().sessions()).hasSize(2);
+        assertThat(sessions.list(true, "").report().sessions()).isEmpty();
     }
 
     @Test
@@ -217,19 +222,20 @@ final class ServersTest {
                     .create("/stock/" + name, null, CreateMode.EPHEMERAL_SEQUENTIAL, Acl.OPEN)
                     .await();
         }
-        Row who = new Sessions(servers).who("/stock");
-        assertThat(who.rows("queue"))
-                .map(row -> row.text("role") + " " + row.text("server"))
+        Sessions.Who who = new Sessions(servers).who("/stock").report();
+        assertThat(who.queue())
+                .map(row -> row.row().role() + " " + row.server())
                 .containsExactly("holder 1", "holder 258", "waiting 1", "waiting 1");
-        assertThat(new LoadText(who).who().getFirst()).contains("has a queue of 4");
+        assertThat(LoadText.WHOLE.who(who).getFirst()).contains("has a queue of 4");
     }
 
     @Test
     void theNewSessionsOfAHostAreOneRow() throws Exception {
-        assertThat(EnsembleLoad.read(servers, "/load/recent", false).rows("clients"))
+        assertThat(EnsembleLoad.read(servers, "/load/recent", false).report().traffic().clients())
                 .filteredOn(row ->
-                        row.text("operation").equals("createSession") && row.number("writes") > 0)
-                .map(row -> row.text("address") + " " + row.text("server"))
+                        row.row().operation().equals("createSession")
+                                && row.row().rates().writes() > 0)
+                .map(row -> row.row().client().address() + " " + row.server())
                 .containsExactlyInAnyOrder("127.0.0.1 1", "127.0.0.1 258");
     }
 }

@@ -2,25 +2,29 @@ package zabra.tools.load;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
-import zabra.server.reports.Row;
+import zabra.json.JsonRecords;
+import zabra.server.reports.Answer.Located;
+import zabra.server.reports.Reports;
 
 final class SessionTextTest {
-    private static String line(Row report) {
-        return new LoadText(report.put("session", "0x1")).session().get(1);
+    private static String line(Map<String, ?> json) {
+        Reports.Session session = JsonRecords.read(Reports.Session.class, json);
+        return LoadText.WHOLE.session(new Located<>(session, null)).get(1);
     }
 
     @Test
     void namesWhatTheConnectionWaitsFor() {
-        assertThat(line(Row.empty().put("waitsFor", List.of("memory", "lease"))))
-                .endsWith(" memory,lease");
-        assertThat(line(Row.empty().put("waitsFor", List.of()))).endsWith(" nothing");
+        assertThat(line(Map.of("waitsFor", List.of("memory", "lease")))).endsWith(" memory,lease");
+        assertThat(line(Map.of("waitsFor", List.of()))).endsWith(" nothing");
     }
 
     @Test
     void doesNotSayNothingIfTheServerHasNotSaidIt() {
-        assertThat(line(Row.empty())).endsWith(" -");
-        assertThat(line(Row.empty().put("waitsFor", null))).endsWith(" -");
+        assertThat(line(Map.of())).endsWith(" -");
+        assertThat(line(Collections.singletonMap("waitsFor", null))).endsWith(" -");
     }
 }

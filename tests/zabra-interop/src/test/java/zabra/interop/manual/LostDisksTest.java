@@ -21,6 +21,7 @@ import zabra.client.Reply;
 import zabra.client.ZabraClient;
 import zabra.interop.server.Await;
 import zabra.interop.server.ServerKind;
+import zabra.tools.connect.ServerAddress;
 import zabra.tools.connect.ServerProbe;
 
 /**
@@ -99,12 +100,13 @@ final class LostDisksTest extends ThreeServers {
                 TIMEOUT,
                 () ->
                         ServerProbe.withoutSession(
-                                        ConnectString.parse(
-                                                        address(
-                                                                leader.updateAndGet(
-                                                                        sid -> sid % 3 + 1)))
-                                                .servers()
-                                                .getFirst(),
+                                        ServerAddress.of(
+                                                ConnectString.parse(
+                                                                address(
+                                                                        leader.updateAndGet(sid ->
+                                                                                sid % 3 + 1)))
+                                                        .servers()
+                                                        .getFirst()),
                                         Socket::new)
                                 .mode()
                                 .equals("leader"));

@@ -1,0 +1,106 @@
+package zabra.json;
+
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.reflect.Method;
+import java.lang.reflect.ParameterizedType;
+import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Type;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * Converts records to JSON objects and back. Each component is a field of the same name. An empty
+ * {@link Optional} is left out.
+ */
+public final class JsonRecords {
+    /** The fields of this component stand directly in the enclosing object. */
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface Inline {}
+
+    /** This component is null if its field is null or missing. */
+    @Retention(RetentionPolicy.RUNTIME)
+    public @interface OrNull {}
+
+    private JsonRecords() {}
+
+    public static JsonObject write(Record record) {
+        JsonObject json = new JsonObject();
+        for (RecordComponent component : record.getClass().getRecordComponents()) {
+            Object value;
+            try {
+                Method accessor = component.getAccessor();
+                accessor.setAccessible(true);
+                value = accessor.invoke(record);
+            } catch (ReflectiveOperationException e) {
+                throw new IllegalArgumentException("cannot read " + component, e);
+            }
+            if (value instanceof Optional<?> optional && optional.isEmpty()) {
+                continue;
+            }
+            if (component.isAnnotationPresent(Inline.class)) {
+                json.fields.putAll(((JsonObject) toJson(value)).fields);
+            } else {
+                json.put(component.getName(), toJson(value));
+            }
+        }
+        return json;
+    }
+
+    private static Object toJson(Object value) {
+        return switch (value) {
+            case Record record -> write(record);
+            case Optional<?> optional -> toJson(optional.orElseThrow());
+            case List<?> list -> list.stream().map(JsonRecords::toJson).toList();
+            case null, default -> value;
+        };
+    }
+
+    /**
+     * Converts a result of {@link JsonReader} to a public record. Unknown fields are ignored. A
+     * component whose field is missing is empty, zero or false.
+     */
+    public static <R> R read(Class<R> type, Object json) {
+        Map<?, ?> fields = json instanceof Map<?, ?> map ? map : Map.of();
+        List<Class<?>> types = new ArrayList<>();
+        List<Object> values = new ArrayList<>();
+        for (RecordComponent component : type.getRecordComponents()) {
+            boolean inline = component.isAnnotationPresent(Inline.class);
+            Object field = inline ? json : fields.get(component.getName());
+            boolean isNull = field == null && component.isAnnotationPresent(OrNull.class);
+            types.add(component.getType());
+            values.add(isNull ? null : fromJson(component.getGenericType(), field));
+        }
+        try {
+            return type.getConstructor(types.toArray(Class<?>[]::new))
+                    .newInstance(values.toArray());
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalArgumentException("cannot create " + type, e);
+        }
+    }
+
+    private static Object fromJson(Type type, Object json) {
+        if (type instanceof ParameterizedType generic) {
+            Type item = generic.getActualTypeArguments()[0];
+            if (generic.getRawType().equals(Optional.class)) {
+                return Optional.ofNullable(json).map(value -> fromJson(item, value));
+            } else if (generic.getRawType().equals(Map.class)) {
+                return json instanceof Map<?, ?> ? json : Map.of();
+            }
+            List<?> items = json instanceof List<?> list ? list : List.of();
+            return items.stream().map(value -> fromJson(item, value)).toList();
+        }
+        Number number = json instanceof Number given ? given : 0;
+        return switch (type.getTypeName()) {
+            case "java.lang.String" -> Objects.toString(json, "");
+            case "boolean" -> Boolean.TRUE.equals(json);
+            case "int", "java.lang.Integer" -> number.intValue();
+            case "long", "java.lang.Long" -> number.longValue();
+            case "double" -> number.doubleValue();
+            default -> read((Class<?>) type, json);
+        };
+    }
+}

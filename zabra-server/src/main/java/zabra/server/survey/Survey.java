@@ -1,0 +1,63 @@
+package zabra.server.survey;
+
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import zabra.consensus.quorum.Quorums;
+import zabra.protocol.Zxid;
+
+/**
+ * The steps that every survey of the members shares. The caller's question chooses the protocol.
+ */
+public final class Survey {
+    private Survey() {}
+
+    /** Asks all members at once, and returns the answers in the members' order. */
+    public static <M, A> List<A> askAll(Collection<M> members, Function<M, A> question) {
+        List<CompletableFuture<A>> asked =
+                members.stream().map(member -> start(() -> question.apply(member))).toList();
+        return asked.stream().map(CompletableFuture::join).toList();
+    }
+
+    /** The same, with the answers by member. */
+    public static <M, A> Map<M, A> askEach(Collection<M> members, Function<M, A> question) {
+        Map<M, A> answers = new LinkedHashMap<>();
+        askAll(members, member -> Map.of(member, question.apply(member))).forEach(answers::putAll);
+        return answers;
+    }
+
+    /** Returns {@code silence} if the answer takes too long. */
+    public static <A> A within(long millis, A silence, Supplier<A> question) {
+        return start(question).completeOnTimeout(silence, millis, TimeUnit.MILLISECONDS).join();
+    }
+
+    /** Asks on another thread, because a server that is down takes seconds. */
+    public static <A> CompletableFuture<A> start(Supplier<A> question) {
+        return CompletableFuture.supplyAsync(question, Thread.ofVirtual().name("zabra-ask")::start);
+    }
+
+    /** How many transactions a member lacks. Those of an older epoch cannot be counted. */
+    public static long behind(long zxid, long leaderZxid) {
+        return Zxid.epoch(zxid) < Zxid.epoch(leaderZxid)
+                ? Zxid.counter(leaderZxid)
+                : Math.max(0, leaderZxid - zxid);
+    }
+
+    /** The serving voters without which the others would be no quorum. */
+    public static List<Long> needed(Quorums quorums, Set<Long> serving) {
+        return serving.stream()
+                .filter(sid -> {
+                    Set<Long> left = new TreeSet<>(serving);
+                    left.remove(sid);
+                    return !quorums.containsQuorum(left);
+                })
+                .toList();
+    }
+}

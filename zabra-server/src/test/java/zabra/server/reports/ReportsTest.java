@@ -1,0 +1,91 @@
+package zabra.server.reports;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import zabra.json.JsonReader;
+import zabra.json.JsonRecords;
+
+/** Released tools and servers read and write these fields, in this order. */
+final class ReportsTest {
+    private static String expand(String json) {
+        return json.replace("CLIENT", "'session':'0x1','address':'a','identities':['ip:a']")
+                .replace("RATES", "'requests':1.000,'writes':2.000,'bytes':3.000,'error':4.000")
+                .replace('\'', '"');
+    }
+
+    private static Answer answer(String json) throws IOException {
+        return new Answer(1, "a:1", JsonReader.read(expand(json)), "");
+    }
+
+    private static void assertJson(Record record, String json) {
+        assertThat(JsonRecords.write(record)).hasToString(expand(json));
+    }
+
+    private static void assertKept(Class<? extends Record> report, String json) throws IOException {
+        assertJson(answer(json).as(report), json);
+    }
+
+    @Test
+    void eachReportKeepsItsJson() throws IOException {
+        assertKept(
+                Reports.Load.class,
+                "{'seconds':5.000,'total':{RATES},'clients':[{CLIENT,'limitedBy':'b','path':'/','operation':'o',RATES}],"
+                    + "'identities':[{'identity':'i',RATES}],'paths':[{'path':'/a',RATES}],'subtrees':[]}");
+        assertKept(
+                Reports.Sizes.class,
+                "{'largest':[{'path':'/','znodes':1,'bytes':2}],"
+                        + "'watched':[{'path':'/','watches':3}]}");
+        assertKept(
+                Reports.Events.class,
+                "{'slow':[{CLIENT,'time':1,'operation':'o','path':'/','millis':2,'stage':'s',"
+                        + "'stageMillis':3}],'ended':[{CLIENT,'time':1,'reason':'r','detail':'d',"
+                        + "'lastConnected':2}],'timeline':[{'time':1,'kind':'k','text':'t'}]}");
+        assertKept(
+                Reports.Limits.class,
+                "{'version':1,'problems':['p'],'limits':[{'name':'n','path':'/','identity':null,"
+                        + "'address':null,'perSession':true,'mode':'m','max':{'a':1},'used':{},"
+                        + "'exceeded':{'a':0}}]}");
+        assertKept(
+                Reports.Capacity.class,
+                "{'capacity':[{'kind':'k','subject':'s','used':1,'limit':2,'unit':'u',"
+                        + "'share':0.500,'warning':true,'message':'m','advice':'a',"
+                        + "'replicated':true}]}");
+        assertKept(
+                Reports.Znode.class,
+                "{'exists':true,'pzxid':'0x1','queueLength':null,'queue':[{CLIENT,'name':'n',"
+                        + "'role':'r','since':1}],'owner':null,'watcherCount':1,"
+                        + "'watchers':[{CLIENT,'kind':'k'}]}");
+        assertKept(
+                Reports.Session.class,
+                "{CLIENT,'connected':false,'waitsFor':null,'timeoutMillis':1,'ephemeralCount':1,"
+                        + "'ephemerals':['/e']}");
+        assertKept(
+                Reports.SessionList.class,
+                "{'sessions':[{CLIENT,'connected':true,'timeoutMillis':null,'ephemeralCount':0,"
+                        + "'connectedSince':1}],'more':true}");
+    }
+
+    @Test
+    void missingFieldsAreEmptyAndUnknownOnesAreIgnored() throws IOException {
+        assertJson(
+                answer("{'new':{},'largest':[{'znodes':2,'new':1}],'watched':7}")
+                        .as(Reports.Sizes.class),
+                "{'largest':[{'path':'','znodes':2,'bytes':0}],'watched':[]}");
+    }
+
+    @Test
+    void aResultNamesItsServersAndThoseOfItsRows() throws IOException {
+        List<Answer> all =
+                List.of(
+                        answer("{'total':{RATES},'timeline':[{'time':1,'kind':'k','text':'t'}]}"),
+                        new Answer(2, "", null, "down"));
+        assertJson(
+                Result.of(all, EnsembleLoad.events(all)),
+                "{'complete':false,'servers':[{'server':1,'address':'a:1','problem':null,RATES},"
+                        + "{'server':2,'address':'','problem':'down'}],'slow':[],'ended':[],"
+                        + "'timeline':[{'time':1,'kind':'k','text':'t','server':1}]}");
+    }
+}
