@@ -208,7 +208,11 @@ public record LoadText(int rowsMax, boolean byBytes) {
                         sorted(sizes.largest(), Reports.Size::bytes),
                         2,
                         "ZNODES|DATA|LARGEST SUBTREES",
-                        row -> List.of(count(row.znodes()), Sizes.text(row.bytes()), row.path())),
+                        row ->
+                                List.of(
+                                        count(row.znodes()),
+                                        Sizes.text((double) row.bytes()),
+                                        row.path())),
                 table(
                         sizes.watched(),
                         1,

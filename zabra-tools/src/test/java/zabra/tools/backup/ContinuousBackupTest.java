@@ -421,7 +421,8 @@ final class ContinuousBackupTest implements BackupLoop.Server {
             copy(0);
         }
         assertThat(series()).hasSize(3);
-        assertThat(loop.metrics().text()).contains("seconds 32.0", "backup_failures_total 8");
+        // Eight copies fail, and the upkeep twice finds directories that it cannot read.
+        assertThat(loop.metrics().text()).contains("seconds 32.0", "backup_failures_total 10");
     }
 
     @Test
