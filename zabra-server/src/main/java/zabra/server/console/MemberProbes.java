@@ -11,8 +11,8 @@ import zabra.peer.port.Clock;
 import zabra.protocol.WordAnswer;
 import zabra.protocol.quorum.PeerAddress;
 import zabra.server.config.ServerConfig;
+import zabra.server.reports.Survey;
 import zabra.server.status.ServerStatus;
-import zabra.server.survey.Survey;
 
 /**
  * Asks the members for their state with {@code srvr}, which ZooKeeper answers too. It asks only

@@ -17,7 +17,7 @@ import zabra.json.JsonObject;
 import zabra.json.JsonReader;
 import zabra.json.JsonRecords;
 import zabra.peer.network.MemberCalls;
-import zabra.server.survey.Survey;
+import zabra.server.reports.Survey;
 
 /**
  * Lets a console use the services of each member, also of this one. Thread-safe.

@@ -12,11 +12,11 @@ import zabra.json.JsonObject;
 import zabra.protocol.Zxid;
 import zabra.protocol.quorum.PeerAddress;
 import zabra.server.config.ServerConfig;
+import zabra.server.reports.Survey;
 import zabra.server.status.LearnerStatus;
 import zabra.server.status.QuorumStatus;
 import zabra.server.status.ServerStatus;
 import zabra.server.status.ServerVersion;
-import zabra.server.survey.Survey;
 
 /**
  * Answers the calls of the view Overview. It needs no session, so it works without a quorum.

@@ -2,7 +2,6 @@ package zabra.server.reports;
 
 import java.io.IOException;
 import java.util.List;
-import zabra.server.survey.Survey;
 
 /**
  * The members of an ensemble, as one user can ask them. Paths are relative to {@code

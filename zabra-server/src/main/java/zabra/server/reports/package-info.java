@@ -1,2 +1,2 @@
-/** Merges the reports of all members, for {@code zabra top} and for the console. */
+/** Asks all members, and merges their reports, for the commands and for the console. */
 package zabra.server.reports;

@@ -9,7 +9,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import zabra.consensus.quorum.Membership;
 import zabra.protocol.Zxid;
-import zabra.server.survey.Survey;
+import zabra.server.reports.Survey;
 import zabra.tools.connect.Connector;
 import zabra.tools.connect.ServerAddress;
 import zabra.tools.connect.ServerProbe;

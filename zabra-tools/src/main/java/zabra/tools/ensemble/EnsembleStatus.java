@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
-import zabra.server.survey.Survey;
+import zabra.server.reports.Survey;
 
 /**
  * The status of all servers of an ensemble at one moment.

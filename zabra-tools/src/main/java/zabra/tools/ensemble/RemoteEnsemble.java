@@ -22,7 +22,7 @@ import zabra.consensus.quorum.Membership;
 import zabra.consensus.quorum.MembershipRequest;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.Zxid;
-import zabra.server.survey.Survey;
+import zabra.server.reports.Survey;
 import zabra.tools.connect.Connector;
 import zabra.tools.connect.Credential;
 import zabra.tools.connect.Endpoints;

@@ -10,7 +10,7 @@ import zabra.client.ConnectString;
 import zabra.client.SessionState;
 import zabra.client.ZabraClient;
 import zabra.client.Znode;
-import zabra.server.survey.Survey;
+import zabra.server.reports.Survey;
 import zabra.tools.connect.Connector;
 import zabra.tools.connect.Credential;
 import zabra.tools.connect.LocalTarget;

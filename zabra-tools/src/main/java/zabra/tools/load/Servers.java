@@ -24,7 +24,7 @@ import zabra.peer.port.AdminRequests;
 import zabra.protocol.ErrorCode;
 import zabra.server.reports.Answer;
 import zabra.server.reports.ReportSource;
-import zabra.server.survey.Survey;
+import zabra.server.reports.Survey;
 import zabra.tools.connect.Connector;
 import zabra.tools.connect.Endpoints;
 import zabra.tools.connect.LocalTarget;

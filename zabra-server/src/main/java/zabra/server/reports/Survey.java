@@ -1,4 +1,4 @@
-package zabra.server.survey;
+package zabra.server.reports;
 
 import java.util.Collection;
 import java.util.LinkedHashMap;

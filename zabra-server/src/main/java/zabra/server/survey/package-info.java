@@ -1,2 +1,0 @@
-/** Asks all members at once, and judges their answers, for the console and the commands. */
-package zabra.server.survey;
