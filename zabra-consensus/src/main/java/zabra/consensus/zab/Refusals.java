@@ -1,5 +1,7 @@
 package zabra.consensus.zab;
 
+import java.util.Set;
+import java.util.TreeSet;
 import zabra.protocol.quorum.Notification;
 
 /**
@@ -8,7 +10,7 @@ import zabra.protocol.quorum.Notification;
  *
  * <p>An outdated vote looks the same. So the server tries again, first at once and then after
  * growing pauses, and it reports only a refusal that repeats. During a pause it ignores the votes
- * for that leader, but takes part in other elections.
+ * for all leaders that it has refused, but takes part in other elections.
  */
 final class Refusals {
     private static final int REPORTED_FROM = 3;
@@ -16,9 +18,9 @@ final class Refusals {
     private static final int PAUSE_TICKS_MAX = 128;
 
     private final PhaseContext member;
+    private final Set<Long> leaders = new TreeSet<>();
     private int count;
     private int pauseTicks;
-    private long leader;
     private long pauseEnd = Long.MIN_VALUE;
 
     Refusals(PhaseContext member) {
@@ -47,7 +49,7 @@ final class Refusals {
     }
 
     private void pause(long refused) {
-        leader = refused;
+        leaders.add(refused);
         pauseEnd = member.now() + member.ticks(pauseTicks);
         pauseTicks = Math.clamp(2L * pauseTicks, 1, PAUSE_TICKS_MAX);
     }
@@ -61,11 +63,12 @@ final class Refusals {
     }
 
     boolean ignores(Notification vote) {
-        return member.now() < pauseEnd && vote.leader() == leader;
+        return member.now() < pauseEnd && leaders.contains(vote.leader());
     }
 
     /** This server is part of an established epoch. */
     void clear() {
+        leaders.clear();
         count = 0;
         pauseTicks = 0;
         pauseEnd = Long.MIN_VALUE;
