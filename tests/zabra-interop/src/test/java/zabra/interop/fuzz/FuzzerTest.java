@@ -63,6 +63,7 @@ final class FuzzerTest {
                                 Seeds.class.getName(),
                                 target,
                                 corpus.toString())
+                        .directory(Path.of("../..", module).toFile())
                         .redirectErrorStream(true)
                         .redirectOutput(log.toFile())
                         .start();
