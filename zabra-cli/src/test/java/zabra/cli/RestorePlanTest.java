@@ -426,6 +426,11 @@ final class RestorePlanTest {
         assertThat(DataLocation.holds(two.resolve("version-2"), "snapshot.")).isFalse();
         assertThat(epochs(two)).containsExactly(epochOf(plan) + 1, 0L);
         assertThat(znodes(two.resolve("saved-1"))).isEqualTo(8);
+        assertThat(succeeded(goBack(two, restored))).contains("has already gone back");
+
+        // It was started early, and has joined the restored servers again.
+        setEpochs(two, epochOf(plan) + 2, epochOf(plan) + 2);
+        assertThat(refused(goBack(two, restored))).contains("--replace");
     }
 
     /** Scripts of the releases read these fields. */

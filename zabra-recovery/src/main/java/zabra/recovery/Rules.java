@@ -21,6 +21,7 @@ public final class Rules {
     private static final long EPOCH_MAX = 1L << 30;
     private static final Instant CLOCK_START = Instant.parse("2026-01-01T00:00:00Z");
     private static final HistoryEnd EMPTY = new HistoryEnd(0, 0);
+    private static final HistoryEnd NO_DATA = new HistoryEnd(0, -1);
 
     private Rules() {}
 
@@ -161,7 +162,12 @@ public final class Rules {
         if (mark.isEmpty()) {
             return leftOut(data, zxid, request);
         } else if (mark.get().saved().equals(RestoreMark.UNDONE)) {
-            return new Refusal.AlreadyBack(zxid);
+            // An emptied server that was started early has copied the restored tree again.
+            boolean wasEmptied =
+                    data.exclusion().filter(each -> each.own().equals(NO_DATA)).isPresent();
+            return wasEmptied && mayHaveRestoredTree(data, zxid)
+                    ? withoutCopy(data, zxid, request, NoWayBack.Reason.LEFT_OUT)
+                    : new Refusal.AlreadyBack(zxid);
         } else if (mark.get().saved().equals(RestoreMark.NOTHING)) {
             return withoutCopy(data, zxid, request, NoWayBack.Reason.HAD_NO_DATA);
         }
@@ -172,8 +178,7 @@ public final class Rules {
     }
 
     private static Decision leftOut(StoredData data, long zxid, Request.Back request) {
-        long since = data.currentEpoch() - Zxid.epoch(zxid);
-        if (data.isMember() && since > 0 && since < EPOCH_STEP && !data.isUnusedRestore()) {
+        if (mayHaveRestoredTree(data, zxid)) {
             return withoutCopy(data, zxid, request, NoWayBack.Reason.LEFT_OUT);
         }
         return data.mark()
@@ -182,25 +187,21 @@ public final class Rules {
                 .orElseGet(Refusal.NotRestored::new);
     }
 
+    private static boolean mayHaveRestoredTree(StoredData data, long zxid) {
+        long since = data.currentEpoch() - Zxid.epoch(zxid);
+        return data.isMember() && since > 0 && since < EPOCH_STEP && !data.isUnusedRestore();
+    }
+
     private static Decision withoutCopy(
             StoredData data, long zxid, Request.Back request, NoWayBack.Reason reason) {
         if (!request.mayEmpty() || request.zxid().isEmpty() || !data.isMember()) {
             return new NoWayBack(zxid, reason, data.isMember());
         }
-        boolean hasJoined = data.currentEpoch() > Zxid.epoch(zxid);
         return new Plan(
                 new Content.Empty(),
                 Optional.of(new Epochs(data.acceptedEpoch(), 0)),
                 undone(zxid),
-                Optional.of(
-                        excludeEpochs(
-                                new HistoryEnd(0, -1),
-                                data.currentEpoch(),
-                                hasJoined ? Zxid.epoch(zxid) + EPOCH_STEP : 0)));
-    }
-
-    private static Exclusion excludeEpochs(HistoryEnd own, long first, long last) {
-        return new Exclusion(own, new HistoryEnd(Math.max(0, first - 1), Long.MAX_VALUE), last + 1);
+                Optional.of(new Exclusion(NO_DATA, EMPTY, 0)));
     }
 
     private static Optional<RestoreMark> undone(long zxid) {
@@ -239,7 +240,11 @@ public final class Rules {
                         : saved.acceptedEpoch();
         long oldEpoch = saved.currentEpoch();
         long firstDiscarded = isNewEpoch ? restored : data.currentEpoch();
-        Exclusion withRestoredTree = excludeEpochs(saved.end(), firstDiscarded, boundary);
+        Exclusion withRestoredTree =
+                new Exclusion(
+                        saved.end(),
+                        new HistoryEnd(firstDiscarded - 1, Long.MAX_VALUE),
+                        boundary + 1);
         return new Plan(
                 new Content.SavedFiles(),
                 Optional.of(new Epochs(Math.max(accepted, saved.acceptedEpoch()), oldEpoch)),

@@ -55,7 +55,7 @@ final class OperatorTest {
                                 "long oldEpoch = isNewEpoch ? "
                                         + current
                                         + " : saved.currentEpoch();")
-                        .replace("firstDiscarded, boundary)", "firstDiscarded, boundary - 1)");
+                        .replace("boundary + 1", "boundary");
         assertThat(search(planted)).contains(LOSS);
     }
 
@@ -68,7 +68,7 @@ final class OperatorTest {
                     one restored server leads the others; Optional.of(newerThanReplaced); Optional.empty()
                     going back forgets its promises; Math.max(boundary, data.acceptedEpoch()); saved.acceptedEpoch()
                     a late server excludes the new leader; (lastOldEpoch - restored); (data.acceptedEpoch() - restored)
-                    a server without its old data votes; new HistoryEnd(0, -1); EMPTY
+                    a server without its old data votes; new Exclusion(NO_DATA,; new Exclusion(EMPTY,
                     """)
     void findsABugInTheRules(String bug, String right, String wrong) throws Exception {
         assertThat(search(new ChangedSource(RULES).replace(right, wrong))).contains("BROKEN");

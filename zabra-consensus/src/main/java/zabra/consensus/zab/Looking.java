@@ -106,10 +106,6 @@ final class Looking implements Phase {
             // A quorum has accepted the current epoch of this server, and seems to have forgotten
             // it. If this server connected, the leader would move to a higher epoch and hide that.
             member.refusals().refuseEpoch(elected, epoch);
-        } else if (member.voting().restored().excludesLeader(member.voting().election().vote())) {
-            // If this server connected, its accepted epoch would lift that tree out of the
-            // exclusion.
-            member.refusals().avoid(elected, "it has the tree that this server has given up");
         } else {
             close();
             member.follow(elected);

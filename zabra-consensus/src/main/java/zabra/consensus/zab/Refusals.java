@@ -42,20 +42,10 @@ final class Refusals {
                 epoch == own - 1 ? REPORTED_LATE_FROM : REPORTED_FROM);
     }
 
-    /** The same for a leader that lacks nothing. The caller reports it. */
-    void avoid(long refused, String why) {
-        pause(refused);
-        member.look("this server does not join leader " + refused + ": " + why);
-    }
-
-    private void pause(long refused) {
+    private void refuse(long refused, String why, int reportedFrom) {
         leaders.add(refused);
         pauseEnd = member.now() + member.ticks(pauseTicks);
         pauseTicks = Math.clamp(2L * pauseTicks, 1, PAUSE_TICKS_MAX);
-    }
-
-    private void refuse(long refused, String why, int reportedFrom) {
-        pause(refused);
         if (++count >= reportedFrom) {
             member.effects().leaderRefused(refused, why);
         }

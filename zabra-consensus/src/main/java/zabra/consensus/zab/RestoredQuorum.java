@@ -2,7 +2,6 @@ package zabra.consensus.zab;
 
 import java.util.Set;
 import java.util.TreeSet;
-import zabra.consensus.election.Election;
 import zabra.protocol.quorum.HistoryEnd;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.PeerState;
@@ -34,30 +33,24 @@ final class RestoredQuorum {
 
     /** Notes a vote. Returns whether the election must ignore it. */
     boolean ignores(long from, Notification vote) {
-        if (member.history().exclusion().isEmpty()
-                || vote.state() != PeerState.LOOKING
-                || !member.roster().isVoter(from)) {
+        History history = member.history();
+        boolean looks = vote.state() == PeerState.LOOKING;
+        // A leader of an earlier epoch is refused after the election, with a better message.
+        if (history.exclusion().isEmpty()
+                || !member.roster().isVoter(from)
+                || (!looks && vote.peerEpoch() < history.currentEpoch())) {
             return false;
         }
-        if (excludes(from, new HistoryEnd(vote.peerEpoch(), vote.zxid()))) {
-            accepted.remove(from);
-            return true;
+        if (!history.exclusion().get().excludes(new HistoryEnd(vote.peerEpoch(), vote.zxid()))) {
+            if (looks) {
+                accepted.add(from);
+            }
+            return false;
         }
-        accepted.add(from);
-        return false;
-    }
-
-    /** Whether this server must not join the leader that the others have elected. */
-    boolean excludesLeader(Election.Vote elected) {
-        return excludes(elected.leader(), new HistoryEnd(elected.peerEpoch(), elected.zxid()));
-    }
-
-    private boolean excludes(long sid, HistoryEnd theirs) {
-        boolean excluded =
-                member.history().exclusion().filter(each -> each.excludes(theirs)).isPresent();
-        if (excluded && reported.add(sid)) {
-            member.effects().serverExcluded(sid);
+        accepted.remove(from);
+        if (reported.add(from)) {
+            member.effects().serverExcluded(from);
         }
-        return excluded;
+        return true;
     }
 }

@@ -47,10 +47,6 @@ final class Voting {
         return election;
     }
 
-    RestoredQuorum restored() {
-        return restored;
-    }
-
     Candidacy candidacy() {
         return candidacy;
     }
