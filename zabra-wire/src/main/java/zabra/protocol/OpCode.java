@@ -1,5 +1,6 @@
 package zabra.protocol;
 
+import java.util.Arrays;
 import zabra.protocol.Effect.Other;
 import zabra.protocol.Effect.Read;
 import zabra.protocol.Effect.Write;
@@ -128,7 +129,8 @@ public enum OpCode {
         NO
     }
 
-    private static final OpCode[] BY_CODE = new OpCode[512];
+    private static final OpCode[] BY_CODE =
+            new OpCode[Arrays.stream(values()).mapToInt(OpCode::code).max().orElseThrow() + 1];
 
     static {
         for (OpCode op : values()) {

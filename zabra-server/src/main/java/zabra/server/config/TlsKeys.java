@@ -111,6 +111,7 @@ final class TlsKeys {
     static final Applied<Boolean> FIPS_MODE =
             QUORUM_KEYS
                     .prefixed("fips-mode", onlyTrue(), false)
+                    .showsDefault("not set")
                     .with(PROTECTS)
                     .means(
                             "`false`, if it is set: servers' names are checked. `true`: servers may"

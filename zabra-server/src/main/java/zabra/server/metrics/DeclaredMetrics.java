@@ -253,11 +253,11 @@ public final class DeclaredMetrics {
         t.byKey(s -> byName(Limit.values(), s.events.limits()::count, _ -> true))
                 .own("limit_reached_count", "requests beyond the server's limits")
                 .count(Long::longValue);
-        String waits = "see [When writes wait](limits.md#when-writes-wait)";
         t.byKey(s -> byName(Wait.values(), s.events.waits()::millis, _ -> true))
-                .own("replica_wait_ms", waits)
+                .own("replica_wait_ms", "how long [writes have waited](limits.md#when-writes-wait)")
                 .count(Long::longValue);
-        t.own("snapshots_given_up_count", waits).count(s -> s.events.waits().snapshotsGivenUp());
+        t.own("snapshots_given_up_count", "snapshots that ended early to free memory")
+                .count(s -> s.events.waits().snapshotsGivenUp());
         t.byKey(ServerMetrics::exceededLimits)
                 .own("tenant_limit_exceeded_count", "requests beyond [your limits](load.md#limits)")
                 .count(Long::longValue);
@@ -271,7 +271,7 @@ public final class DeclaredMetrics {
         t.byKey(s -> s.capacity.report().shares())
                 .own(
                         "capacity_used_ratio",
-                        "see [Capacity warnings](monitoring.md#capacity-warnings)")
+                        "how near each [limit](monitoring.md#capacity-warnings) is")
                 .decimal(Double::doubleValue);
     }
 
