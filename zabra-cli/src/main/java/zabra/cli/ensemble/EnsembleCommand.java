@@ -14,11 +14,11 @@ import zabra.cli.terminal.Durations;
 import zabra.cli.terminal.ShutdownHook;
 import zabra.cli.terminal.Subcommand;
 import zabra.json.JsonObject;
+import zabra.server.reports.EnsembleStatus;
 import zabra.tools.ensemble.ChangeRequest;
 import zabra.tools.ensemble.ChangeRunner;
 import zabra.tools.ensemble.EnsembleAdmin;
 import zabra.tools.ensemble.EnsembleReport;
-import zabra.tools.ensemble.EnsembleStatus;
 import zabra.tools.ensemble.MembershipChange;
 import zabra.tools.ensemble.RemoteEnsemble;
 

@@ -1,5 +1,6 @@
 package zabra.server.console;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -11,6 +12,9 @@ import zabra.peer.port.Clock;
 import zabra.protocol.WordAnswer;
 import zabra.protocol.quorum.PeerAddress;
 import zabra.server.config.ServerConfig;
+import zabra.server.reports.MemberStatus;
+import zabra.server.reports.MemberStatus.Counters;
+import zabra.server.reports.MemberStatus.Mode;
 import zabra.server.reports.Survey;
 import zabra.server.status.ServerStatus;
 
@@ -21,20 +25,13 @@ import zabra.server.status.ServerStatus;
 final class MemberProbes {
     private static final long PERIOD_MILLIS = 1_000;
 
-    /** What a member said at a moment. The numbers are -1 if it does not serve. */
-    record State(String mode, long zxid, int connections, long requests, long millis) {
-        static final State LOOKING = new State("looking", -1, -1, -1, -1);
-        static final State UNKNOWN = new State("unknown", -1, -1, -1, -1);
-        static final State SILENT = new State("silent", -1, -1, -1, -1);
-    }
-
     private final ServerStatus status;
     private final Clock clock;
     private final SrvrClient client;
     private final boolean securePort;
 
     private Set<Long> asked = Set.of();
-    private CompletableFuture<Map<Long, State>> round;
+    private CompletableFuture<List<MemberStatus>> round;
     private long roundMillis;
 
     MemberProbes(ServerConfig config, ServerStatus status, Certificates certificates, Clock clock) {
@@ -52,20 +49,8 @@ final class MemberProbes {
         return !host.isEmpty() && new PeerAddress(host, 1).isLoopback();
     }
 
-    /** The state of this server. */
-    State own() {
-        return status.isServing()
-                ? new State(
-                        status.mode(),
-                        status.lastZxid(),
-                        status.connectionCount(),
-                        status.packetsReceived(),
-                        clock.monotonicMillis())
-                : State.LOOKING;
-    }
-
-    /** The state of each member, after two seconds at most. */
-    synchronized CompletableFuture<Map<Long, State>> ask(Map<Long, Member> members) {
+    /** The status of each member, after two seconds at most. */
+    synchronized CompletableFuture<List<MemberStatus>> ask(Map<Long, Member> members) {
         if (round == null
                 || clock.monotonicMillis() - roundMillis >= PERIOD_MILLIS
                 || !asked.equals(members.keySet())) {
@@ -78,27 +63,36 @@ final class MemberProbes {
     }
 
     /** The leader answers first, so that the time between two answers does not look like lag. */
-    private Map<Long, State> survey(Map<Long, Member> members, Member leader) {
-        State first = leader == null ? State.SILENT : probeBriefly(leader);
-        return Survey.askEach(
-                members.keySet(),
-                sid -> members.get(sid).equals(leader) ? first : probeBriefly(members.get(sid)));
+    private List<MemberStatus> survey(Map<Long, Member> members, Member leader) {
+        MemberStatus first = leader == null ? null : probeBriefly(leader);
+        return Survey.askAll(
+                members.values(), one -> one.equals(leader) ? first : probeBriefly(one));
     }
 
-    private State probeBriefly(Member member) {
-        return Survey.within(PERIOD_MILLIS, State.SILENT, () -> probe(member));
+    private MemberStatus probeBriefly(Member member) {
+        return Survey.within(
+                PERIOD_MILLIS, withoutReport(member, Mode.SILENT), () -> probe(member));
     }
 
-    private State probe(Member member) {
+    private MemberStatus probe(Member member) {
         if (member.sid() == status.serverId()) {
-            return own();
+            return status.isServing()
+                    ? serving(
+                            member,
+                            status.mode(),
+                            status.lastZxid(),
+                            status.connectionCount(),
+                            status.packetsReceived())
+                    : withoutReport(member, Mode.SEARCHING);
         }
-        return address(member)
-                .map(known -> client.ask(known).map(this::parse).orElse(State.SILENT))
-                .orElse(State.UNKNOWN);
+        Optional<PeerAddress> address = address(member);
+        return address.flatMap(client::ask)
+                .map(text -> parse(member, text))
+                .orElseGet(() ->
+                        withoutReport(member, address.isPresent() ? Mode.SILENT : Mode.UNKNOWN));
     }
 
-    private State parse(String text) {
+    private MemberStatus parse(Member member, String text) {
         WordAnswer answer = new WordAnswer(text);
         long requests = answer.number("Received").orElse(-1);
         long connections = answer.number("Connections").orElse(-1);
@@ -106,22 +100,36 @@ final class MemberProbes {
                 || answer.zxid().isEmpty()
                 || requests < 0
                 || connections < 0) {
-            return answer.isNotServing() ? State.LOOKING : State.UNKNOWN;
+            return withoutReport(member, answer.isNotServing() ? Mode.SEARCHING : Mode.UNKNOWN);
         }
         // One of the connections is ours.
-        return new State(
-                answer.mode(),
-                answer.zxid().getAsLong(),
-                Math.clamp(connections - 1, 0, Integer.MAX_VALUE),
-                requests,
-                clock.monotonicMillis());
+        int others = Math.clamp(connections - 1, 0, Integer.MAX_VALUE);
+        return serving(member, answer.mode(), answer.zxid().getAsLong(), others, requests);
+    }
+
+    private MemberStatus serving(
+            Member member, String role, long zxid, int connections, long requests) {
+        Counters counters = new Counters(connections, requests, clock.monotonicMillis());
+        return new MemberStatus(
+                member.sid(), place(member), Mode.of(role), role, zxid, counters, "", "", false);
+    }
+
+    private MemberStatus withoutReport(Member member, Mode mode) {
+        return MemberStatus.of(member.sid(), place(member), mode, "");
+    }
+
+    /** A member's client address, or else its host. */
+    private String place(Member member) {
+        return address(member)
+                .map(PeerAddress::toString)
+                .orElse(member.endpoints().getFirst().host());
     }
 
     /**
      * Where a member serves clients. If its line names no port, a member on another host probably
      * has the same port as this one.
      */
-    Optional<PeerAddress> address(Member member) {
+    private Optional<PeerAddress> address(Member member) {
         PeerAddress quorum = member.endpoints().getFirst().quorumAddress();
         Optional<PeerAddress> named = securePort ? member.secureClient() : member.client();
         if (named.isPresent()) {

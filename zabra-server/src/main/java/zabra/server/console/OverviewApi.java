@@ -4,15 +4,13 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
-import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.json.JsonObject;
 import zabra.protocol.Zxid;
-import zabra.protocol.quorum.PeerAddress;
 import zabra.server.config.ServerConfig;
-import zabra.server.reports.Survey;
+import zabra.server.reports.EnsembleStatus;
+import zabra.server.reports.MemberStatus;
+import zabra.server.reports.MemberStatus.Mode;
 import zabra.server.status.LearnerStatus;
 import zabra.server.status.QuorumStatus;
 import zabra.server.status.ServerStatus;
@@ -28,15 +26,13 @@ record OverviewApi(
         TreeBrowser browser,
         MemberProbes probes,
         ChartSamples samples) {
-    private static final Set<String> VOTING_MODES = Set.of("leader", "follower");
-
     /** What every view shows about this server. */
     JsonObject server(UserSession user) {
         return new JsonObject()
                 .put("id", status.serverId())
                 .put("cluster", config.identity().cluster())
                 .put("version", ServerVersion.CURRENT.version())
-                .put("mode", probes.own().mode())
+                .put("mode", status.isServing() ? status.mode() : "looking")
                 .put("write", config.http().console().write())
                 .put("links", seesMembers(user) ? config.http().console().links() : Map.of());
     }
@@ -70,72 +66,50 @@ record OverviewApi(
 
     private JsonObject ensemble(QuorumStatus quorum) {
         Membership membership = quorum.membership();
-        Map<Long, MemberProbes.State> states = probes.ask(membership.members()).join();
-        Map<Long, LearnerStatus> learners = new HashMap<>();
-        quorum.learners().stream()
-                .filter(LearnerStatus::serving)
-                .forEach(learner -> learners.put(learner.sid(), learner));
+        List<MemberStatus> answers = probes.ask(membership.members()).join();
         boolean hasQuorum = status.isServing() && !status.isReadOnly();
         long leader = hasQuorum ? quorum.leaderId() : -1;
-        long leaderZxid = states.getOrDefault(leader, MemberProbes.State.SILENT).zxid();
-        Set<Long> voting = new TreeSet<>();
-        List<JsonObject> members = new ArrayList<>();
-        for (Member member : membership.members().values()) {
-            MemberProbes.State state = states.get(member.sid());
-            LearnerStatus learner = learners.get(member.sid());
-            String mode = member.sid() == leader ? "leader" : mode(state, learner, quorum.leads());
-            if (VOTING_MODES.contains(mode) && membership.isVoter(member.sid())) {
-                voting.add(member.sid());
+        // A leader knows who follows it. Other servers only know what a member has answered.
+        Map<Long, Mode> known = new HashMap<>();
+        quorum.learners().stream()
+                .filter(LearnerStatus::serving)
+                .forEach(one ->
+                        known.put(one.sid(), one.observer() ? Mode.OBSERVING : Mode.FOLLOWING));
+        known.put(leader, Mode.LEADING);
+        List<MemberStatus> members = new ArrayList<>();
+        long leaderZxid = -1;
+        for (MemberStatus answer : answers) {
+            if (answer.sid() == leader) {
+                leaderZxid = answer.zxid();
             }
-            members.add(
-                    json(member, state)
-                            .put("mode", mode)
-                            .put("voter", membership.isVoter(member.sid()))
-                            .put("lag", lag(state, leaderZxid)));
+            if (known.containsKey(answer.sid())) {
+                members.add(answer.as(known.get(answer.sid())));
+            } else {
+                boolean searches = quorum.leads() && answer.mode() != Mode.SILENT;
+                members.add(searches ? answer.as(Mode.SEARCHING) : answer);
+            }
         }
-        boolean survives =
-                !voting.isEmpty() && Survey.needed(membership.quorums(), voting).isEmpty();
+        EnsembleStatus ensemble = new EnsembleStatus(membership, members, leaderZxid, 0);
         return new JsonObject()
                 .put("leader", leader < 0 ? null : leader)
                 .put("whyIdle", hasQuorum ? "" : status.whyIdle())
-                .put("survivesFailure", survives)
-                .put("members", members);
+                .put("survivesFailure", ensemble.survivesFailure())
+                .put("members", members.stream().map(member -> json(member, ensemble)).toList());
     }
 
-    /** A leader knows who follows it. Other servers only know what the member has answered. */
-    private static String mode(MemberProbes.State state, LearnerStatus learner, boolean leads) {
-        if (learner != null) {
-            return learner.observer() ? "observer" : "follower";
+    private static JsonObject json(MemberStatus member, EnsembleStatus ensemble) {
+        JsonObject json = new JsonObject().put("id", member.sid()).put("address", member.address());
+        if (member.zxid() >= 0) {
+            json.put(
+                    "report",
+                    new JsonObject()
+                            .put("zxid", Zxid.toString(member.zxid()))
+                            .put("connections", member.counters().connections())
+                            .put("requests", member.counters().requests())
+                            .put("millis", member.counters().millis()));
         }
-        return leads && !state.equals(MemberProbes.State.SILENT)
-                ? MemberProbes.State.LOOKING.mode()
-                : state.mode();
-    }
-
-    /**
-     * The transactions that the leader has applied and the member has not; null if that is unknown.
-     */
-    private static Long lag(MemberProbes.State state, long leaderZxid) {
-        return state.zxid() < 0 || leaderZxid < 0 ? null : Survey.behind(state.zxid(), leaderZxid);
-    }
-
-    private JsonObject json(Member member, MemberProbes.State state) {
-        JsonObject json =
-                new JsonObject()
-                        .put("id", member.sid())
-                        .put(
-                                "address",
-                                probes.address(member)
-                                        .map(PeerAddress::toString)
-                                        .orElse(member.endpoints().getFirst().host()));
-        return state.zxid() < 0
-                ? json
-                : json.put(
-                        "report",
-                        new JsonObject()
-                                .put("zxid", Zxid.toString(state.zxid()))
-                                .put("connections", state.connections())
-                                .put("requests", state.requests())
-                                .put("millis", state.millis()));
+        return json.put("mode", member.role())
+                .put("voter", ensemble.membership().isVoter(member.sid()))
+                .put("lag", ensemble.behind(member).orElse(null));
     }
 }

@@ -4,14 +4,10 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import zabra.consensus.quorum.Quorums;
-import zabra.protocol.Zxid;
 
 /**
  * The steps that every survey of the members shares. The caller's question chooses the protocol.
@@ -41,23 +37,5 @@ public final class Survey {
     /** Asks on another thread, because a server that is down takes seconds. */
     public static <A> CompletableFuture<A> start(Supplier<A> question) {
         return CompletableFuture.supplyAsync(question, Thread.ofVirtual().name("zabra-ask")::start);
-    }
-
-    /** How many transactions a member lacks. Those of an older epoch cannot be counted. */
-    public static long behind(long zxid, long leaderZxid) {
-        return Zxid.epoch(zxid) < Zxid.epoch(leaderZxid)
-                ? Zxid.counter(leaderZxid)
-                : Math.max(0, leaderZxid - zxid);
-    }
-
-    /** The serving voters without which the others would be no quorum. */
-    public static List<Long> needed(Quorums quorums, Set<Long> serving) {
-        return serving.stream()
-                .filter(sid -> {
-                    Set<Long> left = new TreeSet<>(serving);
-                    left.remove(sid);
-                    return !quorums.containsQuorum(left);
-                })
-                .toList();
     }
 }

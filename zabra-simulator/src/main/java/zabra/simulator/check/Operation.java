@@ -103,11 +103,6 @@ public final class Operation {
         return new JuteReader(reply);
     }
 
-    /** Of a getData or a reconfig. */
-    public byte[] resultData() {
-        return reply().readBuffer();
-    }
-
     /** Of a reply that ends with one. */
     public Stat stat() {
         JuteReader in = reply();

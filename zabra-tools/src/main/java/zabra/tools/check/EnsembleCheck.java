@@ -9,6 +9,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import zabra.consensus.quorum.Membership;
 import zabra.protocol.Zxid;
+import zabra.server.reports.EnsembleStatus;
+import zabra.server.reports.MemberStatus;
 import zabra.server.reports.Survey;
 import zabra.tools.connect.Connector;
 import zabra.tools.connect.ServerAddress;
@@ -89,8 +91,12 @@ final class EnsembleCheck {
     }
 
     /** Its name at the start of a sentence. */
-    private static String name(ServerProbe one) {
-        return one.id().isPresent() ? "Server " + one.id().getAsLong() : one.target().toString();
+    private static String name(MemberStatus one) {
+        return one.sid() < 0 ? one.address() : "Server " + one.sid();
+    }
+
+    private static List<MemberStatus> statuses(List<ServerProbe> probes) {
+        return probes.stream().map(ServerProbe::status).toList();
     }
 
     private List<ServerProbe> servingServers() {
@@ -213,7 +219,7 @@ final class EnsembleCheck {
             OptionalLong said = server.sid();
             if (mode.isEmpty()) {
                 own.unknown("server-role", "It does not tell its role.", "Allow the word srvr.");
-            } else if (!server.isVoter() && !mode.equals("observer")) {
+            } else if (!server.status().serves()) {
                 own.blocker(
                         "server-outside",
                         "It is not in a quorum: its mode is " + mode + ".",
@@ -265,11 +271,8 @@ final class EnsembleCheck {
                     "Name all of them: HOST:PORT,HOST:PORT,…");
             return;
         }
-        List<String> needed =
-                serving.stream()
-                        .filter(one -> one.isVoter() && !isQuorum(members, serving, one))
-                        .map(EnsembleCheck::name)
-                        .toList();
+        EnsembleStatus status = new EnsembleStatus(members, statuses(serving), -1, 0);
+        List<String> needed = status.needed().stream().map(EnsembleCheck::name).toList();
         fragile = !needed.isEmpty();
         if (!fragile) {
             return;
@@ -286,23 +289,13 @@ final class EnsembleCheck {
                         : "Bring the other servers back first.");
     }
 
-    private static boolean isQuorum(
-            Membership members, List<ServerProbe> serving, ServerProbe stopped) {
-        List<ServerProbe> left =
-                serving.stream().filter(one -> !one.equals(stopped) && one.isVoter()).toList();
-        List<Long> sids = left.stream().flatMap(one -> one.id().stream().boxed()).toList();
-        return sids.size() == left.size()
-                ? members.quorums().containsQuorum(new TreeSet<>(sids))
-                : left.size() > members.voters().size() / 2;
-    }
-
     private Optional<ServerProbe> leader(List<ServerProbe> serving) {
-        List<ServerProbe> leaders = serving.stream().filter(ServerProbe::leads).toList();
+        List<ServerProbe> leaders = serving.stream().filter(one -> one.status().leads()).toList();
         if (leaders.size() > 1) {
             report.blocker(
                     "ensemble-leaders",
                     "More than one server says that it leads: "
-                            + leaders.stream()
+                            + statuses(leaders).stream()
                                     .map(EnsembleCheck::name)
                                     .collect(Collectors.joining(", "))
                             + ". They are of different ensembles, or the leader changes just now.",
@@ -396,14 +389,14 @@ final class EnsembleCheck {
 
     /** Adds the order of replacement, unless the whole report has a problem. */
     void plan(CheckReport whole) {
-        List<ServerProbe> serving = servingServers();
-        ServerProbe leader = serving.stream().filter(ServerProbe::leads).findFirst().orElse(null);
+        List<MemberStatus> serving = statuses(servingServers());
+        MemberStatus leader = serving.stream().filter(MemberStatus::leads).findFirst().orElse(null);
         if (!whole.passed() || leader == null || serving.size() == 1) {
             return;
         }
         String others =
                 serving.stream()
-                        .filter(one -> !one.equals(leader))
+                        .filter(one -> !one.leads())
                         .map(one -> name(one).replaceFirst("^S", "s"))
                         .collect(Collectors.joining(", "));
         whole.ok(

@@ -24,6 +24,9 @@ import zabra.consensus.quorum.Membership;
 import zabra.peer.tenant.LimitText;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.WordAnswer;
+import zabra.server.reports.MemberStatus;
+import zabra.server.reports.MemberStatus.Counters;
+import zabra.server.reports.MemberStatus.Mode;
 
 /**
  * The status that a running Zabra or ZooKeeper server reports, by four-letter words and in a
@@ -31,6 +34,7 @@ import zabra.protocol.WordAnswer;
  */
 public final class ServerProbe {
     private static final int TIMEOUT_MILLIS = 5_000;
+    private static final String ZABRA = "-zabra-";
 
     private static final WordAnswer NONE = new WordAnswer("");
 
@@ -206,11 +210,6 @@ public final class ServerProbe {
         return portClosed;
     }
 
-    /** Whether it runs, but this command does not accept its certificate. */
-    public boolean hasWrongCertificate() {
-        return wrongCertificate;
-    }
-
     /** Whether it answers and serves clients. */
     public boolean serves() {
         return connectError.isEmpty() && serves;
@@ -221,27 +220,41 @@ public final class ServerProbe {
         return summary.mode();
     }
 
-    public boolean leads() {
-        return mode().equals("leader");
+    /** What it has said, under the id that {@link #id} gives. */
+    public MemberStatus status() {
+        return status(id().orElse(-1), firstZxid().orElse(-1));
     }
 
-    public boolean isVoter() {
-        return leads() || mode().equals("follower");
+    /** The same, for a caller that knows its id or its last transaction better. */
+    public MemberStatus status(long sid, long zxid) {
+        String address = ServerAddress.text(target.address());
+        Mode mode = connectError.isEmpty() ? Mode.of(mode()) : Mode.SILENT;
+        String build = summary.build();
+        String version = build.isEmpty() ? "" : product();
+        if (build.contains(ZABRA)) {
+            // Adds the revision that it was built from: "Zabra 1a2b3c4".
+            version += " " + build.replaceFirst(".*" + ZABRA + "(.{0,7}).*", "$1");
+        }
+        return new MemberStatus(
+                sid,
+                address,
+                mode,
+                mode(),
+                zxid,
+                Counters.UNKNOWN,
+                version,
+                connectError,
+                wrongCertificate);
     }
 
     /** {@code 3.9.5}; empty where it does not say. */
     public String version() {
-        return build().replaceFirst("[-, ].*", "");
+        return summary.build().replaceFirst("[-, ].*", "");
     }
 
     /** Which product it is, and its version. */
     public String product() {
-        return build().contains("-zabra-") ? "Zabra" : "ZooKeeper " + version();
-    }
-
-    /** The whole name of its build: {@code 3.9.5-zabra-1a2b3c4}; empty where it is silent. */
-    public String build() {
-        return summary.build();
+        return summary.build().contains(ZABRA) ? "Zabra" : "ZooKeeper " + version();
     }
 
     /** Its {@code myid}; empty if it is standalone or does not report it. */

@@ -14,6 +14,8 @@ import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.quorum.PeerAddress;
+import zabra.server.reports.EnsembleStatus;
+import zabra.server.reports.MemberStatus;
 
 /**
  * Makes one change: waits until a new server has caught up, sends the change, and waits until the
@@ -163,7 +165,7 @@ public final class ChangeRunner {
         } else if (newcomer.isPresent() && !status.hasCaughtUp(newcomer.get().sid())) {
             String state =
                     status.server(newcomer.get().sid())
-                            .map(MemberStatus::state)
+                            .map(status::state)
                             .orElse("does not answer");
             lines.add(
                     "It is possible as soon as server "
@@ -296,7 +298,8 @@ public final class ChangeRunner {
                 throw new IOException(refused.get() + ". " + unchanged);
             }
             String now =
-                    server.map(MemberStatus::state).orElse("waits, as all do: there is no leader");
+                    server.map(one -> status.orElseThrow().state(one))
+                            .orElse("waits, as all do: there is no leader");
             if (!told && server.filter(MemberStatus::serves).isEmpty()) {
                 told = true;
                 steps.accept(name + " " + now + ".");
@@ -426,7 +429,7 @@ public final class ChangeRunner {
 
     private static String roles(EnsembleStatus status) {
         List<String> roles =
-                status.servers().values().stream()
+                status.servers().stream()
                         .map(server -> server.sid() + " " + server.mode().text())
                         .toList();
         return String.join(", ", roles);

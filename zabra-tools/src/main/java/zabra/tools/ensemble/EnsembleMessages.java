@@ -6,6 +6,8 @@ import java.util.stream.Collectors;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.protocol.quorum.PeerAddress;
+import zabra.server.reports.EnsembleStatus;
+import zabra.server.reports.MemberStatus;
 import zabra.tools.connect.ServerAddress;
 
 /** The explanations and warnings that {@code zabra ensemble} prints. */
@@ -62,7 +64,7 @@ final class EnsembleMessages {
                     + servers(status.missing(), "and")
                     + ", or look into their logs.";
         }
-        List<Long> needed = status.needed();
+        List<Long> needed = status.needed().stream().map(MemberStatus::sid).toList();
         if (needed.isEmpty()) {
             return "Any server may fail: the others go on.";
         }
@@ -156,13 +158,7 @@ final class EnsembleMessages {
         if (status.isSilent()) {
             return NO_ANSWER;
         }
-        List<Long> away =
-                change.next().voters().stream()
-                        .filter(sid ->
-                                status.isMember(sid)
-                                        && !status.servingVoters().contains(sid)
-                                        && status.membership().isVoter(sid))
-                        .toList();
+        List<Long> away = status.missing().stream().filter(change.next()::isVoter).toList();
         return "This would leave no working quorum: of the "
                 + count(change.next().voters().size())
                 + " afterwards, too few follow the leader."

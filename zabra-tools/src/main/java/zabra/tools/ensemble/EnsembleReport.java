@@ -4,6 +4,8 @@ import java.io.PrintWriter;
 import java.util.List;
 import java.util.Locale;
 import zabra.json.JsonObject;
+import zabra.server.reports.EnsembleStatus;
+import zabra.server.reports.MemberStatus;
 import zabra.tools.text.Table;
 
 /** Prints the status of an ensemble as a table or as JSON. */
@@ -20,7 +22,7 @@ public final class EnsembleReport {
     /** Prints the table. */
     public void print(PrintWriter out) {
         Table rows = new Table(0, TITLES);
-        for (MemberStatus server : status.servers().values()) {
+        for (MemberStatus server : status.servers()) {
             boolean ready = !status.isMember(server.sid()) && status.hasCaughtUp(server.sid());
             rows.add(
                     List.of(
@@ -28,7 +30,7 @@ public final class EnsembleReport {
                             server.address(),
                             role(server),
                             server.version().isEmpty() ? "?" : server.version(),
-                            server.state() + (ready ? "; it is ready to be added" : "")));
+                            status.state(server) + (ready ? "; it is ready to be added" : "")));
         }
         rows.lines().forEach(out::println);
         if (status.unseen() > 0) {
@@ -52,8 +54,8 @@ public final class EnsembleReport {
         return new JsonObject()
                 .put("version", Long.toHexString(status.membership().version()))
                 .put("quorum", status.hasQuorum() || status.hasUnseenLeader())
-                .put("survivesOneFailure", status.hasQuorum() && status.needed().isEmpty())
-                .put("servers", status.servers().values().stream().map(this::json))
+                .put("survivesOneFailure", status.hasQuorum() && status.survivesFailure())
+                .put("servers", status.servers().stream().map(this::json))
                 .put("unseen", status.unseen())
                 .put("outlook", EnsembleMessages.outlook(status))
                 .toString();
@@ -65,7 +67,7 @@ public final class EnsembleReport {
                 .put("address", server.address())
                 .put("role", role(server).replace(' ', '-'))
                 .put("state", server.mode().name().toLowerCase(Locale.ROOT))
-                .put("behind", server.behind())
+                .put("behind", status.behind(server).orElse(0L))
                 .put("version", server.version())
                 .put("problem", server.connectError());
     }

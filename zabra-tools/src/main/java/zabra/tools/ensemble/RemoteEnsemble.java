@@ -22,6 +22,9 @@ import zabra.consensus.quorum.Membership;
 import zabra.consensus.quorum.MembershipRequest;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.Zxid;
+import zabra.server.reports.EnsembleStatus;
+import zabra.server.reports.MemberStatus;
+import zabra.server.reports.MemberStatus.Mode;
 import zabra.server.reports.Survey;
 import zabra.tools.connect.Connector;
 import zabra.tools.connect.Credential;
@@ -30,11 +33,9 @@ import zabra.tools.connect.LocalTarget;
 import zabra.tools.connect.Members;
 import zabra.tools.connect.ServerAddress;
 import zabra.tools.connect.ServerProbe;
-import zabra.tools.ensemble.MemberStatus.Mode;
 
 /** Reads and changes the members of an ensemble over the network. Not thread-safe. */
 public final class RemoteEnsemble implements EnsembleAdmin, AutoCloseable {
-    private static final String ZABRA = "-zabra-";
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
     /** A version that the znode never has. */
@@ -167,23 +168,22 @@ public final class RemoteEnsemble implements EnsembleAdmin, AutoCloseable {
     }
 
     private EnsembleStatus status(Membership membership, List<ServerProbe> all) {
-        Optional<ServerProbe> leader = all.stream().filter(ServerProbe::leads).findFirst();
+        Optional<ServerProbe> leader = all.stream().filter(one -> one.status().leads()).findFirst();
         SortedMap<Long, MemberStatus> servers = new TreeMap<>();
         for (ServerProbe one : all) {
             OptionalLong number = number(one);
             number.ifPresent(sid -> put(servers, server(sid, one, membership, leader)));
             if (one.target().sid().isPresent() && !one.target().sid().equals(number)) {
-                put(
-                        servers,
-                        absent(one.target(), "server " + number.getAsLong() + " answers there"));
+                String address = ServerAddress.text(one.target().address());
+                String why = "server " + number.getAsLong() + " answers there";
+                put(servers, MemberStatus.of(one.id().getAsLong(), address, Mode.SILENT, why));
             }
         }
         for (Member member : located.members().values()) {
             if (ServerAddress.isUnknown(member, located, usesTls())) {
                 String why = "the line server." + member.sid() + "=" + member + " names no host";
                 servers.putIfAbsent(
-                        member.sid(),
-                        new MemberStatus(member.sid(), "?", Mode.UNKNOWN, 0, "", why, false));
+                        member.sid(), MemberStatus.of(member.sid(), "?", Mode.UNKNOWN, why));
             }
         }
         long nonMembers =
@@ -195,7 +195,9 @@ public final class RemoteEnsemble implements EnsembleAdmin, AutoCloseable {
                 leader.map(probe -> probe.number("synced_non_voting_followers"))
                         .orElse(OptionalLong.empty())
                         .orElse(0);
-        return new EnsembleStatus(membership, servers, Math.max(0, withoutVote - nonMembers));
+        long unseen = Math.max(0, withoutVote - nonMembers);
+        return new EnsembleStatus(
+                membership, List.copyOf(servers.values()), firstZxid(leader), unseen);
     }
 
     private OptionalLong number(ServerProbe one) {
@@ -214,33 +216,26 @@ public final class RemoteEnsemble implements EnsembleAdmin, AutoCloseable {
         }
     }
 
-    private static MemberStatus absent(ServerAddress target, String why) {
-        String address = ServerAddress.text(target.address());
-        return new MemberStatus(target.sid().getAsLong(), address, Mode.SILENT, 0, "", why, false);
-    }
-
     private MemberStatus server(
             long sid, ServerProbe probe, Membership membership, Optional<ServerProbe> leader) {
-        long reached = leader.map(ServerProbe::firstZxid).orElse(OptionalLong.empty()).orElse(0);
-        Mode mode = mode(probe);
-        boolean belongs = membership.members().containsKey(sid);
-        if (belongs && probe.serves()) {
-            numbers.put(probe.target().address(), sid);
-        } else if (probe.serves()
-                && !probe.membership()
-                        .map(membership::hasSameMembers)
-                        .orElseGet(
-                                () -> leader.filter(known -> keepsUp(probe, known)).isPresent())) {
-            mode = Mode.ELSEWHERE;
+        if (!probe.serves()) {
+            return probe.status(sid, -1);
         }
-        return new MemberStatus(
-                sid,
-                ServerAddress.text(probe.target().address()),
-                mode,
-                mode == Mode.ELSEWHERE ? 0 : behind(probe, reached),
-                version(probe),
-                probe.connectError(),
-                probe.hasWrongCertificate());
+        if (membership.members().containsKey(sid)) {
+            numbers.put(probe.target().address(), sid);
+        } else if (!probe.membership()
+                .map(membership::hasSameMembers)
+                .orElseGet(() -> leader.filter(known -> keepsUp(probe, known)).isPresent())) {
+            return probe.status(sid, -1).as(Mode.ELSEWHERE);
+        }
+        long zxid = probe.status().mode() == Mode.ELSEWHERE ? -1 : probe.firstZxid().orElse(-1);
+        // The server may have answered before the leader did.
+        boolean askAgain = zxid >= 0 && zxid < firstZxid(leader);
+        return probe.status(sid, askAgain ? probe.zxid().orElse(zxid) : zxid);
+    }
+
+    private static long firstZxid(Optional<ServerProbe> leader) {
+        return leader.map(probe -> probe.status().zxid()).orElse(-1L);
     }
 
     /**
@@ -252,40 +247,6 @@ public final class RemoteEnsemble implements EnsembleAdmin, AutoCloseable {
         return Zxid.counter(zxid) > 0
                 && zxid >= leader.firstZxid().orElse(Long.MAX_VALUE)
                 && zxid <= leader.zxid().orElse(0);
-    }
-
-    /**
-     * {@code Zabra 1a2b3c4}, by the revision that it was built from, or {@code ZooKeeper 3.9.5}.
-     */
-    private static String version(ServerProbe probe) {
-        return probe.build().contains(ZABRA)
-                ? "Zabra " + probe.build().replaceFirst(".*" + ZABRA + "(.{0,7}).*", "$1")
-                : probe.build().isEmpty() ? "" : probe.product();
-    }
-
-    private static Mode mode(ServerProbe probe) {
-        if (!probe.connectError().isEmpty()) {
-            return Mode.SILENT;
-        }
-        return switch (probe.mode()) {
-            case "leader" -> Mode.LEADING;
-            case "follower" -> Mode.FOLLOWING;
-            case "observer" -> Mode.OBSERVING;
-            case "standalone" -> Mode.ELSEWHERE;
-            default -> Mode.SEARCHING;
-        };
-    }
-
-    /**
-     * How many transactions a server lacks that the leader had applied. It is asked again first: it
-     * may have answered before the leader did.
-     */
-    private static long behind(ServerProbe probe, long reached) {
-        if (!probe.serves()) {
-            return 0;
-        }
-        long zxid = probe.firstZxid().orElse(reached);
-        return Survey.behind(zxid < reached ? probe.zxid().orElse(zxid) : zxid, reached);
     }
 
     /**

@@ -39,7 +39,7 @@ final class ServerProbeTest {
         words.is(2, "3.9.5-293c895", "follower", 0x100000007L);
         ServerProbe probe = probe();
         assertThat(probe.product()).isEqualTo("ZooKeeper 3.9.5");
-        assertThat(probe.isVoter()).isTrue();
+        assertThat(probe.status().acknowledges()).isTrue();
         assertThat(probe.sid()).hasValue(2);
         assertThat(probe.membership().orElseThrow().voters()).containsExactly(1L, 2L, 3L);
         assertThat(probe.refused()).containsExactly("mntr");

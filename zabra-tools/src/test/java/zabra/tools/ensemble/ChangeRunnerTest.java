@@ -12,8 +12,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import zabra.consensus.quorum.Membership;
 import zabra.protocol.ErrorCode;
+import zabra.server.reports.EnsembleStatus;
+import zabra.server.reports.MemberStatus;
+import zabra.server.reports.MemberStatus.Counters;
+import zabra.server.reports.MemberStatus.Mode;
 import zabra.tools.ensemble.ChangeRequest.Action;
-import zabra.tools.ensemble.MemberStatus.Mode;
 
 /** One change from the wish to the ensemble that serves with its new members. */
 class ChangeRunnerTest {
@@ -242,7 +245,15 @@ class ChangeRunnerTest {
                 FakeEnsemble.with(
                         BEFORE,
                         new MemberStatus(
-                                4, "zk4:2181", Mode.SILENT, 0, "", "no name matches", true));
+                                4,
+                                "zk4:2181",
+                                Mode.SILENT,
+                                "",
+                                -1,
+                                Counters.UNKNOWN,
+                                "",
+                                "no name matches",
+                                true));
         servers.sees(wrong);
         for (EnsembleStatus first : List.of(BEFORE, wrong)) {
             assertThatThrownBy(() -> run(addition(), first))

@@ -11,11 +11,15 @@ import java.util.TreeMap;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.protocol.ErrorCode;
-import zabra.tools.ensemble.MemberStatus.Mode;
+import zabra.server.reports.EnsembleStatus;
+import zabra.server.reports.MemberStatus;
+import zabra.server.reports.MemberStatus.Counters;
+import zabra.server.reports.MemberStatus.Mode;
 
 /** An ensemble whose servers do what a test says, one look after the other. */
 final class FakeEnsemble implements EnsembleAdmin {
     private static final String LINE = "server.%1$d=zk%1$d:2888:3888:%2$s;0.0.0.0:2181\n";
+    private static final long LEADER_ZXID = 0x1_1000_0000L;
 
     /** What is seen next; the last one stays. */
     private final Deque<Optional<EnsembleStatus>> looks = new ArrayDeque<>();
@@ -52,19 +56,29 @@ final class FakeEnsemble implements EnsembleAdmin {
                                     : Mode.FOLLOWING;
             servers.put(member.sid(), server(member.sid(), mode, 0));
         }
-        return new EnsembleStatus(membership, servers, 0);
+        return new EnsembleStatus(membership, List.copyOf(servers.values()), LEADER_ZXID, 0);
     }
 
     static MemberStatus server(long sid, Mode mode, long behind) {
         String connectError = mode == Mode.SILENT ? "connection refused" : "";
         return new MemberStatus(
-                sid, "zk" + sid + ":2181", mode, behind, "Zabra 1a2b3c4", connectError, false);
+                sid,
+                "zk" + sid + ":2181",
+                mode,
+                "",
+                LEADER_ZXID - behind,
+                Counters.UNKNOWN,
+                "Zabra 1a2b3c4",
+                connectError,
+                false);
     }
 
     static EnsembleStatus with(EnsembleStatus status, MemberStatus server) {
-        SortedMap<Long, MemberStatus> servers = new TreeMap<>(status.servers());
+        SortedMap<Long, MemberStatus> servers = new TreeMap<>();
+        status.servers().forEach(each -> servers.put(each.sid(), each));
         servers.put(server.sid(), server);
-        return new EnsembleStatus(status.membership(), servers, 0);
+        return new EnsembleStatus(
+                status.membership(), List.copyOf(servers.values()), LEADER_ZXID, 0);
     }
 
     FakeEnsemble sees(EnsembleStatus status) {

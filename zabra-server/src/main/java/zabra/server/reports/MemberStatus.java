@@ -1,0 +1,103 @@
+package zabra.server.reports;
+
+import java.util.stream.Stream;
+
+/**
+ * What one server has said about itself, however it was asked.
+ *
+ * @param sid its number; -1 if that is unknown
+ * @param address where clients reach it
+ * @param role its mode in the words of {@code srvr}, which also knows {@code read-only}
+ * @param zxid the last transaction that it has applied; -1 if that is unknown
+ * @param version its product and build; empty if that is unknown
+ * @param connectError why it does not answer; empty if it does
+ * @param wrongCertificate whether it runs, but we do not accept its certificate
+ */
+public record MemberStatus(
+        long sid,
+        String address,
+        Mode mode,
+        String role,
+        long zxid,
+        Counters counters,
+        String version,
+        String connectError,
+        boolean wrongCertificate) {
+
+    /** A server's connections and received packets, at a time of our monotonic clock. */
+    public record Counters(int connections, long requests, long millis) {
+        public static final Counters UNKNOWN = new Counters(-1, -1, -1);
+    }
+
+    /** What a server is doing. The names appear in JSON. */
+    public enum Mode {
+        LEADING("leader", "leads"),
+        FOLLOWING("follower", "follows"),
+        OBSERVING("observer", "observes"),
+        /** It serves clients, but does not know the members of this ensemble. */
+        ELSEWHERE(
+                "standalone",
+                "does not follow this ensemble: its zoo.cfg has other server lines, or lacks"
+                        + " reconfigEnabled=true"),
+        /** It answers, and has no leader. */
+        SEARCHING("looking", "serves nobody: it has no leader, or still reads its data"),
+        SILENT("silent", "does not answer"),
+        /** Its address is unknown, or it refuses the console. */
+        UNKNOWN("unknown", "was not asked");
+
+        private final String role;
+        private final String text;
+
+        Mode(String role, String text) {
+            this.role = role;
+            this.text = text;
+        }
+
+        /** The mode in text output. */
+        public String text() {
+            return text;
+        }
+
+        /** The mode of a server that has answered with this role. */
+        public static Mode of(String role) {
+            return Stream.of(LEADING, FOLLOWING, OBSERVING, ELSEWHERE)
+                    .filter(mode -> mode.role.equals(role))
+                    .findFirst()
+                    .orElse(SEARCHING);
+        }
+    }
+
+    /** A server that has told nothing about its data. */
+    public static MemberStatus of(long sid, String address, Mode mode, String why) {
+        return new MemberStatus(
+                sid, address, mode, mode.role, -1, Counters.UNKNOWN, "", why, false);
+    }
+
+    /** The same server, in a mode that we know from elsewhere. */
+    public MemberStatus as(Mode known) {
+        return new MemberStatus(
+                sid,
+                address,
+                known,
+                known.role,
+                zxid,
+                counters,
+                version,
+                connectError,
+                wrongCertificate);
+    }
+
+    public boolean leads() {
+        return mode == Mode.LEADING;
+    }
+
+    /** Whether it serves clients. */
+    public boolean serves() {
+        return acknowledges() || mode == Mode.OBSERVING;
+    }
+
+    /** Whether it serves and acknowledges transactions: an observer does not. */
+    public boolean acknowledges() {
+        return leads() || mode == Mode.FOLLOWING;
+    }
+}
