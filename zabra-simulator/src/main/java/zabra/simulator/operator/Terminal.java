@@ -38,6 +38,9 @@ final class Terminal {
     private final Map<String, SimulatedDisk> savedCopies = new LinkedHashMap<>();
     private int lastCopy;
 
+    /** The writes that the server had when a command last emptied it. */
+    private Set<String> givenUp = Set.of();
+
     /** The writes in the tree of the last restore. */
     private Set<String> restoredWrites = Set.of();
 
@@ -130,7 +133,9 @@ final class Terminal {
         if (command instanceof Command.Exact
                 || (command instanceof Command.Back back && back.ofExact())) {
             rule.mayLose(Writers.in(before), after);
+            rule.mayLose(givenUp, after);
         }
+        givenUp = plan.content() instanceof Plan.Content.Empty ? Writers.in(before) : Set.of();
         if (!(command instanceof Command.Back)) {
             rule.restored(after);
             restoredWrites = after;
