@@ -95,7 +95,7 @@ final class DesignTest {
         }
         assertThat(Deploy.objects(file))
                 .as(
-                        "write it anew: ZABRA_WRITE_DESIGN=1 mvn -pl :zabra-deploy -am test"
+                        "update with: ZABRA_WRITE_DESIGN=1 mvn -pl :zabra-deploy -am test"
                                 + " -Dtest=DesignTest -Dsurefire.failIfNoSpecifiedTests=false")
                 .containsExactly(design());
     }
