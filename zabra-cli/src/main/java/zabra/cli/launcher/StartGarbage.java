@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
  * keep it for good, because it never collects garbage.
  */
 final class StartGarbage {
-    /** An election is usually over by then. */
+    /** An election and the rehearsal of a failover are usually over by then. */
     private static final int DELAY_SECONDS = 7;
 
     /** With more heap in use, a full collection could pause the server noticeably. */

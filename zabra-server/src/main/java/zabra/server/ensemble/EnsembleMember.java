@@ -237,6 +237,9 @@ public final class EnsembleMember {
             LOG.info("Clients connect to other servers, because this one leads (leaderServes=no)");
         }
         listener.turnAway(alone);
+        if (view.serving()) {
+            FailoverWarmUp.begin();
+        }
     }
 
     /** Closes all connections to other servers; after the replica thread has ended. */
