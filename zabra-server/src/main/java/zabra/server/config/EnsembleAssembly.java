@@ -230,6 +230,7 @@ final class EnsembleAssembly {
                 settings.get(StorageKeys.DB_AUTOCREATE) == Autocreate.AGREED,
                 stopWaitSeconds(),
                 leaderServes(membership),
+                settings.get(EnsembleKeys.MEMBER_ZONE),
                 new QuorumPortsConfig(
                         settings.get(EnsembleKeys.LISTEN_ON_ALL),
                         settings.get(EnsembleKeys.BIND_RETRIES),

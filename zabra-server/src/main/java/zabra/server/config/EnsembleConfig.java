@@ -36,6 +36,7 @@ import zabra.peer.ensemble.MemberOptions;
  * @param stopWaitSeconds how long a voter that was asked to stop keeps serving while the other
  *     voters lack a quorum without it ({@code member.stopWaitSeconds}); 0 for not at all
  * @param leaderServes whether clients are served while this server leads ({@code leaderServes})
+ * @param zone where this server runs ({@code member.zone}); empty if not set
  * @param ports the quorum and election ports
  * @param clients how clients are treated ({@code localSessionsEnabled}, {@code
  *     localSessionsUpgradingEnabled}, {@code readonlymode.enabled})
@@ -57,6 +58,7 @@ public record EnsembleConfig(
         boolean mayBegin,
         int stopWaitSeconds,
         boolean leaderServes,
+        String zone,
         QuorumPortsConfig ports,
         MemberOptions clients) {
 
@@ -112,6 +114,7 @@ public record EnsembleConfig(
                 mayBegin,
                 stopWaitSeconds,
                 leaderServes,
+                zone,
                 ports,
                 clients);
     }

@@ -142,6 +142,16 @@ final class EnsembleKeys {
                                 + " the other voters are not a quorum without it; needs the same"
                                 + " `health.port` on every Zabra server. It asks ZooKeeper at the"
                                 + " plain client port of its `server.N` line");
+    static final Applied<String> MEMBER_ZONE =
+            KEYS.own(
+                            "member.zone",
+                            matching(
+                                    "([A-Za-z0-9][-A-Za-z0-9._]{0,62})?",
+                                    "up to 63 letters, digits, and - . _"),
+                            "")
+                    .means(
+                            "the zone, room or rack of this server. Servers with the same zone can"
+                                    + " fail together");
     static final Applied<String> CLUSTER_NAME =
             KEYS.own(
                             "cluster.name",

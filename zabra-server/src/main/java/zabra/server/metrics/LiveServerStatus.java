@@ -368,6 +368,11 @@ public final class LiveServerStatus implements ServerStatus {
     }
 
     @Override
+    public String zone() {
+        return config.ensemble().map(EnsembleConfig::zone).orElse("");
+    }
+
+    @Override
     public Uncertified uncertified() {
         return connections.uncertified();
     }

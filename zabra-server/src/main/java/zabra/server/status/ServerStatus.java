@@ -144,6 +144,9 @@ public interface ServerStatus {
     /** As configured, 0 in a standalone server. */
     long serverId();
 
+    /** The {@code member.zone}; empty if it is not set, and in a standalone server. */
+    String zone();
+
     /** Counts connections without a client certificate. */
     Uncertified uncertified();
 

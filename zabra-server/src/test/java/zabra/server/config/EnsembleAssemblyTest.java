@@ -89,6 +89,7 @@ class EnsembleAssemblyTest {
                                 false,
                                 0,
                                 true,
+                                "",
                                 QuorumPortsConfig.DEFAULT,
                                 MemberOptions.DEFAULT));
     }

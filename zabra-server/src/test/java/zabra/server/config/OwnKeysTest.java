@@ -208,6 +208,16 @@ final class OwnKeysTest {
     }
 
     @Test
+    void aMemberNamesItsZone() {
+        String name = "member.name=zabra-0";
+        for (String zone : List.of("eu-west-1a", "")) {
+            ServerConfig config = reading(THREE).set(name).set("member.zone=" + zone).config();
+            assertThat(config.ensemble().orElseThrow().zone()).isEqualTo(zone);
+        }
+        assertThat(reading(THREE).set(name).set("member.zone=two words").problems()).hasSize(1);
+    }
+
+    @Test
     void theClusterHasAName() {
         assertThat(reading("cluster.name=default/zabra").config().identity().cluster())
                 .isEqualTo("default/zabra");

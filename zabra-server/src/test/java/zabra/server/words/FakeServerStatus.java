@@ -222,6 +222,11 @@ final class FakeServerStatus implements ServerStatus {
     }
 
     @Override
+    public String zone() {
+        return "";
+    }
+
+    @Override
     public long authFailedCount() {
         return 0;
     }

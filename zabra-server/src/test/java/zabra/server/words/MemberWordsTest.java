@@ -62,6 +62,7 @@ class MemberWordsTest {
                         false,
                         0,
                         true,
+                        "",
                         QuorumPortsConfig.DEFAULT,
                         MemberOptions.DEFAULT);
         ServerConfig config =
