@@ -2,6 +2,7 @@ package zabra.simulator;
 
 import java.util.ArrayList;
 import java.util.List;
+import zabra.protocol.quorum.LeaderPreference;
 import zabra.simulator.machine.Machine;
 import zabra.simulator.world.Dice;
 import zabra.simulator.world.Network;
@@ -13,6 +14,7 @@ import zabra.storage.SimulatedDisk;
 final class Nemesis {
     private final VirtualTime time;
     private final Dice dice;
+    private final Dice leaderDice;
     private final Network network;
     private final List<Machine> machines;
     private final List<String> clients;
@@ -26,6 +28,7 @@ final class Nemesis {
     Nemesis(World world, Dice dice, List<Machine> machines, List<String> clients) {
         this.time = world.time();
         this.dice = dice.named("nemesis");
+        this.leaderDice = dice.named("leader");
         this.network = world.network();
         this.machines = machines;
         this.clients = clients;
@@ -36,6 +39,31 @@ final class Nemesis {
     void start() {
         parts.start();
         time.after(dice.between(0L, 2 * restMicrosMax), this::strike);
+        if (leaderDice.oneIn(3)) {
+            machines.forEach(each ->
+                    each.setPreference(leaderDice.pick(List.of(LeaderPreference.values()))));
+        }
+        if (leaderDice.oneIn(3)) {
+            moveLeader(leaderDice.between(50_000L, 5_000_000L));
+        }
+    }
+
+    /** Asks any server, again and again, for any leader. The wanted one often fails meanwhile. */
+    private void moveLeader(long restMicrosMax) {
+        if (stopped) {
+            return;
+        }
+        Machine wanted = leaderDice.pick(machines);
+        var _ = leaderDice.pick(machines).moveLeader(wanted.sid());
+        if (leaderDice.oneIn(8)) {
+            later(
+                    30_000L,
+                    () -> {
+                        wanted.kill();
+                        later(1_000_000L, wanted::start);
+                    });
+        }
+        time.after(leaderDice.between(0L, restMicrosMax), () -> moveLeader(restMicrosMax));
     }
 
     /** No harm from now on; all that was done is undone, and every machine runs. */

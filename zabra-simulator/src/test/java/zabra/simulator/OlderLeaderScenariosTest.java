@@ -42,7 +42,8 @@ final class OlderLeaderScenariosTest {
     private static QuorumMessage withoutMoves(QuorumMessage message) {
         return switch (message) {
             case QuorumMessage.LeaderInfo m ->
-                    new QuorumMessage.LeaderInfo(m.epoch(), m.protocolVersion(), m.ranges(), false);
+                    new QuorumMessage.LeaderInfo(
+                            m.epoch(), m.protocolVersion(), m.ranges(), false, false);
             case QuorumMessage.Revalidated m ->
                     new QuorumMessage.Revalidated(m.sessionId(), m.valid());
             default -> message;

@@ -14,6 +14,7 @@ import zabra.cli.terminal.Durations;
 import zabra.cli.terminal.ShutdownHook;
 import zabra.cli.terminal.Subcommand;
 import zabra.json.JsonObject;
+import zabra.server.load.LeaderMove;
 import zabra.server.reports.EnsembleStatus;
 import zabra.tools.ensemble.ChangeRequest;
 import zabra.tools.ensemble.ChangeRunner;
@@ -26,7 +27,7 @@ import zabra.tools.ensemble.RemoteEnsemble;
 @Command(
         name = "ensemble",
         description = {
-            "Shows the members, or adds, removes or replaces one.",
+            "Shows the members, adds, removes or replaces one, or moves the leader.",
             "",
             "Clients go on meanwhile. A change ends when the ensemble serves with its new members."
                 + " Until then you may press Ctrl-C at any time: the change is made as a whole or"
@@ -49,7 +50,8 @@ import zabra.tools.ensemble.RemoteEnsemble;
             "  zabra ensemble remove 4",
             "  zabra ensemble remove 4 zoo.cfg    as the user of a server on this machine",
             "  zabra ensemble promote 6           an observer becomes a voter",
-            "  zabra ensemble demote 6            a voter becomes an observer"
+            "  zabra ensemble demote 6            a voter becomes an observer",
+            "  zabra ensemble lead 2 zoo.cfg      server 2 becomes the leader"
         })
 public final class EnsembleCommand extends Subcommand {
     private static final Duration PAUSE = Duration.ofMillis(500);
@@ -60,7 +62,7 @@ public final class EnsembleCommand extends Subcommand {
             paramLabel = "ACTION",
             preprocessor = ConnectionOptions.InsteadOfAction.class,
             description =
-                    "One of add, remove, replace, promote and demote. Without it: show the"
+                    "One of add, remove, replace, promote, demote and lead. Without it: show the"
                             + " members.")
     private ChangeRequest.Action action;
 
@@ -120,6 +122,9 @@ public final class EnsembleCommand extends Subcommand {
             throw report.usage("--dry-run needs an action");
         }
         try (RemoteEnsemble live = new RemoteEnsemble(connection.endpoints())) {
+            if (action == ChangeRequest.Action.LEAD) {
+                return lead(live, request.orElseThrow().server());
+            }
             EnsembleStatus status = live.readStatus(request.flatMap(ChangeRequest::newcomer));
             Optional<MembershipChange> change =
                     request.isEmpty()
@@ -147,6 +152,18 @@ public final class EnsembleCommand extends Subcommand {
             }
             return show(status);
         }
+    }
+
+    private int lead(RemoteEnsemble live, long sid) throws IOException, InterruptedException {
+        LeaderMove move = live.moveLeader(sid, dryRun);
+        if (dryRun) {
+            return show(new ChangeRunner.DryRun(move.succeeded(), List.of(move.text() + ".")));
+        }
+        if (!move.succeeded()) {
+            throw new IOException(move.text());
+        }
+        report.result(() -> new JsonObject().put("leader", sid), () -> move.text() + ".");
+        return 0;
     }
 
     private ChangeRunner runner(EnsembleAdmin live) {

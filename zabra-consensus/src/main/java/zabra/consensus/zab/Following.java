@@ -1,10 +1,13 @@
 package zabra.consensus.zab;
 
+import java.util.ArrayDeque;
+import java.util.function.Consumer;
 import zabra.consensus.zab.handover.DiskLag;
 import zabra.consensus.zab.handover.LeaderChange;
 import zabra.protocol.Slice;
 import zabra.protocol.Zxid;
 import zabra.protocol.quorum.LeaseMessage;
+import zabra.protocol.quorum.MoveVerdict;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.quorum.QuorumMessage.Ack;
@@ -16,6 +19,8 @@ import zabra.protocol.quorum.QuorumMessage.Inform;
 import zabra.protocol.quorum.QuorumMessage.InformAndActivate;
 import zabra.protocol.quorum.QuorumMessage.Lease;
 import zabra.protocol.quorum.QuorumMessage.Leaving;
+import zabra.protocol.quorum.QuorumMessage.MoveAnswer;
+import zabra.protocol.quorum.QuorumMessage.MoveLeader;
 import zabra.protocol.quorum.QuorumMessage.Ping;
 import zabra.protocol.quorum.QuorumMessage.PingReply;
 import zabra.protocol.quorum.QuorumMessage.Prepare;
@@ -43,6 +48,11 @@ final class Following implements Phase {
     private final LeaderTimeout hearing;
     private final LeaderWatch watch;
     private final DiskLag diskLag;
+
+    /** Those who wait for the leader's answer to a request to move it, the oldest first. */
+    private final ArrayDeque<Consumer<MoveAnswer>> movers = new ArrayDeque<>();
+
+    private boolean movable;
     private boolean broken;
 
     /**
@@ -77,8 +87,10 @@ final class Following implements Phase {
 
     /**
      * @param heartbeats null if the leader has announced none
+     * @param movable whether the leader understands requests to move it
      */
-    void start(Heartbeats heartbeats) {
+    void start(Heartbeats heartbeats, boolean movable) {
+        this.movable = movable;
         watch.configure(heartbeats);
         hearing.heard();
         link.send(new Ack(Zxid.of(epoch, 0)));
@@ -101,6 +113,9 @@ final class Following implements Phase {
 
     @Override
     public void close() {
+        while (!movers.isEmpty()) {
+            movers.remove().accept(new MoveAnswer(MoveVerdict.NO_LEADER, member.sid()));
+        }
         if (broken) {
             return;
         }
@@ -184,6 +199,18 @@ final class Following implements Phase {
         link.send(message);
     }
 
+    /** See {@link Zab#moveLeader}. */
+    void moveLeader(MoveLeader request, Consumer<MoveAnswer> answer) {
+        if (movable) {
+            movers.add(answer);
+            link.send(request);
+        } else {
+            boolean leads = request.successor() == leader;
+            answer.accept(
+                    new MoveAnswer(leads ? MoveVerdict.LEADS : MoveVerdict.OLD_LEADER, leader));
+        }
+    }
+
     private void handle(QuorumMessage message) throws Breach {
         switch (message) {
             case Proposal m -> proposals.propose(m);
@@ -205,6 +232,7 @@ final class Following implements Phase {
             case Lease m -> watch.leased(m);
             case Heartbeats m -> watch.configure(m);
             case Sync _, Revalidated _ -> member.effects().fromLeader(message);
+            case MoveAnswer m when !movers.isEmpty() -> movers.remove().accept(m);
             case Prepare m when ranges -> {
                 if (!leaderChange.prepare(m)) {
                     throw new Breach("it sent " + m + " in epoch " + epoch);

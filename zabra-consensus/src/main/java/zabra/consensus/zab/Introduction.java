@@ -1,5 +1,7 @@
 package zabra.consensus.zab;
 
+import java.util.Optional;
+import zabra.protocol.quorum.LeaderPreference;
 import zabra.protocol.quorum.LearnerInfo;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.quorum.QuorumMessage.FollowerInfo;
@@ -13,15 +15,22 @@ import zabra.protocol.quorum.QuorumMessage.ObserverInfo;
  * @param ranges whether one acknowledgement, and one commit, covers all before it
  * @param heartbeats whether both sides support the fast failover
  * @param acceptedEpoch the greatest epoch that it has accepted
+ * @param preference empty for ZooKeeper and older releases
  */
 record Introduction(
-        long sid, boolean follower, boolean ranges, boolean heartbeats, long acceptedEpoch) {
+        long sid,
+        boolean follower,
+        boolean ranges,
+        boolean heartbeats,
+        long acceptedEpoch,
+        Optional<LeaderPreference> preference) {
     /** The first message of this server. */
     static QuorumMessage by(PhaseContext member, boolean observes) {
         long acceptedEpoch = member.history().acceptedEpoch();
         LearnerInfo info =
                 LearnerInfo.withRanges(member.options().sid(), member.roster().current().version())
-                        .withHeartbeats(member.failover().isEnabled());
+                        .withHeartbeats(member.failover().isEnabled())
+                        .withPreference(Optional.of(member.options().preference()));
         return observes
                 ? new ObserverInfo(acceptedEpoch, info)
                 : new FollowerInfo(acceptedEpoch, info);
@@ -63,6 +72,7 @@ record Introduction(
         }
         long sid = info.hasSid() ? info.sid() : anonymous;
         boolean heartbeats = info.heartbeats() && member.failover().isEnabled();
-        return new Introduction(sid, follower, info.ranges(), heartbeats, acceptedEpoch);
+        return new Introduction(
+                sid, follower, info.ranges(), heartbeats, acceptedEpoch, info.preference());
     }
 }

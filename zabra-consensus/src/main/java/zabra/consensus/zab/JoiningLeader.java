@@ -62,6 +62,7 @@ final class JoiningLeader implements Phase {
     private long epoch;
     private boolean ranges;
     private boolean recordsMoves;
+    private boolean movable;
 
     /** An epoch that is reserved for this leader, on disk, and for nobody else; 0 for none. */
     private long reserved;
@@ -265,6 +266,7 @@ final class JoiningLeader implements Phase {
         epoch = info.epoch();
         ranges = info.ranges();
         recordsMoves = info.recordsMoves();
+        movable = info.movable();
         long accepted = history.acceptedEpoch();
         if (epoch <= 0
                 || epoch > PhaseContext.EPOCH_MAX
@@ -504,7 +506,7 @@ final class JoiningLeader implements Phase {
                 new Following(member, leader, epoch, link, ranges, observes, proposals);
         member.joined(following);
         member.effects().leaderRecordsMoves(recordsMoves);
-        following.start(heartbeats);
+        following.start(heartbeats, movable);
     }
 
     @Override

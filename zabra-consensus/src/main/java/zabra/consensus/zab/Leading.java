@@ -4,6 +4,7 @@ import static zabra.consensus.zab.Learners.NEVER;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.function.Consumer;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.quorum.MembershipRequest;
 import zabra.consensus.zab.handover.DiskLag;
@@ -16,6 +17,8 @@ import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.quorum.QuorumMessage.AckEpoch;
 import zabra.protocol.quorum.QuorumMessage.HandOver;
 import zabra.protocol.quorum.QuorumMessage.Leaving;
+import zabra.protocol.quorum.QuorumMessage.MoveAnswer;
+import zabra.protocol.quorum.QuorumMessage.MoveLeader;
 import zabra.protocol.quorum.QuorumMessage.Prepared;
 import zabra.protocol.quorum.QuorumMessage.Proposal;
 
@@ -35,7 +38,7 @@ final class Leading implements Phase, Leader {
     private final LearnerHandshake handshake;
     private final DiskLag diskLag;
 
-    /** The server that handed over to this one, and is about to stop; -1 after an election. */
+    /** The server that handed over to this one, and may be about to stop; -1 for none. */
     private final long predecessor;
 
     private LeadingStage stage = LeadingStage.DISCOVERING;
@@ -49,14 +52,15 @@ final class Leading implements Phase, Leader {
 
     /**
      * @param predecessor the server that handed over to this one; -1 for none
+     * @param cause of that handover
      */
-    Leading(PhaseContext member, long greatestEpoch, long predecessor) {
+    Leading(PhaseContext member, long greatestEpoch, long predecessor, HandOver.Cause cause) {
         this.member = member;
-        this.predecessor = predecessor;
+        this.predecessor = cause == HandOver.Cause.NEED ? predecessor : -1;
         history = member.history();
         sid = member.options().sid();
         learners = new Learners(member);
-        stepDown = new StepDown(member, this);
+        stepDown = new StepDown(member, this, cause == HandOver.Cause.CHOICE);
         diskLag = member.newDiskLag();
         discovery = new Discovery(member, greatestEpoch);
         desertion = new Desertion(member, learners, predecessor >= 0);
@@ -184,6 +188,8 @@ final class Leading implements Phase, Leader {
             drop(learner, "it was asked to stop", true);
         } else if (message instanceof Prepared(long promised)) {
             stepDown.prepared(learner, promised);
+        } else if (message instanceof MoveLeader request) {
+            moveLeader(request, learner::send);
         } else {
             broadcast.message(learner, message);
             afterCommits();
@@ -372,7 +378,12 @@ final class Leading implements Phase, Leader {
         stepDown.checkCommits();
     }
 
-    // ---- stopping
+    // ---- handing over, and stopping
+
+    /** See {@link Zab#moveLeader}. */
+    void moveLeader(MoveLeader request, Consumer<MoveAnswer> answer) {
+        answer.accept(stepDown.move(request, diskLag));
+    }
 
     @Override
     public void resign() {
@@ -502,6 +513,7 @@ final class Leading implements Phase, Leader {
                 broadcast.pingRegularly();
                 remindAbsentVoters();
                 stepDown.checkDisk(diskLag);
+                stepDown.checkPreference(diskLag);
             }
         }
     }

@@ -1,8 +1,10 @@
 package zabra.consensus.zab;
 
 import java.util.ArrayDeque;
+import java.util.Optional;
 import zabra.consensus.quorum.Roster;
 import zabra.consensus.zab.handover.Leader;
+import zabra.protocol.quorum.LeaderPreference;
 import zabra.protocol.quorum.QuorumMessage;
 
 /** One learner as its leader sees it: its stage, and what it has. */
@@ -32,6 +34,7 @@ final class LearnerState implements Leader.Learner {
     private final long since;
     private Stage stage = Stage.CONNECTED;
     private long heardAt;
+    private long servingSince;
 
     private boolean invited;
     private Introduction introduction;
@@ -100,6 +103,21 @@ final class LearnerState implements Leader.Learner {
     @Override
     public boolean supportsHandover() {
         return isServing() && hasRanges();
+    }
+
+    @Override
+    public Optional<LeaderPreference> preference() {
+        return introduction.preference();
+    }
+
+    @Override
+    public long servingSince() {
+        return servingSince;
+    }
+
+    @Override
+    public long owesSince() {
+        return Math.min(overdueSince(), unansweredSince());
     }
 
     @Override
@@ -187,6 +205,7 @@ final class LearnerState implements Leader.Learner {
     /** From now on it must acknowledge proposals. */
     void serving(long now) {
         enter(Stage.SERVING, now);
+        servingSince = now;
         overdue = sent;
         overdueSince = now;
     }

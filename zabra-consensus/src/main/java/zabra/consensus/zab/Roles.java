@@ -4,8 +4,10 @@ import java.util.List;
 import zabra.consensus.election.Election;
 import zabra.consensus.quorum.Memberships;
 import zabra.consensus.quorum.Roster;
+import zabra.consensus.zab.handover.Preferences;
 import zabra.consensus.zab.handover.Shutdown;
 import zabra.protocol.quorum.PeerState;
+import zabra.protocol.quorum.QuorumMessage.HandOver;
 
 /** The present phase of a member, and the ways from one phase to the next. */
 final class Roles implements PhaseContext {
@@ -18,6 +20,7 @@ final class Roles implements PhaseContext {
     private final Voting voting;
     private final Failover failover;
     private final Shutdown shutdown;
+    private final Preferences preferences;
     private final ClosingLinks closingLinks = new ClosingLinks(this);
     private final NextLeader nextLeader = new NextLeader(this);
     private final Refusals refusals = new Refusals(this);
@@ -36,6 +39,7 @@ final class Roles implements PhaseContext {
         this.replica = replica;
         this.effects = effects;
         shutdown = new Shutdown(effects);
+        preferences = new Preferences(this, options.preference());
         roster =
                 new Roster(
                         options.sid(),
@@ -120,6 +124,11 @@ final class Roles implements PhaseContext {
     }
 
     @Override
+    public Preferences preferences() {
+        return preferences;
+    }
+
+    @Override
     public Refusals refusals() {
         return refusals;
     }
@@ -153,7 +162,7 @@ final class Roles implements PhaseContext {
     @Override
     public void lead(List<Callers.Caller> callers) {
         roster.forgetHeard();
-        Leading leading = new Leading(this, greatestEpoch, -1);
+        Leading leading = new Leading(this, greatestEpoch, -1, HandOver.Cause.NEED);
         enter(leading, Role.LEADING, PeerState.LEADING);
         leading.start(callers);
     }
@@ -203,18 +212,19 @@ final class Roles implements PhaseContext {
     }
 
     @Override
-    public void change(long leader, long electionRound) {
+    public void change(HandOver message) {
+        long leader = message.successor();
         long predecessor = phase.leader() == leader ? -1 : phase.leader();
         NextLeader.Expected coming = nextLeader.take(leader);
         effects.hold();
         phase.close();
         long epoch = history.currentEpoch();
-        voting.election().appoint(leader, history.lastLogged(), epoch, electionRound);
+        voting.election().appoint(leader, history.lastLogged(), epoch, message.round());
         if (leader == options.sid()) {
-            Leading leading = new Leading(this, greatestEpoch, predecessor);
+            Leading leading = new Leading(this, greatestEpoch, predecessor, message.cause());
             enter(leading, Role.LEADING, PeerState.LEADING);
             leading.startWith(
-                    epoch + 1,
+                    (predecessor < 0 ? history.acceptedEpoch() : epoch) + 1,
                     coming != null && coming.isReservedIn(history),
                     coming == null ? List.of() : coming.callers().take());
         } else if (coming != null) {

@@ -1,14 +1,18 @@
 package zabra.consensus.zab;
 
 import java.util.Optional;
+import java.util.function.Consumer;
 import zabra.consensus.Consensus;
 import zabra.consensus.election.Election;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.quorum.MembershipRequest;
 import zabra.consensus.quorum.Memberships;
 import zabra.protocol.quorum.LeaseMessage;
+import zabra.protocol.quorum.MoveVerdict;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.QuorumMessage;
+import zabra.protocol.quorum.QuorumMessage.MoveAnswer;
+import zabra.protocol.quorum.QuorumMessage.MoveLeader;
 import zabra.protocol.quorum.QuorumMessage.Proposal;
 
 /**
@@ -316,6 +320,18 @@ public final class Zab implements Consensus {
     /** Stops leading or following, as after a lost connection, and looks for a leader. */
     public void abandonRole(String why) {
         roles.look(why);
+    }
+
+    /**
+     * Asks the leader to hand over to a given server, which then leads whatever the preferences
+     * are. The answer comes exactly once, perhaps during this call, and before the handover.
+     */
+    public void moveLeader(MoveLeader request, Consumer<MoveAnswer> answer) {
+        switch (roles.phase()) {
+            case Leading leading -> leading.moveLeader(request, answer);
+            case Following following -> following.moveLeader(request, answer);
+            default -> answer.accept(new MoveAnswer(MoveVerdict.NO_LEADER, options.sid()));
+        }
     }
 
     // ---- stopping

@@ -1,6 +1,7 @@
 package zabra.consensus.zab;
 
 import zabra.consensus.quorum.Membership;
+import zabra.protocol.quorum.LeaderPreference;
 
 /**
  * The settings of a member.
@@ -10,6 +11,7 @@ import zabra.consensus.quorum.Membership;
  *     follows without a vote
  * @param lastCounter the last counter of an epoch that this server leads; then the next epoch
  *     begins
+ * @param preference how much this server is wanted as the leader
  */
 public record ZabOptions(
         long sid,
@@ -17,7 +19,8 @@ public record ZabOptions(
         Reconfig reconfig,
         Timing timing,
         Sync sync,
-        long lastCounter) {
+        long lastCounter,
+        LeaderPreference preference) {
     /** As in ZooKeeper, the very last counter is never used. */
     public static final long COUNTER_MAX = 0xffff_fffeL;
 
@@ -76,6 +79,17 @@ public record ZabOptions(
     public record Sync(
             int windowTxns, long windowBytes, long windowHeapBytesMax, boolean alwaysSnapshot) {}
 
+    /** With the normal preference. */
+    public ZabOptions(
+            long sid,
+            Membership membership,
+            Reconfig reconfig,
+            Timing timing,
+            Sync sync,
+            long lastCounter) {
+        this(sid, membership, reconfig, timing, sync, lastCounter, LeaderPreference.NORMAL);
+    }
+
     /** A membership that does not change, with defaults for everything else. */
     public static ZabOptions of(
             long sid, Membership membership, int tickMillis, int initLimit, int syncLimit) {
@@ -86,7 +100,7 @@ public record ZabOptions(
 
     /** The same with shorter epochs, for tests. */
     public ZabOptions withLastCounter(long counter) {
-        return new ZabOptions(sid, membership, reconfig, timing, sync, counter);
+        return new ZabOptions(sid, membership, reconfig, timing, sync, counter, preference);
     }
 
     /** The same with another {@link Timing#failoverMillis}. */
@@ -98,12 +112,12 @@ public record ZabOptions(
                         timing.syncLimit,
                         timing.electionWaitMillis,
                         millis);
-        return new ZabOptions(sid, membership, reconfig, other, sync, lastCounter);
+        return new ZabOptions(sid, membership, reconfig, other, sync, lastCounter, preference);
     }
 
     /** The same with a membership that may change. */
     public ZabOptions withReconfiguration() {
         Reconfig on = new Reconfig(true, reconfig.votersMin, reconfig.multiAddress);
-        return new ZabOptions(sid, membership, on, timing, sync, lastCounter);
+        return new ZabOptions(sid, membership, on, timing, sync, lastCounter, preference);
     }
 }

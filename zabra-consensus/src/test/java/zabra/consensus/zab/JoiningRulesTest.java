@@ -163,7 +163,8 @@ final class JoiningRulesTest {
     @ValueSource(booleans = {true, false})
     void theReplicaLearnsWhetherTheLeaderRecordsMoves(boolean records) {
         RecordedLink link =
-                follower.promise(new LeaderInfo(2, LearnerInfo.PROTOCOL_VERSION, true, records));
+                follower.promise(
+                        new LeaderInfo(2, LearnerInfo.PROTOCOL_VERSION, true, records, records));
         link.says(new Diff(z(1, 2)), NEW_LEADER);
         follower.zab.onCurrentEpochStored(2);
         link.says(new UpToDate());

@@ -98,6 +98,9 @@ public interface PeerEvents {
     /** This leader steps down because of its disk. */
     default void diskTooSlow(String why) {}
 
+    /** This leader begins to hand over, for an administrator or for the successor's preference. */
+    default void movingLeader(long successor, boolean chosen) {}
+
     /** This member does not join a leader that lacks its committed history. */
     default void leaderRefused(long leader, String why) {}
 

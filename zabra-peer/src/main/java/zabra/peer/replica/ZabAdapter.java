@@ -49,6 +49,7 @@ public final class ZabAdapter implements EnsembleEffects {
     private final LearnerRequests learners;
     private final LeaderInput input;
     private final LeaseWatch leaseWatch;
+    private final LeaderMoves leaderMoves;
 
     private final CompletableFuture<Void> resigned = new CompletableFuture<>();
     private final CompletableFuture<Void> left = new CompletableFuture<>();
@@ -77,6 +78,7 @@ public final class ZabAdapter implements EnsembleEffects {
         this.learners = new LearnerRequests(parts, requests);
         this.input = new LeaderInput(zab, parts.memory());
         this.leaseWatch = new LeaseWatch(parts);
+        this.leaderMoves = new LeaderMoves(zab);
     }
 
     public Zab zab() {
@@ -104,6 +106,17 @@ public final class ZabAdapter implements EnsembleEffects {
     /** The role of this member at the moment. Any thread. */
     public MemberView view() {
         return view;
+    }
+
+    /**
+     * Moves the leader. Completes with a refusal, or when this server serves in a later epoch. Any
+     * thread.
+     */
+    public CompletableFuture<QuorumMessage.MoveAnswer> moveLeader(
+            QuorumMessage.MoveLeader request) {
+        CompletableFuture<QuorumMessage.MoveAnswer> result = new CompletableFuture<>();
+        replica.execute(() -> leaderMoves.ask(request, result));
+        return result;
     }
 
     /** Completes when leadership is handed over, or if it cannot be. Any thread. */
@@ -354,6 +367,7 @@ public final class ZabAdapter implements EnsembleEffects {
         keeper.unheard().forEach(zab::tellVote);
         serving.established(epoch, leader == sid);
         show(new MemberView(zab.role(), true, leader, epoch));
+        leaderMoves.serving(leader, epoch);
     }
 
     private void show(MemberView changed) {
@@ -408,6 +422,11 @@ public final class ZabAdapter implements EnsembleEffects {
     @Override
     public void historySent() {
         parts.stats().sentHistory();
+    }
+
+    @Override
+    public void movingLeader(long successor, QuorumMessage.HandOver.Cause cause) {
+        events.movingLeader(successor, cause == QuorumMessage.HandOver.Cause.CHOICE);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package zabra.protocol.quorum;
 
+import java.util.Optional;
+import java.util.stream.Stream;
 import zabra.protocol.JuteReader;
 import zabra.protocol.JuteWriter;
 import zabra.protocol.MarshallingException;
@@ -16,6 +18,7 @@ import zabra.protocol.MarshallingException;
  * @param ranges whether it is a Zabra that lets one acknowledgement, and one commit, stand for all
  *     proposals of the epoch up to it; in force once {@link QuorumMessage.LeaderInfo} agrees
  * @param heartbeats whether it also understands {@link QuorumMessage.Heartbeats}
+ * @param preference empty for ZooKeeper and older releases
  */
 public record LearnerInfo(
         Form form,
@@ -23,7 +26,8 @@ public record LearnerInfo(
         int protocolVersion,
         long configVersion,
         boolean ranges,
-        boolean heartbeats) {
+        boolean heartbeats,
+        Optional<LeaderPreference> preference) {
     /** What both sides speak; an older learner gets the handshake of before ZAB 1.0. */
     public static final int PROTOCOL_VERSION = 0x10000;
 
@@ -49,7 +53,7 @@ public record LearnerInfo(
     static final int MARK_LENGTH = 8;
 
     public LearnerInfo(Form form, long sid, int protocolVersion, long configVersion) {
-        this(form, sid, protocolVersion, configVersion, false, false);
+        this(form, sid, protocolVersion, configVersion, false, false, Optional.empty());
     }
 
     /** What ZooKeeper sends today. */
@@ -59,12 +63,26 @@ public record LearnerInfo(
 
     /** What Zabra sends. */
     public static LearnerInfo withRanges(long sid, long configVersion) {
-        return new LearnerInfo(Form.FULL, sid, PROTOCOL_VERSION, configVersion, true, false);
+        return new LearnerInfo(
+                Form.FULL,
+                sid,
+                PROTOCOL_VERSION,
+                configVersion,
+                true,
+                false,
+                Optional.of(LeaderPreference.NORMAL));
     }
 
     /** The same, with or without the offer of heartbeats. */
     public LearnerInfo withHeartbeats(boolean offered) {
-        return new LearnerInfo(form, sid, protocolVersion, configVersion, ranges, offered);
+        return new LearnerInfo(
+                form, sid, protocolVersion, configVersion, ranges, offered, preference);
+    }
+
+    /** The same with another preference. */
+    public LearnerInfo withPreference(Optional<LeaderPreference> other) {
+        return new LearnerInfo(
+                form, sid, protocolVersion, configVersion, ranges, heartbeats, other);
     }
 
     /** Whether it has a sid at all. */
@@ -83,7 +101,8 @@ public record LearnerInfo(
                 out.writeInt(
                                 FULL_LENGTH
                                         + (ranges ? MARK_LENGTH : 0)
-                                        + (heartbeats ? MARK_LENGTH : 0))
+                                        + (heartbeats ? MARK_LENGTH : 0)
+                                        + (preference.isPresent() ? MARK_LENGTH : 0))
                         .writeLong(sid)
                         .writeInt(protocolVersion)
                         .writeLong(configVersion);
@@ -93,6 +112,7 @@ public record LearnerInfo(
                 if (heartbeats) {
                     out.writeLong(HEARTBEATS_MARK);
                 }
+                preference.ifPresent(own -> out.writeLong(own.mark()));
             }
         }
     }
@@ -116,12 +136,24 @@ public record LearnerInfo(
         }
         long configVersion = data.readLong();
         boolean ranges = hasMark(data, RANGES_MARK);
-        boolean heartbeats = ranges && hasMark(data, HEARTBEATS_MARK);
-        return new LearnerInfo(Form.FULL, sid, protocolVersion, configVersion, ranges, heartbeats);
+        long mark = ranges ? nextMark(data) : 0;
+        boolean heartbeats = mark == HEARTBEATS_MARK;
+        long last = heartbeats ? nextMark(data) : mark;
+        Optional<LeaderPreference> preference =
+                Stream.of(LeaderPreference.values())
+                        .filter(each -> each.mark() == last)
+                        .findFirst();
+        return new LearnerInfo(
+                Form.FULL, sid, protocolVersion, configVersion, ranges, heartbeats, preference);
+    }
+
+    /** 0 at the end of the data. */
+    private static long nextMark(JuteReader data) {
+        return data.remaining() >= MARK_LENGTH ? data.readLong() : 0;
     }
 
     /** Whether the mark is what comes next. */
     static boolean hasMark(JuteReader data, long mark) {
-        return data.remaining() >= MARK_LENGTH && data.readLong() == mark;
+        return nextMark(data) == mark;
     }
 }

@@ -30,7 +30,9 @@ enum PacketType {
     LEAVING(0x5a04),
     HEARTBEATS(0x5a05),
     LEASE(0x5a06),
-    CHECKSUM(0x5a07);
+    CHECKSUM(0x5a07),
+    MOVE_LEADER(0x5a08),
+    MOVE_ANSWER(0x5a09);
 
     private static final PacketType[] TYPES = values();
     private static final int ZOOKEEPER_LAST = INFORM_AND_ACTIVATE.code;

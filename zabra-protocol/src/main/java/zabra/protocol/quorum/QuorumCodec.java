@@ -25,6 +25,8 @@ import zabra.protocol.quorum.QuorumMessage.InformAndActivate;
 import zabra.protocol.quorum.QuorumMessage.LeaderInfo;
 import zabra.protocol.quorum.QuorumMessage.Lease;
 import zabra.protocol.quorum.QuorumMessage.Leaving;
+import zabra.protocol.quorum.QuorumMessage.MoveAnswer;
+import zabra.protocol.quorum.QuorumMessage.MoveLeader;
 import zabra.protocol.quorum.QuorumMessage.NewLeader;
 import zabra.protocol.quorum.QuorumMessage.ObserverInfo;
 import zabra.protocol.quorum.QuorumMessage.Ping;
@@ -61,6 +63,9 @@ public final class QuorumCodec {
 
     /** Behind the first mark of LEADERINFO, where older releases ignore it: {@code ZABRAMOV}. */
     private static final long MOVES_MARK = 0x5a41_4252_414d_4f56L;
+
+    /** Behind the second mark of LEADERINFO: {@code ZABRALDR}. */
+    private static final long MOVABLE_MARK = 0x5a41_4252_414c_4452L;
 
     /** Instead of 1 in the answer to REVALIDATE. Older releases read it as true. */
     private static final byte VALID_AFTER_COMMIT = 2;
@@ -129,17 +134,32 @@ public final class QuorumCodec {
                                     .writeInt(8)
                                     .writeLong(m.successor()));
             case Prepared m -> writeEmpty(out, PacketType.PREPARED, Zxid.of(m.epoch(), 0));
-            case HandOver m ->
-                    end(
-                            head(out, PacketType.HAND_OVER, m.zxid())
-                                    .writeInt(16)
-                                    .writeLong(m.successor())
-                                    .writeLong(m.round()));
+            case HandOver m -> writeHandOver(out, m);
+            case MoveLeader m ->
+                    writeMove(out, PacketType.MOVE_LEADER, m.successor(), m.dryRun() ? 1 : 0);
+            case MoveAnswer m ->
+                    writeMove(out, PacketType.MOVE_ANSWER, m.server(), code(m.verdict()));
             case Leaving _ -> writeEmpty(out, PacketType.LEAVING, -1);
             case Heartbeats m -> writeInt(out, PacketType.HEARTBEATS, -1, m.intervalMillis());
             case Lease m -> writeInt(out, PacketType.LEASE, -1, m.ageMillis());
             case Checksum m -> writeInt(out, PacketType.CHECKSUM, m.zxid(), m.crc());
         }
+    }
+
+    private static void writeHandOver(JuteWriter out, HandOver message) {
+        boolean hasCause = message.cause() != HandOver.Cause.NEED;
+        head(out, PacketType.HAND_OVER, message.zxid())
+                .writeInt(hasCause ? 20 : 16)
+                .writeLong(message.successor())
+                .writeLong(message.round());
+        if (hasCause) {
+            out.writeInt(code(message.cause()));
+        }
+        end(out);
+    }
+
+    private static void writeMove(JuteWriter out, PacketType type, long server, int code) {
+        end(head(out, type, -1).writeInt(12).writeInt(code).writeLong(server));
     }
 
     private static byte validity(Revalidated answer) {
@@ -164,7 +184,10 @@ public final class QuorumCodec {
     }
 
     private static void writeLeaderInfo(JuteWriter out, LeaderInfo message) {
-        int marks = (message.ranges() ? 1 : 0) + (message.recordsMoves() ? 1 : 0);
+        int marks =
+                (message.ranges() ? 1 : 0)
+                        + (message.recordsMoves() ? 1 : 0)
+                        + (message.movable() ? 1 : 0);
         head(out, PacketType.LEADER_INFO, Zxid.of(message.epoch(), 0))
                 .writeInt(4 + marks * LearnerInfo.MARK_LENGTH)
                 .writeInt(message.protocolVersion());
@@ -173,6 +196,9 @@ public final class QuorumCodec {
         }
         if (message.recordsMoves()) {
             out.writeLong(MOVES_MARK);
+        }
+        if (message.movable()) {
+            out.writeLong(MOVABLE_MARK);
         }
         end(out);
     }
@@ -298,7 +324,8 @@ public final class QuorumCodec {
                 int protocolVersion = need(data, type).readInt();
                 boolean ranges = LearnerInfo.hasMark(data, LearnerInfo.RANGES_MARK);
                 boolean moves = ranges && LearnerInfo.hasMark(data, MOVES_MARK);
-                yield new LeaderInfo(Zxid.epoch(zxid), protocolVersion, ranges, moves);
+                boolean movable = moves && LearnerInfo.hasMark(data, MOVABLE_MARK);
+                yield new LeaderInfo(Zxid.epoch(zxid), protocolVersion, ranges, moves, movable);
             }
             case ACK_EPOCH -> new AckEpoch(zxid, need(data, type).readInt());
             case INFORM_AND_ACTIVATE -> {
@@ -307,15 +334,43 @@ public final class QuorumCodec {
             }
             case PREPARE -> new Prepare(need(data, type).readLong(), Zxid.epoch(zxid));
             case PREPARED -> new Prepared(Zxid.epoch(zxid));
-            case HAND_OVER -> {
-                long successor = need(data, type).readLong();
-                yield new HandOver(successor, zxid, data.readLong());
+            case HAND_OVER -> handOver(need(data, type), zxid);
+            case MOVE_LEADER -> {
+                boolean dryRun = need(data, type).readInt() != 0;
+                yield new MoveLeader(data.readLong(), dryRun);
             }
+            case MOVE_ANSWER ->
+                    new MoveAnswer(
+                            constant(MoveVerdict.values(), need(data, type)), data.readLong());
             case LEAVING -> new Leaving();
             case HEARTBEATS -> new Heartbeats(millis(data, type));
             case LEASE -> new Lease(millis(data, type));
             case CHECKSUM -> new Checksum(zxid, need(data, type).readInt());
         };
+    }
+
+    private static HandOver handOver(JuteReader data, long zxid) {
+        long successor = data.readLong();
+        long round = data.readLong();
+        HandOver.Cause cause =
+                data.remaining() < Integer.BYTES
+                        ? HandOver.Cause.NEED
+                        : constant(HandOver.Cause.values(), data);
+        return new HandOver(successor, zxid, round, cause);
+    }
+
+    @SuppressWarnings(
+            "EnumOrdinal") // These enums say that their order is fixed, and a test pins it.
+    private static int code(Enum<?> constant) {
+        return constant.ordinal();
+    }
+
+    private static <T> T constant(T[] constants, JuteReader data) {
+        int code = data.readInt();
+        if (code < 0 || code >= constants.length) {
+            throw new MarshallingException("quorum packet with the unknown code " + code);
+        }
+        return constants[code];
     }
 
     private static RequestRecord record(JuteReader in, boolean keep) {

@@ -81,8 +81,10 @@ public sealed interface QuorumMessage {
      *     Commit}, stands for all proposals of the epoch up to it
      * @param recordsMoves said only with ranges: the leader makes a transaction of each move of a
      *     session, and names it in {@link Revalidated}
+     * @param movable said only with {@code recordsMoves}: the leader understands {@link MoveLeader}
      */
-    record LeaderInfo(long epoch, int protocolVersion, boolean ranges, boolean recordsMoves)
+    record LeaderInfo(
+            long epoch, int protocolVersion, boolean ranges, boolean recordsMoves, boolean movable)
             implements QuorumMessage {
         /** As ZooKeeper sends it. */
         public LeaderInfo(long epoch, int protocolVersion) {
@@ -91,7 +93,7 @@ public sealed interface QuorumMessage {
 
         /** As Zabra sends it. */
         public LeaderInfo(long epoch, int protocolVersion, boolean ranges) {
-            this(epoch, protocolVersion, ranges, ranges);
+            this(epoch, protocolVersion, ranges, ranges, ranges);
         }
     }
 
@@ -236,8 +238,8 @@ public sealed interface QuorumMessage {
     // Only between servers of Zabra, where LeaderInfo has agreed on ranges.
 
     /**
-     * From a leader that is about to stop, and still leads: that server will be its successor. Keep
-     * the epoch for it, and connect to it; answer with {@link Prepared}.
+     * From a leader that is about to hand over, and still leads: that server will be its successor.
+     * Keep the epoch for it, and connect to it; answer with {@link Prepared}.
      *
      * @param epoch of the successor, a signed 32-bit number
      */
@@ -254,7 +256,35 @@ public sealed interface QuorumMessage {
      * @param zxid the last transaction
      * @param round of election in which the successor counts as elected
      */
-    record HandOver(long successor, long zxid, long round) implements QuorumMessage {}
+    record HandOver(long successor, long zxid, long round, Cause cause) implements QuorumMessage {
+        /** Why the successor leads. Older releases ignore it. The position is the code. */
+        public enum Cause {
+            /** The leader cannot go on: it stops, has no vote or no zxids, or a slow disk. */
+            NEED,
+            /** The successor has a higher {@link LeaderPreference}. The old leader follows it. */
+            PREFERENCE,
+            /** An administrator has chosen the successor. The old leader follows it. */
+            CHOICE
+        }
+
+        public HandOver(long successor, long zxid, long round) {
+            this(successor, zxid, round, Cause.NEED);
+        }
+    }
+
+    /**
+     * From a learner, for an administrator: hand over to that server.
+     *
+     * @param dryRun whether the leader only answers
+     */
+    record MoveLeader(long successor, boolean dryRun) implements QuorumMessage {}
+
+    /**
+     * The answer to the oldest unanswered {@link MoveLeader}.
+     *
+     * @param server the server that the verdict is about
+     */
+    record MoveAnswer(MoveVerdict verdict, long server) implements QuorumMessage {}
 
     /**
      * The last message of a learner that was asked to stop. It changes nothing: without it the

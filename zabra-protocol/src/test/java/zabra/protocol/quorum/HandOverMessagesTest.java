@@ -20,6 +20,9 @@ final class HandOverMessagesTest {
                 new QuorumMessage.Prepare(3, 7),
                 new QuorumMessage.Prepared(7),
                 new QuorumMessage.HandOver(3, 0x6_0000_0009L, 12),
+                new QuorumMessage.HandOver(3, 9, 12, QuorumMessage.HandOver.Cause.CHOICE),
+                new QuorumMessage.MoveLeader(3, true),
+                new QuorumMessage.MoveAnswer(MoveVerdict.BEHIND, 3),
                 new QuorumMessage.Leaving(),
                 new QuorumMessage.Heartbeats(100),
                 new QuorumMessage.Lease(7),
@@ -60,8 +63,18 @@ final class HandOverMessagesTest {
     }
 
     @Test
+    void keepTheirCodes() {
+        assertThat(Arrays.toString(MoveVerdict.values()))
+                .startsWith(
+                        "[LEADS, POSSIBLE, FAILED, NO_LEADER, OLD_LEADER, BUSY, SLOW_DISK,"
+                                + " NO_VOTER, ABSENT, JOINING, ZOOKEEPER, OLD_SUCCESSOR, BEHIND");
+        assertThat(Arrays.toString(QuorumMessage.HandOver.Cause.values()))
+                .startsWith("[NEED, PREFERENCE, CHOICE");
+    }
+
+    @Test
     void areFarFromWhatZooKeeperSends() {
-        for (int code : new int[] {0, 20, 0x5a00, 0x5a08, -1}) {
+        for (int code : new int[] {0, 20, 0x5a00, 0x5a0a, -1}) {
             assertThat(PacketType.of(code)).isNull();
         }
         for (PacketType type : PacketType.values()) {

@@ -65,7 +65,9 @@ class LeaderPortCapturesTest {
                         "Leaving",
                         "Heartbeats",
                         "Lease",
-                        "Checksum");
+                        "Checksum",
+                        "MoveLeader",
+                        "MoveAnswer");
         assertThat(
                         packets().stream()
                                 .map(capture -> read(capture.bytes()).getClass().getSimpleName())

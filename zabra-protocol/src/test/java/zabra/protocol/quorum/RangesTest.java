@@ -4,12 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import zabra.protocol.JuteReader;
 import zabra.protocol.JuteWriter;
 
 /** How two servers of ours agree on ranges, in bytes that ZooKeeper passes over. */
 final class RangesTest {
+    private static final LearnerInfo OLDER =
+            LearnerInfo.withRanges(1, 9).withPreference(Optional.empty());
+
     private static byte[] bytes(QuorumMessage message) {
         JuteWriter out = new JuteWriter();
         QuorumCodec.write(out, message);
@@ -31,21 +35,36 @@ final class RangesTest {
     void aLearnerOffersRangesBehindWhatZooKeeperReads() {
         assertMarked(
                 new QuorumMessage.FollowerInfo(3, LearnerInfo.of(1, 9)),
-                new QuorumMessage.FollowerInfo(3, LearnerInfo.withRanges(1, 9)));
+                new QuorumMessage.FollowerInfo(3, OLDER));
     }
 
     @Test
     void aLeaderAgreesBehindWhatZooKeeperReads() {
         assertMarked(
                 new QuorumMessage.LeaderInfo(3, LearnerInfo.PROTOCOL_VERSION),
-                new QuorumMessage.LeaderInfo(3, LearnerInfo.PROTOCOL_VERSION, true, false));
+                new QuorumMessage.LeaderInfo(3, LearnerInfo.PROTOCOL_VERSION, true, false, false));
     }
 
     @Test
     void aLeaderSaysThatItRecordsMovesBehindWhatOlderReleasesRead() {
         assertMarked(
-                new QuorumMessage.LeaderInfo(3, LearnerInfo.PROTOCOL_VERSION, true, false),
-                new QuorumMessage.LeaderInfo(3, LearnerInfo.PROTOCOL_VERSION, true, true));
+                new QuorumMessage.LeaderInfo(3, LearnerInfo.PROTOCOL_VERSION, true, false, false),
+                new QuorumMessage.LeaderInfo(3, LearnerInfo.PROTOCOL_VERSION, true, true, false));
+    }
+
+    @Test
+    void theMarksForMovingTheLeaderAreBehindWhatOlderReleasesRead() {
+        assertMarked(
+                new QuorumMessage.LeaderInfo(3, LearnerInfo.PROTOCOL_VERSION, true, true, false),
+                new QuorumMessage.LeaderInfo(3, LearnerInfo.PROTOCOL_VERSION, true));
+        for (LeaderPreference preference : LeaderPreference.values()) {
+            for (LearnerInfo older : List.of(OLDER, OLDER.withHeartbeats(true))) {
+                assertMarked(
+                        new QuorumMessage.FollowerInfo(3, older),
+                        new QuorumMessage.FollowerInfo(
+                                3, older.withPreference(Optional.of(preference))));
+            }
+        }
     }
 
     @Test
@@ -67,13 +86,12 @@ final class RangesTest {
 
     @Test
     void aLearnerOffersHeartbeatsBehindWhatOlderReleasesRead() {
-        LearnerInfo released = LearnerInfo.withRanges(1, 9);
-        QuorumMessage offer = new QuorumMessage.FollowerInfo(3, released.withHeartbeats(true));
+        QuorumMessage offer = new QuorumMessage.FollowerInfo(3, OLDER.withHeartbeats(true));
         byte[] bytes = bytes(offer);
         assertThat(QuorumCodec.read(new JuteReader(bytes))).isEqualTo(offer);
         bytes[bytes.length - 5] ^= 1;
         assertThat(QuorumCodec.read(new JuteReader(bytes)))
-                .isEqualTo(new QuorumMessage.FollowerInfo(3, released));
+                .isEqualTo(new QuorumMessage.FollowerInfo(3, OLDER));
     }
 
     @Test
@@ -92,7 +110,7 @@ final class RangesTest {
 
     @Test
     void otherBytesBehindAreNoOffer() {
-        byte[] with = bytes(new QuorumMessage.FollowerInfo(3, LearnerInfo.withRanges(1, 9)));
+        byte[] with = bytes(new QuorumMessage.FollowerInfo(3, OLDER));
         with[with.length - 5] ^= 1;
         assertThat(QuorumCodec.read(new JuteReader(with)))
                 .isEqualTo(new QuorumMessage.FollowerInfo(3, LearnerInfo.of(1, 9)));

@@ -231,6 +231,7 @@ final class EnsembleAssembly {
                 stopWaitSeconds(),
                 leaderServes(membership),
                 settings.get(EnsembleKeys.MEMBER_ZONE),
+                settings.get(EnsembleKeys.MEMBER_LEADER),
                 new QuorumPortsConfig(
                         settings.get(EnsembleKeys.LISTEN_ON_ALL),
                         settings.get(EnsembleKeys.BIND_RETRIES),

@@ -6,6 +6,7 @@ import java.util.Optional;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.peer.ensemble.MemberOptions;
+import zabra.protocol.quorum.LeaderPreference;
 
 /**
  * The settings of an ensemble member.
@@ -37,6 +38,7 @@ import zabra.peer.ensemble.MemberOptions;
  *     voters lack a quorum without it ({@code member.stopWaitSeconds}); 0 for not at all
  * @param leaderServes whether clients are served while this server leads ({@code leaderServes})
  * @param zone where this server runs ({@code member.zone}); empty if not set
+ * @param preference how much this server is wanted as the leader ({@code member.leader})
  * @param ports the quorum and election ports
  * @param clients how clients are treated ({@code localSessionsEnabled}, {@code
  *     localSessionsUpgradingEnabled}, {@code readonlymode.enabled})
@@ -59,6 +61,7 @@ public record EnsembleConfig(
         int stopWaitSeconds,
         boolean leaderServes,
         String zone,
+        LeaderPreference preference,
         QuorumPortsConfig ports,
         MemberOptions clients) {
 
@@ -115,6 +118,7 @@ public record EnsembleConfig(
                 stopWaitSeconds,
                 leaderServes,
                 zone,
+                preference,
                 ports,
                 clients);
     }

@@ -1,6 +1,7 @@
 package zabra.server.config;
 
 import static zabra.server.config.Values.atLeast;
+import static zabra.server.config.Values.choice;
 import static zabra.server.config.Values.decimal;
 import static zabra.server.config.Values.exactlyYesOrNo;
 import static zabra.server.config.Values.file;
@@ -11,8 +12,10 @@ import static zabra.server.config.Values.trueOrFalse;
 import static zabra.server.config.Values.whole;
 
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.OptionalLong;
 import zabra.consensus.quorum.Member.Role;
+import zabra.protocol.quorum.LeaderPreference;
 import zabra.server.config.ConfigKey.Applied;
 
 /** The keys of an ensemble and of its members. */
@@ -152,6 +155,23 @@ final class EnsembleKeys {
                     .means(
                             "the zone, room or rack of this server. Servers with the same zone can"
                                     + " fail together");
+    static final Applied<LeaderPreference> MEMBER_LEADER =
+            KEYS.own(
+                            "member.leader",
+                            choice(
+                                    Map.of(
+                                            "preferred",
+                                            LeaderPreference.PREFERRED,
+                                            "normal",
+                                            LeaderPreference.NORMAL,
+                                            "last-resort",
+                                            LeaderPreference.LAST_RESORT),
+                                    "preferred, normal or last-resort"),
+                            LeaderPreference.NORMAL)
+                    .means(
+                            "`preferred`: this server [takes over](members.md#choose-the-leader)"
+                                + " when it has followed for a minute. `last-resort`: it leads only"
+                                + " until another server can");
     static final Applied<String> CLUSTER_NAME =
             KEYS.own(
                             "cluster.name",

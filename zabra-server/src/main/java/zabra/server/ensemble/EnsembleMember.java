@@ -148,7 +148,8 @@ public final class EnsembleMember {
                         WINDOW_BYTES_MAX,
                         memory.windowBytesMax(),
                         member.alwaysSnapshot()),
-                ZabOptions.COUNTER_MAX);
+                ZabOptions.COUNTER_MAX,
+                member.preference());
     }
 
     private static Set<String> hosts(Membership membership) {

@@ -308,6 +308,18 @@ public final class ServerEvents implements PeerEvents {
     }
 
     @Override
+    public void movingLeader(long successor, boolean chosen) {
+        String text =
+                "Handing over to server "
+                        + successor
+                        + (chosen
+                                ? ", because an administrator has chosen it"
+                                : ", because member.leader prefers it to this server");
+        timeline.add("leader", text);
+        LOG.info(text);
+    }
+
+    @Override
     public void voted(long sid, boolean hasData) {
         quorum.voted(sid, hasData);
     }

@@ -20,6 +20,7 @@ import zabra.protocol.Id;
 import zabra.protocol.OpCode;
 import zabra.protocol.Paths;
 import zabra.protocol.Printable;
+import zabra.protocol.quorum.QuorumMessage.MoveLeader;
 import zabra.server.capacity.CapacityMonitor;
 import zabra.server.capacity.ChildPages;
 import zabra.server.events.ServerEvents;
@@ -103,9 +104,17 @@ public final class AdminZnodes implements AdminRequests {
                 });
     }
 
-    /** One at a time, which limits the memory and the CPU that reports take. */
-    private synchronized AdminRequests.Answer answer(AdminRequests.Request request) {
+    private AdminRequests.Answer answer(AdminRequests.Request request) {
         Step step = Step.of(request.path());
+        boolean dryRun = step.name().equals(LeaderMove.CHECK);
+        return request.op() == OpCode.GET_DATA && (dryRun || step.name().equals(LeaderMove.MOVE))
+                ? moveLeader(
+                        request, new MoveLeader(Long.parseLong(step.rest().substring(1)), dryRun))
+                : answer(request, step);
+    }
+
+    /** One at a time, which limits the memory and the CPU that reports take. */
+    private synchronized AdminRequests.Answer answer(AdminRequests.Request request, Step step) {
         if (request.op() == OpCode.DELETE) {
             return AdminRequests.Answer.of(act(request, step) ? ErrorCode.OK : ErrorCode.NONODE);
         }
@@ -144,15 +153,32 @@ public final class AdminZnodes implements AdminRequests {
                     expires ? "Expiring" : "Disconnecting",
                     Long.toHexString(step.session()),
                     request.remoteAddress());
-            events.audit()
-                    .changed(
-                            request.sessionId(),
-                            request.identities(),
-                            request.remoteAddress(),
-                            new AskedChange("delete", PATH + request.path(), "", List.of()),
-                            true);
+            audit(request, "delete", true);
         }
         return done;
+    }
+
+    private AdminRequests.Answer moveLeader(AdminRequests.Request request, MoveLeader wanted) {
+        LeaderMove result = LeaderMove.run(peer, wanted);
+        if (!wanted.dryRun()) {
+            LOG.info(
+                    "The administrator at {} has asked for server {} as the leader. {}",
+                    request.remoteAddress(),
+                    wanted.successor(),
+                    result.text());
+            audit(request, "moveLeader", result.succeeded());
+        }
+        return new AdminRequests.Answer(ErrorCode.OK, JsonRecords.write(result).toString());
+    }
+
+    private void audit(AdminRequests.Request request, String operation, boolean succeeded) {
+        events.audit()
+                .changed(
+                        request.sessionId(),
+                        request.identities(),
+                        request.remoteAddress(),
+                        new AskedChange(operation, PATH + request.path(), "", List.of()),
+                        succeeded);
     }
 
     private Reports.Load load(Step step) {

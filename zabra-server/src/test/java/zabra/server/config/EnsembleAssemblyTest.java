@@ -24,6 +24,7 @@ import zabra.consensus.quorum.Hierarchical;
 import zabra.consensus.quorum.Membership;
 import zabra.network.client.ClientPortOptions;
 import zabra.peer.ensemble.MemberOptions;
+import zabra.protocol.quorum.LeaderPreference;
 import zabra.server.config.ConfigKey.Applied;
 
 /** A member of an ensemble: its lines, its number, its limits. */
@@ -90,6 +91,7 @@ class EnsembleAssemblyTest {
                                 0,
                                 true,
                                 "",
+                                LeaderPreference.NORMAL,
                                 QuorumPortsConfig.DEFAULT,
                                 MemberOptions.DEFAULT));
     }

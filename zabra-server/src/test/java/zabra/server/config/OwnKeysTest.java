@@ -10,6 +10,7 @@ import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import zabra.network.http.HttpPortOptions;
+import zabra.protocol.quorum.LeaderPreference;
 
 /** The keys that ZooKeeper does not have. */
 final class OwnKeysTest {
@@ -215,6 +216,18 @@ final class OwnKeysTest {
             assertThat(config.ensemble().orElseThrow().zone()).isEqualTo(zone);
         }
         assertThat(reading(THREE).set(name).set("member.zone=two words").problems()).hasSize(1);
+    }
+
+    @Test
+    void aMemberSaysHowMuchItWantsToLead() {
+        String name = "member.name=zabra-0";
+        ServerConfig config = reading(THREE).set(name).set("member.leader=last-resort").config();
+        assertThat(config.ensemble().orElseThrow().preference())
+                .isEqualTo(LeaderPreference.LAST_RESORT);
+        assertThat(reading(THREE).set(name).set("member.leader=never").problems())
+                .singleElement()
+                .asString()
+                .contains("preferred, normal or last-resort");
     }
 
     @Test

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.peer.ensemble.MemberOptions;
+import zabra.protocol.quorum.LeaderPreference;
 import zabra.server.config.EnsembleConfig;
 import zabra.server.config.QuorumPortsConfig;
 import zabra.server.config.ServerConfig;
@@ -63,6 +64,7 @@ class MemberWordsTest {
                         0,
                         true,
                         "",
+                        LeaderPreference.NORMAL,
                         QuorumPortsConfig.DEFAULT,
                         MemberOptions.DEFAULT);
         ServerConfig config =

@@ -8,11 +8,15 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.peer.durable.Repair;
 import zabra.peer.replica.ZabAdapter;
+import zabra.protocol.quorum.LeaderPreference;
+import zabra.protocol.quorum.QuorumMessage.MoveAnswer;
+import zabra.protocol.quorum.QuorumMessage.MoveLeader;
 import zabra.simulator.check.Checks;
 import zabra.simulator.check.Violation;
 import zabra.simulator.world.Dice;
@@ -62,6 +66,7 @@ public final class Machine {
     private Processor processor;
     private Fuse fuse;
     private ServerProcess server;
+    private LeaderPreference preference = LeaderPreference.NORMAL;
     private boolean calm;
     private boolean stopping;
     private boolean damaged;
@@ -253,6 +258,31 @@ public final class Machine {
             asked.after(options.tickMillis() * 1_000L, ends);
             asked.after(0, () -> server.resign(ends));
         }
+    }
+
+    /** Counts from the next start. */
+    public void setPreference(LeaderPreference next) {
+        preference = next;
+    }
+
+    LeaderPreference preference() {
+        return preference;
+    }
+
+    /**
+     * An administrator asks this member to move the leader. A server that is down never answers.
+     */
+    public CompletableFuture<MoveAnswer> moveLeader(long successor) {
+        CompletableFuture<MoveAnswer> result = new CompletableFuture<>();
+        if (isUp() && server != null && place.membership() != null) {
+            trace.line(life.name(), "is asked to move the leader to " + successor);
+            life.after(
+                    0,
+                    () ->
+                            member().moveLeader(new MoveLeader(successor, false))
+                                    .thenAccept(result::complete));
+        }
+        return result;
     }
 
     /** Power fails: what was not synced may be lost, or torn. */

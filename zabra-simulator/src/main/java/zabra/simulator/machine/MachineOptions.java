@@ -14,6 +14,7 @@ import zabra.peer.limits.MemoryKind;
 import zabra.peer.limits.MemoryLimits;
 import zabra.peer.limits.RequestLimits;
 import zabra.peer.replica.ReplicaOptions;
+import zabra.protocol.quorum.LeaderPreference;
 import zabra.simulator.world.Dice;
 import zabra.storage.Snapshots;
 import zabra.storage.TxnLogOptions;
@@ -84,7 +85,8 @@ public record MachineOptions(
         /**
          * @param current the membership that is in force when it starts
          */
-        ZabOptions options(MachineOptions options, Membership current) {
+        ZabOptions options(
+                MachineOptions options, Membership current, LeaderPreference preference) {
             ZabOptions zab =
                     ZabOptions.of(sid, current, options.tickMillis, INIT_LIMIT, SYNC_LIMIT);
             return new ZabOptions(
@@ -97,7 +99,8 @@ public record MachineOptions(
                             options.window.bytes,
                             zab.sync().windowHeapBytesMax(),
                             false),
-                    options.lastCounter);
+                    options.lastCounter,
+                    preference);
         }
     }
 

@@ -139,7 +139,7 @@ final class ServerProcess {
                 alone
                         ? null
                         : new Ensemble(
-                                place.options(options, memberships.current()),
+                                place.options(options, memberships.current(), machine.preference()),
                                 state(found.epochs(), memberships),
                                 tampering.port(place.sid(), connections.port()),
                                 options.clients());

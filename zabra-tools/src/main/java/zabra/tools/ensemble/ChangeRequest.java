@@ -11,7 +11,8 @@ import zabra.consensus.quorum.Member;
  * A change of the members, as the user typed it.
  *
  * @param action what is to be done
- * @param server the number of the member that leaves or changes; -1 if a server is only added
+ * @param server the number of the member that leaves, changes or is to lead; -1 if a server is only
+ *     added
  * @param newcomer the server that is added
  * @param roleGiven whether the new server's line names a role
  */
@@ -27,7 +28,8 @@ public record ChangeRequest(
         REMOVE("N"),
         REPLACE("N M='HOST:QUORUMPORT:ELECTIONPORT;CLIENTPORT'"),
         PROMOTE("N"),
-        DEMOTE("N");
+        DEMOTE("N"),
+        LEAD("N");
 
         private final String arguments;
 

@@ -2,6 +2,7 @@ package zabra.tools.ensemble;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -20,8 +21,12 @@ import zabra.client.ZabraClient;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.quorum.MembershipRequest;
+import zabra.json.JsonReader;
+import zabra.json.JsonRecords;
+import zabra.peer.port.AdminRequests;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.Zxid;
+import zabra.server.load.LeaderMove;
 import zabra.server.reports.EnsembleStatus;
 import zabra.server.reports.MemberStatus;
 import zabra.server.reports.MemberStatus.Mode;
@@ -293,6 +298,37 @@ public final class RemoteEnsemble implements EnsembleAdmin, AutoCloseable {
             return e.code() != ErrorCode.NEWCONFIGNOQUORUM
                     && e.code() != ErrorCode.CONNECTIONLOSS
                     && !e.isUncertain();
+        }
+    }
+
+    /** Asks one server to move the leader. Any member passes the request on to the leader. */
+    public LeaderMove moveLeader(long sid, boolean dryRun)
+            throws IOException, InterruptedException {
+        String path =
+                AdminRequests.PATH
+                        + "/"
+                        + (dryRun ? LeaderMove.CHECK : LeaderMove.MOVE)
+                        + "/"
+                        + sid;
+        try {
+            String json = new String(client().get(path).await().data(), StandardCharsets.UTF_8);
+            return JsonRecords.read(LeaderMove.class, JsonReader.read(json));
+        } catch (ClientException e) {
+            String problem =
+                    switch (e.code()) {
+                        case NOAUTH ->
+                                "Only an administrator may move the leader. Log in with"
+                                        + " --auth-file, SASL or TLS, or give the zoo.cfg of any"
+                                        + " member, as its user on its machine. See"
+                                        + " docs/load.md#administrators";
+                        case NONODE ->
+                                "The server that was asked is ZooKeeper or an older Zabra, which"
+                                        + " cannot move the leader. Update it, or ask another one";
+                        default ->
+                                "No answer came, so see with zabra ensemble who leads: "
+                                        + e.getMessage();
+                    };
+            throw new IOException(problem, e);
         }
     }
 

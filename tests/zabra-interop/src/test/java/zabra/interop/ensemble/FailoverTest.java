@@ -3,6 +3,7 @@ package zabra.interop.ensemble;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -13,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs;
@@ -22,12 +24,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import zabra.interop.server.Await;
+import zabra.interop.server.JavaCommand;
 import zabra.interop.server.ServerKind;
 import zabra.interop.server.ServerOptions;
 
 /**
  * Kills and freezes the leader under Curator clients with the shortest session timeout, {@code
- * -Dinterop.failovers} times.
+ * -Dinterop.failovers} times, and moves it {@code -Dinterop.moves} times.
  */
 @SuppressWarnings("try") // ZooKeeper.close throws InterruptedException.
 @Tag("alone")
@@ -41,22 +44,9 @@ final class FailoverTest {
 
     @Test
     void clientsOfHealthyServersStayConnected() throws Exception {
-        ServerOptions options =
-                ServerOptions.defaults()
-                        .with("tickTime", "2000")
-                        .with("initLimit", "10")
-                        .with("syncLimit", "5")
-                        .with("minSessionTimeout", "4000");
         int failovers = Integer.getInteger("interop.failovers", 2);
-        try (Ensemble ensemble =
-                        Ensemble.startDirect(
-                                directory, Ensemble.all(ServerKind.ZABRA, 3), options);
-                ZooKeeper reader = reader(ensemble)) {
-            reader.create(
-                    LatchedWriter.PARENT, null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
-            for (Member member : ensemble.members()) {
-                clients.put(member, new LatchedWriter(member));
-            }
+        try (Ensemble ensemble = start()) {
+            connectClients(ensemble);
             int disconnects = 0;
             for (int i = 0; i < failovers; i++) {
                 disconnects += failLeader(ensemble, i % 2 == 1);
@@ -75,6 +65,83 @@ final class FailoverTest {
             assertThat(disconnects).isZero();
         } finally {
             clients.values().forEach(LatchedWriter::close);
+        }
+    }
+
+    @Test
+    void aMovedLeaderDisconnectsNobodyAndTakesNoLatchAway() throws Exception {
+        int moves = Integer.getInteger("interop.moves", 2);
+        try (Ensemble ensemble = start()) {
+            connectClients(ensemble);
+            for (LatchedWriter client : clients.values()) {
+                client.watch();
+            }
+            awaitWritesAndLatch(clients.values());
+            LatchedWriter holder =
+                    clients.values().stream()
+                            .filter(LatchedWriter::holdsLatch)
+                            .findAny()
+                            .orElseThrow();
+            Member first = ensemble.leader();
+            assertThat(lead(first, ensemble.followers().getFirst(), "digest:guest:guest"))
+                    .contains("Only an administrator");
+            assertThat(ensemble.leader()).isEqualTo(first);
+
+            for (int i = 0; i < moves; i++) {
+                Member wanted = ensemble.followers().get(i % 2);
+                Member asked = i % 2 == 0 ? ensemble.leader() : ensemble.followers().get(i / 2 % 2);
+                assertThat(lead(asked, wanted, "digest:" + ServerOptions.SUPER_AUTH))
+                        .contains("Server " + wanted.id() + " leads.");
+                assertThat(ensemble.leader()).isEqualTo(wanted);
+                assertThat(holder.holdsLatch()).isTrue();
+            }
+            awaitWritesAndLatch(clients.values());
+            System.out.printf("%d moves, %d writes%n", moves, checkWrites(ensemble));
+            assertThat(clients.values())
+                    .allMatch(client -> client.disconnects() == 0)
+                    .flatMap(LatchedWriter::problems)
+                    .isEmpty();
+        } finally {
+            clients.values().forEach(LatchedWriter::close);
+        }
+    }
+
+    /** Runs the command while the clients write, and returns its output. */
+    private String lead(Member asked, Member wanted, String login) throws Exception {
+        List<String> words =
+                List.of(
+                        "ensemble",
+                        "lead",
+                        Integer.toString(wanted.id()),
+                        "--server=127.0.0.1:" + asked.port(),
+                        "--auth=" + login);
+        Process command =
+                new ProcessBuilder(JavaCommand.of("zabra.cli.Main", Map.of(), 64, words))
+                        .redirectErrorStream(true)
+                        .start();
+        while (!command.waitFor(PAUSE_NANOS, TimeUnit.NANOSECONDS)) {
+            work();
+        }
+        return new String(command.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    }
+
+    private Ensemble start() {
+        ServerOptions options =
+                ServerOptions.defaults()
+                        .with("tickTime", "2000")
+                        .with("initLimit", "10")
+                        .with("syncLimit", "5")
+                        .with("minSessionTimeout", "4000");
+        return Ensemble.startDirect(directory, Ensemble.all(ServerKind.ZABRA, 3), options);
+    }
+
+    private void connectClients(Ensemble ensemble) throws Exception {
+        try (ZooKeeper reader = reader(ensemble)) {
+            reader.create(
+                    LatchedWriter.PARENT, null, ZooDefs.Ids.OPEN_ACL_UNSAFE, CreateMode.PERSISTENT);
+        }
+        for (Member member : ensemble.members()) {
+            clients.put(member, new LatchedWriter(member));
         }
     }
 

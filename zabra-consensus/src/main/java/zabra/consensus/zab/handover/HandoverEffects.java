@@ -1,5 +1,7 @@
 package zabra.consensus.zab.handover;
 
+import zabra.protocol.quorum.QuorumMessage.HandOver;
+
 /** What the replica is told while its server stops or steps down. */
 public interface HandoverEffects {
     /**
@@ -16,6 +18,9 @@ public interface HandoverEffects {
 
     /** This leader has handed over because of its disk, and follows when the disk has caught up. */
     default void handedOverForDisk(String why) {}
+
+    /** This leader begins to hand over, although it could go on. Only for operators. */
+    default void movingLeader(long successor, HandOver.Cause cause) {}
 
     /** This leader needs a new epoch, but leaves the next to its successor. Only counted. */
     default void nextEpochReserved() {}

@@ -1,6 +1,8 @@
 package zabra.consensus.zab.handover;
 
 import java.util.Collection;
+import java.util.Optional;
+import zabra.protocol.quorum.LeaderPreference;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.quorum.QuorumMessage.HandOver;
 
@@ -24,6 +26,17 @@ public interface Leader {
 
         /** Everything up to here is on its disk. */
         long acked();
+
+        /** Empty for ZooKeeper and older releases. */
+        Optional<LeaderPreference> preference();
+
+        /** When it was sent UPTODATE. */
+        long servingSince();
+
+        /**
+         * Since when it owes an acknowledgement or a ping's reply; {@link Long#MAX_VALUE} for none.
+         */
+        long owesSince();
 
         void send(QuorumMessage message);
     }

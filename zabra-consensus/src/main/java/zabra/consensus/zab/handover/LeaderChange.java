@@ -49,7 +49,10 @@ public record LeaderChange(Server server, long leader, long epoch) {
         if (!complete || !server.roster().isVoter(next)) {
             return false;
         }
-        server.change(next, message.round());
+        if (message.cause() == HandOver.Cause.PREFERENCE) {
+            server.preferences().countTurn(next);
+        }
+        server.change(message);
         return true;
     }
 }

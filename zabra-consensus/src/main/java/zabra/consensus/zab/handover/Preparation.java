@@ -30,6 +30,10 @@ final class Preparation {
     private Learner successor;
     private long epoch;
     private boolean follows;
+
+    /** Whether this server counts for the quorum of the successor. */
+    private boolean stays;
+
     private long deadline = NEVER;
 
     Preparation(Server server, Leader leader) {
@@ -49,14 +53,30 @@ final class Preparation {
         if (stage != Stage.NOT_TRIED) {
             return stage != Stage.FAILED;
         }
-        successor = voters.best(Learner::supportsHandover);
-        if (successor == null
+        Learner best = new Successors(server, leader, voters).whenNeeded();
+        if (best == null
                 || !voters.areQuorumWithoutLeader(Learner::supportsHandover)
-                || nextEpoch <= server.history().acceptedEpoch()
-                || nextEpoch > Server.EPOCH_MAX) {
+                || !isFree(nextEpoch)) {
             stage = Stage.FAILED;
             return false;
         }
+        ask(best, nextEpoch, follows);
+        return true;
+    }
+
+    /** Whether this server could promise that epoch. */
+    boolean isFree(long nextEpoch) {
+        return nextEpoch > server.history().acceptedEpoch() && nextEpoch <= Server.EPOCH_MAX;
+    }
+
+    /** Asks that successor, which this server will follow and vote for. Only as the first try. */
+    void beginMove(Learner wanted, long nextEpoch) {
+        stays = true;
+        ask(wanted, nextEpoch, true);
+    }
+
+    private void ask(Learner chosen, long nextEpoch, boolean follows) {
+        successor = chosen;
         epoch = nextEpoch;
         stage = Stage.ASKING_SUCCESSOR;
         deadline = server.now() + Math.max(1, server.ticks(1) / 2);
@@ -65,7 +85,6 @@ final class Preparation {
         if (follows) {
             server.history().storeAcceptedEpoch(epoch);
         }
-        return true;
     }
 
     boolean wasTried() {
@@ -78,6 +97,10 @@ final class Preparation {
 
     boolean isReady() {
         return stage == Stage.READY;
+    }
+
+    boolean hasFailed() {
+        return stage == Stage.FAILED;
     }
 
     /** Only while it is ready. */
@@ -113,6 +136,9 @@ final class Preparation {
 
     /** This server has stored the epoch. */
     void preparedHere() {
+        if (stays) {
+            prepared.add(server.sid());
+        }
         checkReady(false);
     }
 
@@ -149,7 +175,7 @@ final class Preparation {
         }
     }
 
-    private void fail() {
+    void fail() {
         stage = Stage.FAILED;
         deadline = NEVER;
     }

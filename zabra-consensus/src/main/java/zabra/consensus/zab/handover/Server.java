@@ -1,6 +1,7 @@
 package zabra.consensus.zab.handover;
 
 import zabra.consensus.quorum.Roster;
+import zabra.protocol.quorum.QuorumMessage.HandOver;
 
 /** This server, in any role, as a handover sees it. Times are monotonic milliseconds. */
 public interface Server {
@@ -45,6 +46,8 @@ public interface Server {
 
     Shutdown shutdown();
 
+    Preferences preferences();
+
     /**
      * Opens the connections for the next leader, while the present one still leads.
      *
@@ -61,11 +64,9 @@ public interface Server {
 
     /**
      * Ends the calling phase, which must not do anything afterwards: the present leader has named
-     * that server as the next one. Everything that it proposed is delivered.
-     *
-     * @param round the round of election in which the new leader counts as elected
+     * the next one. Everything that it proposed is delivered.
      */
-    void change(long leader, long round);
+    void change(HandOver message);
 
     /**
      * Ends the calling phase for good, because this server stops.

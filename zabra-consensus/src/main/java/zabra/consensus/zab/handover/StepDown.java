@@ -1,7 +1,11 @@
 package zabra.consensus.zab.handover;
 
 import zabra.consensus.zab.handover.Leader.Learner;
+import zabra.protocol.quorum.MoveVerdict;
 import zabra.protocol.quorum.QuorumMessage.HandOver;
+import zabra.protocol.quorum.QuorumMessage.HandOver.Cause;
+import zabra.protocol.quorum.QuorumMessage.MoveAnswer;
+import zabra.protocol.quorum.QuorumMessage.MoveLeader;
 
 /**
  * Ends the epoch of a leader in order: it prepares a successor, stops proposing, waits for the last
@@ -14,6 +18,7 @@ public final class StepDown {
     private final Server server;
     private final Leader leader;
     private final Voters voters;
+    private final Successors successors;
     private final Preparation preparation;
 
     /** 0 until it is established. */
@@ -34,10 +39,21 @@ public final class StepDown {
     /** Whether the disk was syncLimit behind then. Clients need not wait for it. */
     private boolean diskGivenUp;
 
-    public StepDown(Server server, Leader leader) {
+    /** Why this leader hands over. Unless that is a need, it leads again if the handover fails. */
+    private Cause cause = Cause.NEED;
+
+    /** Whether an administrator has chosen this leader. It then ignores the preferences. */
+    private boolean chosen;
+
+    /**
+     * @param chosen whether an administrator has chosen this leader
+     */
+    public StepDown(Server server, Leader leader, boolean chosen) {
+        this.chosen = chosen;
         this.server = server;
         this.leader = leader;
         voters = new Voters(server, leader);
+        successors = new Successors(server, leader, voters);
         preparation = new Preparation(server, leader);
     }
 
@@ -79,6 +95,52 @@ public final class StepDown {
         if (!isUnderWay() && !preparation.begin(epoch + 1, true)) {
             giveUpRole();
         }
+    }
+
+    /** An administrator wants that server to lead. */
+    public MoveAnswer move(MoveLeader request, DiskLag disk) {
+        long sid = request.successor();
+        if (isBusy()) {
+            return new MoveAnswer(MoveVerdict.BUSY, server.sid());
+        }
+        if (sid == server.sid()) {
+            chosen |= !request.dryRun();
+            return new MoveAnswer(MoveVerdict.LEADS, sid);
+        }
+        MoveAnswer answer = successors.check(sid, disk);
+        if (answer.verdict() == MoveVerdict.POSSIBLE && !request.dryRun()) {
+            beginMove(successors.find(sid), Cause.CHOICE);
+        }
+        return answer;
+    }
+
+    /** Hands over if a steady follower has a higher preference. Call it regularly. */
+    public void checkPreference(DiskLag disk) {
+        Learner better = chosen || isBusy() ? null : successors.preferred();
+        if (better != null
+                && successors.check(better.sid(), disk).verdict() == MoveVerdict.POSSIBLE) {
+            server.preferences().countTurn(better.sid());
+            beginMove(better, Cause.PREFERENCE);
+        }
+    }
+
+    private boolean isBusy() {
+        return epoch == 0
+                || hasStoppedProposing()
+                || preparation.wasTried()
+                || !preparation.isFree(epoch + 1)
+                || server.shutdown().hasBegun()
+                || server.roster().now().proposed().isPresent();
+    }
+
+    private void beginMove(Learner successor, Cause why) {
+        cause = why;
+        server.effects().movingLeader(successor.sid(), why);
+        preparation.beginMove(successor, epoch + 1);
+    }
+
+    private boolean isMove() {
+        return cause != Cause.NEED;
     }
 
     /**
@@ -137,6 +199,7 @@ public final class StepDown {
     /** This server has stored the epoch of the successor. */
     public void preparedHere() {
         preparation.preparedHere();
+        checkFailedMove();
         checkPrepared();
     }
 
@@ -146,12 +209,15 @@ public final class StepDown {
         preparation.lost(learner);
         if (wasUnderWay && !preparation.isUnderWay()) {
             preparationFailed();
+        } else {
+            checkFailedMove();
         }
     }
 
     private void checkPrepared() {
         if (preparation.isReady() && !hasStoppedProposing()) {
-            giveUpRole();
+            givesUpRole = !isMove();
+            stopProposing();
             checkCommits();
         }
     }
@@ -161,6 +227,21 @@ public final class StepDown {
         server.shutdown().resigned();
         if (!server.roster().votes() || diskProblem != null) {
             giveUpRole();
+        }
+        checkFailedMove();
+    }
+
+    /**
+     * A server that has reserved the next epoch could not join this one again, and would force an
+     * election. So after a failed move, this leader hands over to itself in a later epoch.
+     */
+    private void checkFailedMove() {
+        if (isMove()
+                && preparation.hasFailed()
+                && !server.history().hasSteps()
+                && !server.shutdown().hasBegun()) {
+            stopProposing();
+            checkFinished();
         }
     }
 
@@ -182,13 +263,24 @@ public final class StepDown {
         if (!hasStoppedProposing()) {
             return;
         }
-        if (!isFinished() && leader.isAllCommitted() && (!givesUpRole || successorHasAll())) {
-            // The last commits must leave first, because closing a link loses what is queued on it.
-            finishedAt = server.now() + 1;
-        }
+        checkFinished();
         if (nextLeader() >= 0) {
             end();
         }
+    }
+
+    private void checkFinished() {
+        if (!isFinished() && leader.isAllCommitted() && isNextLeaderReady()) {
+            // The last commits must leave first, because closing a link loses what is queued on it.
+            finishedAt = server.now() + 1;
+        }
+    }
+
+    private boolean isNextLeaderReady() {
+        if (givesUpRole || (isMove() && preparation.isReady())) {
+            return successorHasAll();
+        }
+        return !isMove() || !server.history().hasSteps();
     }
 
     private boolean isFinished() {
@@ -234,21 +326,28 @@ public final class StepDown {
         if (!isFinished()) {
             return -1;
         }
-        if (preparation.isReady()) {
-            // The members may have changed since it was chosen.
-            return preparation.successor().isVoter() ? preparation.successor().sid() : -1;
+        // The members may have changed since it was chosen.
+        if (preparation.isReady() && preparation.successor().isVoter()) {
+            return preparation.successor().sid();
         }
-        // After a preparation, the next epoch may be reserved for another server.
-        return wouldLeadAgain() && !preparation.wasTried() ? server.sid() : -1;
+        // After a preparation, the next epoch may be reserved for another server. After a move,
+        // this server has stored that epoch, too, and so takes the one after it.
+        return wouldLeadAgain() && (isMove() || !preparation.wasTried()) ? server.sid() : -1;
     }
 
     private boolean wouldLeadAgain() {
         return !givesUpRole
-                && epoch < Server.EPOCH_MAX
+                && server.roster().votes()
+                && Math.max(epoch, server.history().acceptedEpoch()) < Server.EPOCH_MAX
                 && voters.areQuorumWithLeader(Learner::supportsHandover);
     }
 
     private void end() {
+        if (isMove() && !isFinished()) {
+            // The successor is late with the last transactions.
+            preparation.fail();
+            checkFinished();
+        }
         long next = nextLeader();
         if (next >= 0) {
             handOverTo(next);
@@ -262,8 +361,10 @@ public final class StepDown {
         } else if (diskProblem != null) {
             server.effects().diskTooSlow(diskProblem);
             server.look(diskProblem);
-        } else if (givesUpRole) {
+        } else if (givesUpRole || !server.roster().votes()) {
             server.look("this server does not vote any more");
+        } else if (isMove()) {
+            server.look("the handover has failed");
         } else {
             server.look("the counter of epoch " + epoch + " is used up");
         }
@@ -283,10 +384,16 @@ public final class StepDown {
 
     /** ZooKeeper servers get no message. They notice that this leader is gone. */
     private void handOverTo(long next) {
-        long round = leader.electionRound() + 1;
-        leader.sendLast(new HandOver(next, server.history().lastLogged(), round));
+        Cause own = chosen ? Cause.CHOICE : Cause.NEED;
+        HandOver message =
+                new HandOver(
+                        next,
+                        server.history().lastLogged(),
+                        leader.electionRound() + 1,
+                        next == server.sid() ? own : cause);
+        leader.sendLast(message);
         if (diskProblem == null) {
-            server.change(next, round);
+            server.change(message);
             return;
         }
         if (diskGivenUp) {

@@ -13,6 +13,10 @@
  *   <li>It sends HAND_OVER, and each server takes its new role.
  * </ol>
  *
+ * <p>The same steps <i>move</i> a leader that could go on: for an administrator, or to a server
+ * with a higher preference ({@link zabra.consensus.zab.handover.Preferences}). If a move fails, the
+ * leader names itself.
+ *
  * <p>A leader without zxids names itself, and skips the first two steps. If a step is late, or too
  * few voters are Zabra servers, the servers elect. {@link zabra.consensus.zab.handover.Shutdown}
  * tells the replica when a stopping server may disconnect its clients, and when it may end.

@@ -2,8 +2,10 @@ package zabra.consensus.zab.handover;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.quorum.Roster;
+import zabra.protocol.quorum.LeaderPreference;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.quorum.QuorumMessage.HandOver;
 
@@ -20,6 +22,8 @@ final class FakeServer implements Server, Server.Log, Leader, HandoverEffects {
         boolean zabra = true;
         boolean serving = true;
         long acked = LAST;
+        long owesSince = Long.MAX_VALUE;
+        Optional<LeaderPreference> preference = Optional.of(LeaderPreference.NORMAL);
 
         private Follower(long sid) {
             this.sid = sid;
@@ -56,6 +60,21 @@ final class FakeServer implements Server, Server.Log, Leader, HandoverEffects {
         }
 
         @Override
+        public Optional<LeaderPreference> preference() {
+            return preference;
+        }
+
+        @Override
+        public long servingSince() {
+            return 0;
+        }
+
+        @Override
+        public long owesSince() {
+            return owesSince;
+        }
+
+        @Override
         public void send(QuorumMessage message) {
             asked.add(message + " to " + sid);
         }
@@ -63,6 +82,7 @@ final class FakeServer implements Server, Server.Log, Leader, HandoverEffects {
 
     private final List<String> asked = new ArrayList<>();
     private final Shutdown shutdown = new Shutdown(this);
+    private final Preferences preferences = new Preferences(this, LeaderPreference.NORMAL);
     private final Roster roster =
             Roster.fixed(
                     1,
@@ -81,6 +101,7 @@ final class FakeServer implements Server, Server.Log, Leader, HandoverEffects {
     long acceptedEpoch = EPOCH;
     long durable = LAST;
     long delivered = LAST;
+    boolean storing;
     boolean logQueueFull = true;
     boolean holdsClients = true;
 
@@ -131,6 +152,11 @@ final class FakeServer implements Server, Server.Log, Leader, HandoverEffects {
     }
 
     @Override
+    public Preferences preferences() {
+        return preferences;
+    }
+
+    @Override
     public void expectLeader(long leader, long epoch) {
         asked.add("expect " + leader + " in " + epoch);
     }
@@ -141,8 +167,8 @@ final class FakeServer implements Server, Server.Log, Leader, HandoverEffects {
     }
 
     @Override
-    public void change(long leader, long round) {
-        asked.add("change to " + leader);
+    public void change(HandOver message) {
+        asked.add("change to " + message.successor());
     }
 
     @Override
@@ -172,7 +198,7 @@ final class FakeServer implements Server, Server.Log, Leader, HandoverEffects {
 
     @Override
     public boolean hasSteps() {
-        return false;
+        return storing;
     }
 
     @Override

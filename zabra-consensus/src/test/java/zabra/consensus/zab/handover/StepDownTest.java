@@ -5,17 +5,21 @@ import static zabra.consensus.zab.handover.FakeServer.EPOCH;
 import static zabra.consensus.zab.handover.FakeServer.LAST;
 import static zabra.consensus.zab.handover.FakeServer.TICK;
 
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import zabra.protocol.quorum.MoveVerdict;
+import zabra.protocol.quorum.QuorumMessage.MoveAnswer;
+import zabra.protocol.quorum.QuorumMessage.MoveLeader;
 import zabra.protocol.quorum.QuorumMessage.Prepare;
 
 final class StepDownTest {
     private static final long NEXT = EPOCH + 1;
 
     private final FakeServer server = new FakeServer();
-    private final StepDown stepDown = new StepDown(server, server);
+    private final StepDown stepDown = new StepDown(server, server, false);
 
     @BeforeEach
     void establish() {
@@ -124,6 +128,58 @@ final class StepDownTest {
         waitUntilDue();
         assertThat(server.now).isEqualTo(TICK);
         assertThat(server.asked()).containsExactly("look: the counter of epoch 4 is used up");
+    }
+
+    private MoveAnswer move(long sid, boolean dryRun) {
+        return stepDown.move(new MoveLeader(sid, dryRun), new DiskLag(server, server::now, 500));
+    }
+
+    @Test
+    void refusesAMoveThatWouldHarmAndNamesTheServer() {
+        assertThat(move(2, true)).isEqualTo(new MoveAnswer(MoveVerdict.POSSIBLE, 2));
+        assertThat(move(9, false)).isEqualTo(new MoveAnswer(MoveVerdict.NO_VOTER, 9));
+
+        DiskLag disk = new DiskLag(server, server::now, 500);
+        server.durable = LAST - 1;
+        disk.committed();
+        server.now = TICK;
+        assertThat(stepDown.move(new MoveLeader(2, false), disk))
+                .isEqualTo(new MoveAnswer(MoveVerdict.SLOW_DISK, 1));
+
+        server.follower(2).owesSince = 0;
+        assertThat(move(2, false)).isEqualTo(new MoveAnswer(MoveVerdict.BEHIND, 2));
+        server.follower(2).preference = Optional.empty();
+        assertThat(move(2, false)).isEqualTo(new MoveAnswer(MoveVerdict.OLD_SUCCESSOR, 2));
+        server.follower(4).zabra = false;
+        assertThat(move(3, false)).isEqualTo(new MoveAnswer(MoveVerdict.ZOOKEEPER, 4));
+        server.follower(4).serving = false;
+        assertThat(move(3, false)).isEqualTo(new MoveAnswer(MoveVerdict.JOINING, 4));
+        server.shutdown().begin();
+        assertThat(move(3, false)).isEqualTo(new MoveAnswer(MoveVerdict.BUSY, 1));
+        assertThat(server.asked()).isEmpty();
+    }
+
+    @Test
+    void leadsAgainIfTheWantedServerLacksTheLastTransactions() {
+        move(2, false);
+        storeEpoch();
+        server.follower(2).acked = LAST - 1;
+        prepared(2, 3, 4, 5);
+        waitUntilDue();
+        assertThat(server.asked()).endsWith("name 1", "change to 1");
+    }
+
+    @Test
+    void proposesAfterAFailedMoveUntilItsOwnDiskIsDone() {
+        move(2, false);
+        server.storing = true;
+        waitUntilDue();
+        assertThat(stepDown.hasStoppedProposing()).isFalse();
+
+        server.storing = false;
+        storeEpoch();
+        waitUntilDue();
+        assertThat(server.asked()).endsWith("name 1", "change to 1");
     }
 
     @Test
@@ -258,7 +314,7 @@ final class StepDownTest {
 
     @Test
     void aLeaderWithoutAnEpochStopsAtOnce() {
-        new StepDown(server, server).leave();
+        new StepDown(server, server, false).leave();
         assertThat(server.asked()).containsExactly("leave for -1");
     }
 
@@ -272,7 +328,7 @@ final class StepDownTest {
                                 .prepare(new Prepare(3, Server.EPOCH_MAX)))
                 .isTrue();
 
-        StepDown last = new StepDown(server, server);
+        StepDown last = new StepDown(server, server, false);
         last.established(Server.EPOCH_MAX);
         server.asked();
         last.exhausted();
