@@ -472,6 +472,10 @@ components:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.name
+            - name: ZABRA_SET_MEMBER_ZONE
+              valueFrom:
+                fieldRef:
+                  fieldPath: "metadata.labels['topology.kubernetes.io/zone']"
             ports:
             - name: client
               containerPort: 2181

@@ -229,6 +229,11 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.name
+            # Kubernetes 1.35 copies this label from the node. Without it, the zone is empty.
+            - name: ZABRA_SET_MEMBER_ZONE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.labels['topology.kubernetes.io/zone']
           ports:
             - name: client
               containerPort: 2181

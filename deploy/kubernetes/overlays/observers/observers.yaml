@@ -80,6 +80,11 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.name
+            # Kubernetes 1.35 copies this label from the node. Without it, the zone is empty.
+            - name: ZABRA_SET_MEMBER_ZONE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.labels['topology.kubernetes.io/zone']
             - name: ZABRA_SET_MEMBER_FIRST
               value: "101"
           ports:

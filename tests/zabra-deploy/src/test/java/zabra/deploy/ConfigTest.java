@@ -29,9 +29,12 @@ final class ConfigTest {
             String path = variable.at("/valueFrom/fieldRef/fieldPath").asText();
             environment.put(
                     variable.path("name").asText(),
-                    path.equals("metadata.name")
-                            ? set + "-" + ordinal
-                            : variable.path("value").asText());
+                    switch (path) {
+                        case "metadata.name" -> set + "-" + ordinal;
+                        case "metadata.labels['topology.kubernetes.io/zone']" ->
+                                ordinal == 0 ? "" : "zone-" + ordinal;
+                        default -> variable.path("value").asText();
+                    });
         }
         Path file = directory.resolve("zoo.cfg");
         Files.writeString(
@@ -95,6 +98,14 @@ final class ConfigTest {
         assertThat(objects)
                 .filteredOn(object -> object.path("kind").asText().equals("Service"))
                 .hasSize(services);
+    }
+
+    /** The first pod has no label with a zone. */
+    @ParameterizedTest
+    @CsvSource({"0, ''", "1, zone-1"})
+    void aPodHasTheZoneOfItsLabel(int ordinal, String zone) throws Exception {
+        LoadedConfig loaded = read(Chart.render(Chart.NEW_CLUSTER, ""), "zabra", ordinal);
+        assertThat(loaded.config().ensemble().orElseThrow().zone()).isEqualTo(zone);
     }
 
     /** Such a pod has no server line: kubectl scale does not change the configuration. */
