@@ -15,15 +15,27 @@ type Server = {
 };
 
 type Sample = { time: number; connections: number; requests?: number; transactions?: number; writeMillis?: number };
-type MemberReport = { zxid: string; connections: number; requests: number; millis: number };
-type Member = { id: number; address: string; mode: Mode; voter: boolean; lag: number | null; report?: MemberReport };
-type Ensemble = { leader: number | null; whyIdle: string; survivesFailure: boolean; members: Member[] };
+type ServerSamples = { server: number; samples: Sample[] };
+type MemberReport = { connections: number; requests: number; millis: number };
+type Member = {
+  id: number;
+  address: string;
+  mode: Mode;
+  zone: string;
+  version: string;
+  zxid?: string;
+  behind?: number;
+  counters?: MemberReport;
+};
+type Severity = "ok" | "unknown" | "warning" | "critical";
+type Finding = { severity: Severity; id: string; about: string; text: string; remedy: string; accepted: boolean };
 type TimelineEntry = { time: number; kind: string; text: string; server: number };
 
 /** Each report of the whole ensemble says which members it lacks. */
 type Merged = { complete: boolean; servers: ({ server: number; problem: string | null } & Partial<Rate>)[] };
 type CapacityRow = {
   kind: string;
+  subject?: string;
   share: number;
   warning: boolean;
   message: string;
@@ -33,11 +45,13 @@ type CapacityRow = {
 };
 type CapacityReport = Merged & { capacity: CapacityRow[] };
 type OverviewReport = {
-  uptimeMillis: number;
-  refusesGrowth: boolean;
-  samples: Sample[];
+  severity: Severity;
+  title: string;
+  summary: string;
+  quorum: boolean;
+  findings: Finding[];
+  servers: Member[];
   totals?: { znodes: number; bytes: number; sessions: number; ephemerals: number; watches: number };
-  ensemble?: Ensemble;
 };
 
 type AclEntry = Identity & { perms: number };
@@ -118,7 +132,7 @@ type Calls = {
   login: [{ scheme: string; user: string; password: string }, { token: string }];
   logout: [object, object];
   overview: [object, OverviewReport];
-  outlook: [object, CapacityReport & { timeline: TimelineEntry[] }];
+  outlook: [object, CapacityReport & { timeline: TimelineEntry[]; charts: ServerSamples[] }];
   capacity: [{ of: "" }, CapacityReport];
   children: [{ path: string; filter: string; after: string; deep: boolean }, ChildPage];
   get: [{ path: string }, Znode];

@@ -364,6 +364,25 @@ test("every view fits a narrow screen, and the theme can be switched", async () 
   await page.setViewportSize({ width: 1280, height: 720 });
 });
 
+test("nothing stays green while two servers are frozen, also if its own is one of them", async () => {
+  await open("overview");
+  await see(`Server ${other.id}`);
+  await page.locator(".legend").nth(2).waitFor();
+  for (const [frozen, title] of /** @type {const} */ ([
+    [[other, leader], "No quorum"],
+    [[other, follower], "Unknown"],
+  ])) {
+    await see("Healthy");
+    for (const server of frozen) server.kill("SIGSTOP");
+    try {
+      await page.getByRole("heading", { name: title }).waitFor();
+      assert.equal(await page.locator("main .good, main .confirmed").count(), 0);
+    } finally {
+      for (const server of frozen) server.kill("SIGCONT");
+    }
+  }
+});
+
 test("follows a killed leader, a lost quorum and the end of its own server", async () => {
   await open("overview");
   await see("Healthy");
@@ -371,7 +390,7 @@ test("follows a killed leader, a lost quorum and the end of its own server", asy
   await see("At risk");
   await see("No answer", `Server ${leader.id}`);
   await see(new RegExp(`Server [${follower.id}${other.id}] leads`));
-  await see(/epoch 2/, "Timeline");
+  await see(new RegExp(`Server [${follower.id}${other.id}] leads epoch`), "Timeline");
   await open("load");
   await see(`Server ${leader.id} is missing`);
   await open("tree?path=/shared");
@@ -381,7 +400,7 @@ test("follows a killed leader, a lost quorum and the end of its own server", asy
   await see("after the failover", "Data");
   other.kill();
   await follow("Overview");
-  await see("1 of 3 voters answer");
+  await see(/Servers . and . do not answer/);
   await follow("Tree");
   await see("No quorum");
   follower.kill();

@@ -19,6 +19,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 import zabra.cli.aot.AotCommand;
 import zabra.cli.bench.BenchCommand;
 import zabra.cli.check.CheckCommand;
+import zabra.cli.check.StatusCommand;
 import zabra.cli.client.AskCommand;
 import zabra.cli.client.CreateCommand;
 import zabra.cli.client.DeleteCommand;
@@ -61,6 +62,7 @@ import zabra.cli.terminal.Subcommand;
             "Examples:",
             "  zabra dev                   three local servers for development",
             "  zabra server zoo.cfg        a server in the foreground",
+            "  zabra status zoo.cfg        whether the ensemble is safe",
             "  zabra check zoo.cfg         what blocks a move from ZooKeeper",
             "  zabra create /hello world",
             "  zabra top                   who makes the load",
@@ -86,6 +88,7 @@ final class ZabraCommand implements Runnable {
                                     DevCommand.class,
                                     ServerCommand.class,
                                     StopCommand.class,
+                                    StatusCommand.class,
                                     CheckCommand.class,
                                     EnsembleCommand.class)),
                     new Task(

@@ -44,6 +44,7 @@ final class CommandLineTest {
         LEFT_OUT.put("ask", "--auth --auth-file");
         LEFT_OUT.put("backup", "--auth --auth-file --local");
         LEFT_OUT.put("check", "--local");
+        LEFT_OUT.put("status", "--local");
         LEFT_OUT.put("bench", "--local");
         LEFT_OUT.put("bench crowd", "--local");
     }

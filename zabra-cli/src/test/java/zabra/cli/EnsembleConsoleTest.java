@@ -3,6 +3,7 @@ package zabra.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -133,6 +135,34 @@ final class EnsembleConsoleTest {
         assertThat(other.create("/new", "", "world", "anyone")).contains("READ_ONLY");
         other.headers.put("Zabra-Token", sid + "-" + "0".repeat(64));
         assertThat(other.get("/")).contains("LOGIN_ENDED");
+    }
+
+    /** The server lines have no client ports, and server 3 has no console. */
+    @Test
+    void theOverviewAndTheCommandHaveTheFindingsOfAllMembers() throws Exception {
+        String[] expected = {"'quorum':true", "'mayFail':1", "'id':'purge-off','about':''"};
+        assertThat(
+                        Stream.generate(() -> overview(2))
+                                .filter(text -> !text.contains("server-"))
+                                .findFirst()
+                                .orElseThrow())
+                .contains(expected);
+        assertThat(console(2, "ann").call("outlook", "{}"))
+                .containsPattern("'charts':.*'server':1.*'server':2.*'server':3");
+        String first = "127.0.0.1:" + ports.get(6);
+        String all = first + ",localhost:" + ports.get(7) + ",127.0.0.1:" + ports.get(8);
+        assertThat(Run.of("status", all, "--json").out().replace('"', '\'')).contains(expected);
+        assertThat(Run.of("status", first).out())
+                .contains("[ensemble-quorum-unknown]", "server 3: It was not asked")
+                .doesNotContain("\nok ");
+    }
+
+    private static String overview(int sid) {
+        try {
+            return new ConsoleCaller(ports.get(8 + sid)).call("overview", "{}");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     @Test

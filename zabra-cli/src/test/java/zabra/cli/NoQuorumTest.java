@@ -32,6 +32,14 @@ final class NoQuorumTest {
                     .contains("1 of 3 voters answer")
                     .contains("Server 2 (" + refused.formatted(ports.get(3)))
                     .contains("Server 3 (" + refused.formatted(ports.get(5)));
+            Run status = Run.of("status", "127.0.0.1:" + ports.get(6));
+            assertThat(status.code()).isEqualTo(2);
+            assertThat(status.out())
+                    .startsWith("No quorum.")
+                    .contains("Server 2 (" + refused.formatted(ports.get(3)));
+            assertThat(Run.of("ensemble", "-s", "127.0.0.1:" + ports.get(6)).err())
+                    .contains("1 of 3 voters answer")
+                    .doesNotContain("TLS");
             // Process.destroy would close what it says.
             server.toHandle().destroy();
             ServerJvm.awaitLine(out, "Asked to stop: ");

@@ -169,6 +169,10 @@ public final class Peer {
         return replica.member().inbox();
     }
 
+    public ClientLease lease() {
+        return shared.lease();
+    }
+
     public MemoryBudget budget() {
         return shared.budget();
     }

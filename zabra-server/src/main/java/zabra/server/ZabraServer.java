@@ -20,8 +20,11 @@ import zabra.peer.port.PeerPorts;
 import zabra.server.admin.AdminAccess;
 import zabra.server.admin.AdminPages;
 import zabra.server.capacity.CapacityMonitor;
+import zabra.server.checklist.OwnFacts;
+import zabra.server.checklist.StatusWords;
 import zabra.server.config.EnsembleConfig;
 import zabra.server.config.ServerConfig;
+import zabra.server.console.ChartSamples;
 import zabra.server.console.Console;
 import zabra.server.console.MemberRequests;
 import zabra.server.console.ReportService;
@@ -44,6 +47,7 @@ import zabra.server.ports.AuthProviders;
 import zabra.server.ports.ClientPorts;
 import zabra.server.ports.HttpPorts;
 import zabra.server.ports.LocalAccess;
+import zabra.server.reports.ServerFacts;
 import zabra.server.run.Fatal;
 import zabra.server.run.HeapMonitor;
 import zabra.server.run.ReplicaThread;
@@ -85,6 +89,8 @@ public final class ZabraServer implements AutoCloseable {
     private final CapacityMonitor capacity;
     private final LiveServerStatus status;
     private final Optional<ClientRebalancer> rebalancer;
+    private final OwnFacts facts;
+    private final ChartSamples samples;
     private final AdminPages admin;
     private final Optional<Console> console;
     private boolean closed;
@@ -118,18 +124,7 @@ public final class ZabraServer implements AutoCloseable {
         MemoryLimits memory = PeerLimits.memory(config, environment);
         TreeLock lock = new TreeLock();
         if (config.ensemble().isPresent()) {
-            member =
-                    new EnsembleMember(
-                            config,
-                            configured.ensemble().orElseThrow().membership(),
-                            memory,
-                            disks,
-                            lock,
-                            events,
-                            certificates,
-                            inputs.logins().servers(),
-                            clock,
-                            fatal);
+            member = newMember(memory, lock, certificates, inputs);
         } else {
             member = null;
             disks.beginAlone();
@@ -151,14 +146,19 @@ public final class ZabraServer implements AutoCloseable {
         status = new LiveServerStatus(config, peer, clock, events, disks.stats(), heap);
         FourLetterWords words = new FourLetterWords(status, config);
         SaslServers sasl = inputs.logins().clients().orElse(null);
-        listener = new ClientListener(loops, config.connections(), words, x509, sasl);
+        TreeBrowser browser = new TreeBrowser(peer.tree(), peer.treeLock(), acls);
+        facts = new OwnFacts(config, status, peer, events, disks.stats().damage(), clock);
+        listener =
+                new ClientListener(
+                        loops, config.connections(), withStatus(words, browser), x509, sasl);
         parts.push(listener::stop);
         ports = new ClientPorts(config.clientPort(), config.tls(), certificates);
         capacity = new CapacityMonitor(config, peer, listener, certificates, clock);
         status.connect(loops, listener, ports, capacity);
         rebalancer = config.ensemble().map(this::newRebalancer);
         admin = newAdmin(words, acls, x509);
-        console = newConsole(acls, certificates);
+        samples = new ChartSamples(status, peer.replica().stats().writes(), clock);
+        console = newConsole(browser, certificates);
     }
 
     /**
@@ -240,6 +240,22 @@ public final class ZabraServer implements AutoCloseable {
         }
     }
 
+    private EnsembleMember newMember(
+            MemoryLimits memory, TreeLock lock, Certificates certificates, StartInputs inputs)
+            throws IOException {
+        return new EnsembleMember(
+                config,
+                configured.ensemble().orElseThrow().membership(),
+                memory,
+                disks,
+                lock,
+                events,
+                certificates,
+                inputs.logins().servers(),
+                environment.clock(),
+                fatal);
+    }
+
     private Peer newPeer(TreeLock lock, Acls acls, MemoryLimits memory) {
         // Session ids of different servers differ in their first byte.
         int serverId = config.ensemble().map(own -> (int) own.sid() & 0xff).orElse(STANDALONE_ID);
@@ -276,14 +292,29 @@ public final class ZabraServer implements AutoCloseable {
                 events.audit());
     }
 
-    private Optional<Console> newConsole(Acls acls, Certificates certificates) {
-        TreeBrowser browser = new TreeBrowser(peer.tree(), peer.treeLock(), acls);
+    private StatusWords withStatus(FourLetterWords words, TreeBrowser browser) {
+        return new StatusWords(
+                words,
+                facts,
+                () ->
+                        config.words().allows(ServerFacts.WORD)
+                                || ReportService.showsMembersToAnybody(config.auth(), browser));
+    }
+
+    private Optional<Console> newConsole(TreeBrowser browser, Certificates certificates) {
         MemberRequests members =
                 new MemberRequests(
                         config.ensemble().map(EnsembleConfig::sid).orElse((long) STANDALONE_ID),
                         member == null ? null : member.calls());
         // The consoles of other members show this server, also if it has none.
-        new ReportService(config.auth(), peer.connections(), status, browser, events.timeline())
+        new ReportService(
+                        config.auth(),
+                        peer.connections(),
+                        status,
+                        browser,
+                        events.timeline(),
+                        samples,
+                        facts)
                 .addTo(members);
         if (!config.http().console().port().isListening()) {
             return Optional.empty();
@@ -373,12 +404,17 @@ public final class ZabraServer implements AutoCloseable {
     private void startReports() {
         capacity.start();
         parts.push(capacity);
+        if (member != null || console.isPresent()) {
+            samples.start();
+        }
+        parts.push(samples);
         AdminZnodes.install(
                 peer,
                 listener,
                 environment.clock(),
                 events,
                 capacity,
+                facts,
                 config.monitor().administrators());
     }
 

@@ -50,7 +50,7 @@ import zabra.tools.data.BackupTool;
             "  zabra check zk1:2181,zk2:2181,zk3:2181"
         })
 public final class CheckCommand extends Subcommand {
-    private static final Pattern ADDRESSES = Pattern.compile("[^/]+:\\d+(,[^/]+:\\d+)*");
+    static final Pattern ADDRESSES = Pattern.compile("[^/]+:\\d+(,[^/]+:\\d+)*");
 
     /** What an argument may be. */
     enum Kind {

@@ -3,6 +3,7 @@ package zabra.cli.data;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
+import java.time.Instant;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -15,6 +16,7 @@ import zabra.cli.terminal.Subcommand;
 import zabra.json.JsonObject;
 import zabra.protocol.Zxid;
 import zabra.storage.Backup;
+import zabra.tools.backup.BackupNotice;
 import zabra.tools.data.BackupTool;
 import zabra.tools.data.TimeoutOutputStream;
 import zabra.tools.keys.BackupKeys;
@@ -86,6 +88,7 @@ public final class BackupCommand extends Subcommand {
         }
 
         BackupKeys keys = key.keys();
+        Instant began = Instant.now();
         ProgressLine progress = ProgressLine.on(report.err(), !report.isJson());
         try (TimeoutOutputStream guarded = new TimeoutOutputStream(out, TIMEOUT, this::abort)) {
 
@@ -97,6 +100,7 @@ public final class BackupCommand extends Subcommand {
             archive.close();
             out.close();
             progress.clear();
+            BackupNotice.toOwner(directories.location(), connection::settings).completeAt(began);
             JsonObject json = json(summary);
             if (!keys.isEmpty()) {
                 json.put("key", keys.id());

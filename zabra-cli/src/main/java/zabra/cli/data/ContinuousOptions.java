@@ -25,6 +25,7 @@ import zabra.network.http.HttpServer;
 import zabra.protocol.Zxid;
 import zabra.tools.backup.BackupLoop;
 import zabra.tools.backup.BackupMetrics;
+import zabra.tools.backup.BackupNotice;
 import zabra.tools.backup.ContinuousBackup;
 import zabra.tools.backup.LocalServer;
 import zabra.tools.backup.ObjectStore;
@@ -135,6 +136,7 @@ final class ContinuousOptions {
                         new BackupMetrics(
                                 InstantSource.system(),
                                 supervised ? report.out()::println : _ -> {}));
+        loop.whenComplete(new BackupNotice(server::ask, !once, InstantSource.system())::completeAt);
         Ticker ticker = Ticker.every(BackupLoop.INTERVAL);
         if (once) {
             notes.accept("The backup has everything up to " + Zxid.toString(loop.copyAll(ticker)));

@@ -49,8 +49,9 @@ export async function logOut() {
 }
 
 /**
+ * `asked` is when the call for the value began, by `performance.now`.
  * @template T
- * @typedef {{value?: T, error?: ApiError, reload: () => void}} Result
+ * @typedef {{value?: T, asked?: number, error?: ApiError, reload: () => void}} Result
  */
 
 /** Errors that pass. The last value stays on the page, and the call is repeated. */
@@ -67,7 +68,9 @@ const RETRY_MILLIS = 2000;
  */
 export function useCall(name, request, pauseMillis) {
   const key = JSON.stringify([name, request]);
-  const [state, setState] = useState(/** @type {{key: string, value?: Calls[N][1], error?: ApiError}} */ ({ key }));
+  const [state, setState] = useState(
+    /** @type {{key: string, value?: Calls[N][1], asked?: number, error?: ApiError}} */ ({ key }),
+  );
   const [round, setRound] = useState(0);
   useEffect(() => {
     let active = true;
@@ -75,10 +78,10 @@ export function useCall(name, request, pauseMillis) {
     const repeat = (millis) => {
       if (millis) setTimeout(() => active && (document.hidden ? repeat(millis) : run()), millis);
     };
-    const run = () =>
+    const run = (asked = performance.now()) =>
       call(name, request).then(
         (value) => {
-          if (active) setState({ key, value });
+          if (active) setState({ key, value, asked });
           repeat(pauseMillis);
         },
         (error) => {

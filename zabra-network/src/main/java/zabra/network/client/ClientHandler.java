@@ -2,11 +2,13 @@ package zabra.network.client;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -102,6 +104,13 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
         }
     }
 
+    private static boolean isFromThisMachine(Channel channel) {
+        return !(channel.remoteAddress() instanceof InetSocketAddress remote)
+                || remote.getAddress().isLoopbackAddress()
+                || remote.getAddress()
+                        .equals(((InetSocketAddress) channel.localAddress()).getAddress());
+    }
+
     /** Collects the first bytes until they are a word with its argument, or are none. */
     private void decide(ChannelHandlerContext ctx, ByteBuf bytes) {
         while (bytes.isReadable() && !decided) {
@@ -110,7 +119,9 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
                 continue;
             }
             int word = ByteBuffer.wrap(first).getInt(0);
-            if (!listener.words().isWord(word) && listener.isTurningAway()) {
+            if (listener.words().isWord(word)
+                    ? listener.words().isOnlyLocal(word) && !isFromThisMachine(ctx.channel())
+                    : listener.isTurningAway()) {
                 turnedAway = true;
                 ctx.close();
                 return;

@@ -8,6 +8,11 @@ public interface Words {
      */
     boolean isWord(int word);
 
+    /** Whether only programs on this machine may send it. */
+    default boolean isOnlyLocal(int word) {
+        return false;
+    }
+
     /** Whether it changes something. Others are asked by monitors all the time. */
     boolean changes(int word);
 

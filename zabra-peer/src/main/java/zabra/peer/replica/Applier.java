@@ -428,6 +428,7 @@ final class Applier {
         next.forgetDecoded();
         long appendedMicros = appendTimes.take(next.zxid());
         stats.applied(nowMicros - appendedMicros, (wallMillis - txn.timeMillis()) * 1000);
+        stats.lastTxnAt(txn.timeMillis());
         audit.applying(txn, tree);
         tree.apply(txn, watches, asked == null ? null : responder.stats());
         if (txn.zxid() > comparableAfter) {

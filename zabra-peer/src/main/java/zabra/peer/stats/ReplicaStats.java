@@ -31,6 +31,7 @@ public final class ReplicaStats {
     private long statesSent;
     private long historiesSent;
     private long revalidated;
+    private long lastTxnMillis;
 
     public ReplicaStats() {
         for (OpCode op : OpCode.values()) {
@@ -62,6 +63,16 @@ public final class ReplicaStats {
         applied++;
         commits.add(sinceAppended);
         propagation.add(sinceMade);
+    }
+
+    /** The leader made the last applied transaction at this wall-clock time. */
+    public void lastTxnAt(long millis) {
+        lastTxnMillis = millis;
+    }
+
+    /** 0 if no transaction was applied since the start. */
+    public long lastTxnMillis() {
+        return lastTxnMillis;
     }
 
     public void throttled() {

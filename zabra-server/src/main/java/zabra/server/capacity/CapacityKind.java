@@ -115,6 +115,17 @@ public enum CapacityKind {
         return name().toLowerCase(Locale.ROOT);
     }
 
+    /**
+     * The id of the finding for a kind, such as {@code capacity-znode-size} for {@code znodeSize}.
+     */
+    public static String findingId(String kind) {
+        return "capacity-" + kind.replaceAll("[A-Z]", "-$0").toLowerCase(Locale.ROOT);
+    }
+
+    public String findingId() {
+        return findingId(id);
+    }
+
     public String advice() {
         return advice;
     }

@@ -48,7 +48,8 @@ final class ConfigAssembly {
                         settings.get(MonitorKeys.AUDIT),
                         MonitorKeys.pauses(settings),
                         settings.get(AccessKeys.LOAD_ADMINISTRATORS),
-                        settings.get(AccessKeys.LOCAL_ACCESS)),
+                        settings.get(AccessKeys.LOCAL_ACCESS),
+                        settings.get(MonitorKeys.STATUS_ACCEPT)),
                 identity,
                 ensemble.config());
     }

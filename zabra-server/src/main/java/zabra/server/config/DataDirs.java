@@ -22,6 +22,9 @@ public record DataDirs(Path data, Path log, boolean autocreate) {
      */
     public static final String REPLACED = ".replaced";
 
+    /** Matches the name of a directory in which a restore or a rescue has saved the old files. */
+    public static final String SAVED_COPY = "saved-[1-9]\\d{0,8}";
+
     private static final String VERSION_DIR = "version-2";
 
     /** The directory of the snapshots themselves. */

@@ -11,10 +11,21 @@ import zabra.protocol.Id;
  * @param administrators who may see the load and set limits ({@code load.administrators})
  * @param localAccess whether the server's system user may act as the super user ({@code
  *     local.access})
+ * @param accepted ids of findings that the status does not count ({@code status.accept})
  */
 public record MonitorConfig(
-        boolean audits, PauseConfig pauses, List<Id> administrators, boolean localAccess) {
+        boolean audits,
+        PauseConfig pauses,
+        List<Id> administrators,
+        boolean localAccess,
+        List<String> accepted) {
     public static final MonitorConfig DEFAULT = new MonitorConfig(false, PauseConfig.OFF);
+
+    /** Without accepted findings. */
+    public MonitorConfig(
+            boolean audits, PauseConfig pauses, List<Id> administrators, boolean localAccess) {
+        this(audits, pauses, administrators, localAccess, List.of());
+    }
 
     /** With local access. */
     public MonitorConfig(boolean audits, PauseConfig pauses, List<Id> administrators) {

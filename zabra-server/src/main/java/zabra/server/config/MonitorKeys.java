@@ -174,6 +174,11 @@ final class MonitorKeys {
                     .means(
                             "links to the consoles of the members:"
                                     + " `1=https://zk1:8181/,2=https://zk2:8181/`");
+    static final Applied<List<String>> STATUS_ACCEPT =
+            KEYS.own("status.accept", list("ids of findings, separated by commas"), List.of())
+                    .means(
+                            "[findings](status.md#accept-a-finding) that `zabra status` and the"
+                                    + " console do not count");
     static final Applied<Boolean> AUDIT =
             KEYS.prefixed("audit.enable", onlyTrue(), false)
                     .with(PROTECTS)

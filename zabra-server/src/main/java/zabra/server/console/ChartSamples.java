@@ -4,29 +4,48 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import zabra.json.JsonObject;
+import zabra.network.timer.PeriodicTask;
 import zabra.peer.port.Clock;
+import zabra.peer.stats.Distribution;
 import zabra.protocol.Zxid;
-import zabra.server.status.Metric;
 import zabra.server.status.ServerStatus;
 
-/** The last five minutes of this server, for the charts. One thread samples; any thread reads. */
-final class ChartSamples {
-    static final Duration PERIOD = Duration.ofSeconds(2);
+/**
+ * The last five minutes of this server, for the charts of all consoles. One thread samples; any
+ * thread reads.
+ */
+public final class ChartSamples implements AutoCloseable {
+    private static final Duration PERIOD = Duration.ofSeconds(2);
 
     private static final int SAMPLES_MAX = 150;
 
     private record Totals(long millis, long requests, long zxid, long writes, double writeMillis) {}
 
     private final ServerStatus status;
+    private final Distribution writes;
     private final Clock clock;
+    private final PeriodicTask timer = new PeriodicTask("zabra-charts");
     private volatile List<JsonObject> samples = List.of();
 
     /** Null before the first sample, and after a time without a quorum. */
     private Totals last;
 
-    ChartSamples(ServerStatus status, Clock clock) {
+    /**
+     * @param writes the latency of writes, in microseconds
+     */
+    public ChartSamples(ServerStatus status, Distribution writes, Clock clock) {
+        this.writes = writes;
         this.status = status;
         this.clock = clock;
+    }
+
+    public void start() {
+        timer.start(PERIOD, this::take);
+    }
+
+    @Override
+    public void close() {
+        timer.close();
     }
 
     List<JsonObject> all() {
@@ -34,7 +53,7 @@ final class ChartSamples {
     }
 
     /** Adds a sample. It has no value for what was not measured. */
-    void take() {
+    private void take() {
         Totals now = status.isServing() ? totals() : null;
         JsonObject sample =
                 new JsonObject()
@@ -64,17 +83,11 @@ final class ChartSamples {
     }
 
     private Totals totals() {
-        Metric.Summary writes =
-                status.metrics().stream()
-                        .filter(metric -> metric.name().equals("updatelatency"))
-                        .map(metric -> ((Metric.Percentiles) metric).summary())
-                        .findFirst()
-                        .orElseThrow();
         return new Totals(
                 clock.monotonicMillis(),
                 status.packetsReceived(),
                 status.lastZxid(),
                 writes.count(),
-                writes.average() * writes.count());
+                writes.total() / 1000.0);
     }
 }

@@ -1,5 +1,6 @@
 package zabra.server.console;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
@@ -19,12 +20,12 @@ import zabra.server.status.ServerStatus;
 /** Assembles the console of a server, and runs its timer. Thread-safe. */
 public final class Console implements AutoCloseable {
     private static final String THREAD_NAME = "zabra-console";
+    private static final Duration IDLE_CHECK = Duration.ofSeconds(2);
 
     /** For work that waits for a server. */
     static final Executor THREADS = task -> Thread.ofVirtual().name(THREAD_NAME).start(task);
 
     private final Logins logins;
-    private final ChartSamples samples;
     private final ConsolePages pages;
     private final PeriodicTask timer = new PeriodicTask(THREAD_NAME);
 
@@ -44,7 +45,6 @@ public final class Console implements AutoCloseable {
                                 new UserSession(listener, status, clock, client, password),
                         administrators,
                         clock);
-        samples = new ChartSamples(status, clock);
         LoginApi login =
                 new LoginApi(config, listener.takesSaslPasswords(), logins, members.ownId());
         OverviewApi overview =
@@ -52,8 +52,7 @@ public final class Console implements AutoCloseable {
                         config,
                         status,
                         browser,
-                        new MemberProbes(config, status, certificates, clock),
-                        samples);
+                        new MemberProbes(config, status, members, certificates, clock));
         pages = new ConsolePages(config.http().console(), login, members);
         pages.add(
                 "state",
@@ -91,12 +90,7 @@ public final class Console implements AutoCloseable {
 
     public void start() {
         pages.serveMembers();
-        timer.start(ChartSamples.PERIOD, this::tick);
-    }
-
-    private void tick() {
-        logins.closeIdle();
-        samples.take();
+        timer.start(IDLE_CHECK, logins::closeIdle);
     }
 
     /**

@@ -2,6 +2,7 @@ package zabra.server.console;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
@@ -36,7 +37,12 @@ record LoadApi(
     }
 
     private record Outlook(
-            @Inline EnsembleLoad.Events events, @Inline EnsembleLoad.Capacity capacity) {}
+            @Inline EnsembleLoad.Events events,
+            @Inline EnsembleLoad.Capacity capacity,
+            List<Answer.Located<Samples>> charts) {}
+
+    /** What {@link ChartSamples} has of one server. An older release sends none. */
+    public record Samples(List<Map<String, Object>> samples) {}
 
     private record VersionedLimits(@Inline EnsembleLoad.Limits limits, int version) {}
 
@@ -66,8 +72,8 @@ record LoadApi(
     }
 
     /**
-     * The timeline and the capacity warnings. A user who may not see the members gets only those of
-     * this server.
+     * The timeline, the charts and the capacity warnings. A user who may not see the members gets
+     * only those of this server.
      */
     private Object outlook(UserSession user, ApiRequest request) throws ApiException {
         List<Long> ids =
@@ -82,7 +88,13 @@ record LoadApi(
                     return Result.of(
                             answers,
                             new Outlook(
-                                    EnsembleLoad.events(answers), EnsembleLoad.capacity(answers)));
+                                    EnsembleLoad.events(answers),
+                                    EnsembleLoad.capacity(answers),
+                                    answers.stream()
+                                            .map(one ->
+                                                    new Answer.Located<>(
+                                                            one.as(Samples.class), one.sid()))
+                                            .toList()));
                 });
     }
 

@@ -1,11 +1,15 @@
 package zabra.server.console;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import zabra.consensus.quorum.Member;
+import zabra.json.JsonObject;
 import zabra.network.client.SrvrClient;
 import zabra.network.tls.Certificates;
 import zabra.peer.port.Clock;
@@ -15,27 +19,55 @@ import zabra.server.config.ServerConfig;
 import zabra.server.reports.MemberStatus;
 import zabra.server.reports.MemberStatus.Counters;
 import zabra.server.reports.MemberStatus.Mode;
+import zabra.server.reports.ServerFacts;
 import zabra.server.reports.Survey;
+import zabra.server.status.QuorumStatus;
 import zabra.server.status.ServerStatus;
 
 /**
- * Asks the members for their state with {@code srvr}, which ZooKeeper answers too. It asks only
- * while a page is open, and at most once a second. Thread-safe.
+ * Asks the members for their state: Zabra at its quorum port for its facts, and ZooKeeper and older
+ * releases with {@code srvr}. It asks only while a page is open. Thread-safe.
  */
 final class MemberProbes {
-    private static final long PERIOD_MILLIS = 1_000;
+    /** Pages share an answer for this long. */
+    private static final long PERIOD_MILLIS = 250;
+
+    /** A member that takes longer counts as silent. */
+    private static final long PATIENCE_MILLIS = 1_000;
+
+    /** A call that outlasts our patience can still open the connection for the next one. */
+    private static final int CALL_MILLIS = 2_500;
+
+    /** The leader answers first, so that the time between two answers does not look like lag. */
+    private static final long HEAD_START_MILLIS = 100;
+
+    /** One question to a member, and the answer to the one before if that was silence. */
+    private record Probe(
+            long millis, CompletableFuture<MemberStatus> answer, Optional<MemberStatus> silence) {
+        /** A silent member does not delay the answers of the others again. */
+        MemberStatus await() {
+            return silence.isPresent() ? answer.getNow(silence.get()) : answer.join();
+        }
+    }
 
     private final ServerStatus status;
+    private final MemberRequests requests;
     private final Clock clock;
     private final SrvrClient client;
     private final boolean securePort;
+    private final Map<Long, Probe> probes = new HashMap<>();
 
-    private Set<Long> asked = Set.of();
-    private CompletableFuture<List<MemberStatus>> round;
-    private long roundMillis;
+    /** The members whose last answer had facts. */
+    private final Set<Long> withFacts = ConcurrentHashMap.newKeySet();
 
-    MemberProbes(ServerConfig config, ServerStatus status, Certificates certificates, Clock clock) {
+    MemberProbes(
+            ServerConfig config,
+            ServerStatus status,
+            MemberRequests requests,
+            Certificates certificates,
+            Clock clock) {
         this.status = status;
+        this.requests = requests;
         this.clock = clock;
         this.securePort =
                 config.tls().securePort().isListening()
@@ -49,73 +81,107 @@ final class MemberProbes {
         return !host.isEmpty() && new PeerAddress(host, 1).isLoopback();
     }
 
-    /** The status of each member, after two seconds at most. */
-    synchronized CompletableFuture<List<MemberStatus>> ask(Map<Long, Member> members) {
-        if (round == null
-                || clock.monotonicMillis() - roundMillis >= PERIOD_MILLIS
-                || !asked.equals(members.keySet())) {
-            roundMillis = clock.monotonicMillis();
-            asked = members.keySet();
-            Member leader = members.get(status.member().orElseThrow().leaderId());
-            round = Survey.start(() -> survey(members, leader));
+    /** The status of a standalone server. */
+    MemberStatus alone() {
+        return facts(requests.ownId())
+                .map(facts -> MemberStatus.of(facts, "", clock.monotonicMillis()))
+                .orElseGet(() -> MemberStatus.of(0, "", Mode.SILENT, ""));
+    }
+
+    /** The status of each member, after about a second at most. */
+    List<MemberStatus> ask(QuorumStatus quorum) {
+        Map<Long, Member> members = quorum.membership().members();
+        Member leader = members.get(quorum.leaderId());
+        if (leader != null) {
+            Survey.within(HEAD_START_MILLIS, null, recent(leader)::await);
         }
-        return round;
+        List<Probe> all = members.values().stream().map(this::recent).toList();
+        return all.stream().map(Probe::await).toList();
     }
 
-    /** The leader answers first, so that the time between two answers does not look like lag. */
-    private List<MemberStatus> survey(Map<Long, Member> members, Member leader) {
-        MemberStatus first = leader == null ? null : probeBriefly(leader);
-        return Survey.askAll(
-                members.values(), one -> one.equals(leader) ? first : probeBriefly(one));
-    }
-
-    private MemberStatus probeBriefly(Member member) {
-        return Survey.within(
-                PERIOD_MILLIS, withoutReport(member, Mode.SILENT), () -> probe(member));
+    private synchronized Probe recent(Member member) {
+        long now = clock.monotonicMillis();
+        Probe last = probes.get(member.sid());
+        if (last != null && (!last.answer.isDone() || now - last.millis < PERIOD_MILLIS)) {
+            return last;
+        }
+        Optional<MemberStatus> silence =
+                Optional.ofNullable(last)
+                        .filter(before -> now - before.millis < CALL_MILLIS)
+                        .map(before -> before.answer.join())
+                        .filter(before -> before.mode() == Mode.SILENT);
+        CompletableFuture<MemberStatus> answer =
+                Survey.start(() -> probe(member))
+                        .completeOnTimeout(
+                                withoutReport(member, Mode.SILENT),
+                                PATIENCE_MILLIS,
+                                TimeUnit.MILLISECONDS);
+        probes.put(member.sid(), new Probe(now, answer, silence));
+        return probes.get(member.sid());
     }
 
     private MemberStatus probe(Member member) {
-        if (member.sid() == status.serverId()) {
-            return status.isServing()
-                    ? serving(
-                            member,
-                            status.mode(),
-                            status.lastZxid(),
-                            status.connectionCount(),
-                            status.packetsReceived())
-                    : withoutReport(member, Mode.SEARCHING);
+        long sid = member.sid();
+        boolean expected = withFacts.contains(sid) || sid == requests.ownId();
+        CompletableFuture<Optional<ServerFacts>> call = Survey.start(() -> facts(sid));
+        if (!expected) {
+            // ZooKeeper's quorum port may never answer, and srvr needs time, too.
+            call.completeOnTimeout(Optional.empty(), PATIENCE_MILLIS / 2, TimeUnit.MILLISECONDS);
+        }
+        Optional<ServerFacts> facts = call.join();
+        if (facts.isPresent()) {
+            return MemberStatus.of(facts.get(), place(member), clock.monotonicMillis());
         }
         Optional<PeerAddress> address = address(member);
-        return address.flatMap(client::ask)
-                .map(text -> parse(member, text))
-                .orElseGet(() ->
-                        withoutReport(member, address.isPresent() ? Mode.SILENT : Mode.UNKNOWN));
+        Optional<String> text = address.flatMap(client::ask);
+        if (text.isPresent()) {
+            withFacts.remove(sid);
+            return parse(member, text.get());
+        }
+        return withoutReport(member, address.isPresent() || expected ? Mode.SILENT : Mode.UNKNOWN);
+    }
+
+    private Optional<ServerFacts> facts(long sid) {
+        try {
+            Optional<ServerFacts> facts =
+                    ServerFacts.of(
+                            requests.ask(sid, ReportService.FACTS, new JsonObject(), CALL_MILLIS));
+            facts.ifPresent(_ -> withFacts.add(sid));
+            return facts;
+        } catch (ApiException e) {
+            return Optional.empty();
+        }
     }
 
     private MemberStatus parse(Member member, String text) {
         WordAnswer answer = new WordAnswer(text);
-        long requests = answer.number("Received").orElse(-1);
+        long received = answer.number("Received").orElse(-1);
         long connections = answer.number("Connections").orElse(-1);
         if (!answer.mode().matches("[a-z-]+")
                 || answer.zxid().isEmpty()
-                || requests < 0
+                || received < 0
                 || connections < 0) {
             return withoutReport(member, answer.isNotServing() ? Mode.SEARCHING : Mode.UNKNOWN);
         }
         // One of the connections is ours.
         int others = Math.clamp(connections - 1, 0, Integer.MAX_VALUE);
-        return serving(member, answer.mode(), answer.zxid().getAsLong(), others, requests);
-    }
-
-    private MemberStatus serving(
-            Member member, String role, long zxid, int connections, long requests) {
-        Counters counters = new Counters(connections, requests, clock.monotonicMillis());
         return new MemberStatus(
-                member.sid(), place(member), Mode.of(role), role, zxid, counters, "", "", false);
+                member.sid(),
+                place(member),
+                Mode.of(answer.mode()),
+                answer.mode(),
+                answer.zxid().getAsLong(),
+                new Counters(others, received, clock.monotonicMillis()),
+                MemberStatus.version(answer.build()),
+                "",
+                false,
+                Optional.empty());
     }
 
     private MemberStatus withoutReport(Member member, Mode mode) {
-        return MemberStatus.of(member.sid(), place(member), mode, "");
+        String why =
+                mode == Mode.UNKNOWN ? "its client port is unknown, or refuses the console" : "";
+        return MemberStatus.of(member.sid(), place(member), mode, why);
     }
 
     /** A member's client address, or else its host. */

@@ -12,9 +12,11 @@ import zabra.peer.port.AdminRequests;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.Id;
 import zabra.protocol.OpCode;
+import zabra.server.checklist.OwnFacts;
 import zabra.server.config.AuthConfig;
 import zabra.server.events.Timeline;
 import zabra.server.reports.Reports;
+import zabra.server.reports.ServerFacts;
 import zabra.server.status.CapacityWarning;
 import zabra.server.status.ServerStatus;
 
@@ -26,7 +28,14 @@ import zabra.server.status.ServerStatus;
 public final class ReportService {
     static final String NAME = "reports";
 
-    /** The timeline and the capacity warnings. It needs no quorum, and no administrator. */
+    /**
+     * The {@link ServerFacts}. They hold no secret, so the asking console decides who sees them.
+     */
+    static final String FACTS = "facts";
+
+    /**
+     * The timeline, the charts and the capacity warnings. It needs no quorum, and no administrator.
+     */
     static final String OVERVIEW = "/overview";
 
     private record Overview(List<Timeline.Entry> timeline, List<Reports.Usage> capacity) {}
@@ -39,22 +48,34 @@ public final class ReportService {
     private final ServerStatus status;
     private final TreeBrowser browser;
     private final Timeline timeline;
+    private final ChartSamples samples;
+    private final OwnFacts facts;
 
     public ReportService(
             AuthConfig auth,
             ConnectionContext clients,
             ServerStatus status,
             TreeBrowser browser,
-            Timeline timeline) {
+            Timeline timeline,
+            ChartSamples samples,
+            OwnFacts facts) {
         this.auth = auth;
         this.clients = clients;
         this.status = status;
         this.browser = browser;
         this.timeline = timeline;
+        this.samples = samples;
+        this.facts = facts;
     }
 
     public void addTo(MemberRequests members) {
         members.serve(NAME, this::answer);
+        members.serve(FACTS, _ -> JsonRecords.write(facts.get()));
+    }
+
+    /** Whether a console would show the members to a user without any identity. */
+    public static boolean showsMembersToAnybody(AuthConfig auth, TreeBrowser browser) {
+        return LoginApi.isAdmitted(auth, List.of()) && browser.showsMembers(List.of());
     }
 
     static JsonObject request(UserSession user, boolean delete, String path) {
@@ -73,7 +94,7 @@ public final class ReportService {
         }
         String path = request.text("path");
         if (path.equals(OVERVIEW)) {
-            return overview(request, identities);
+            return overview(request, identities).put("samples", samples.all());
         }
         if (!clients.isAdministrator(identities)) {
             throw new ApiException(403, "NOT_ADMINISTRATOR", "you are not an administrator there");

@@ -3,6 +3,7 @@ package zabra.server.events;
 import java.util.List;
 import java.util.TreeSet;
 import zabra.consensus.quorum.Membership;
+import zabra.consensus.zab.Role;
 import zabra.peer.ensemble.MemberView;
 import zabra.peer.load.RecentList;
 import zabra.peer.port.Clock;
@@ -32,6 +33,9 @@ public final class Timeline {
     void changed(MemberView view, String why) {
         if (view.serving()) {
             add("leader", "Server " + view.leader() + " leads epoch " + view.epoch());
+        } else if (serving && view.role() != Role.LOOKING) {
+            // Without an election, the reason is still that of the last one.
+            add("election", "The leader changes");
         } else if (serving) {
             add(
                     "election",

@@ -23,6 +23,7 @@ import zabra.protocol.Printable;
 import zabra.protocol.quorum.QuorumMessage.MoveLeader;
 import zabra.server.capacity.CapacityMonitor;
 import zabra.server.capacity.ChildPages;
+import zabra.server.checklist.OwnFacts;
 import zabra.server.events.ServerEvents;
 import zabra.server.reports.Reports;
 import zabra.server.reports.SessionQuery;
@@ -38,13 +39,16 @@ public final class AdminZnodes implements AdminRequests {
     private final SessionControl sessions;
     private final TreeReports tree;
     private final CapacityMonitor capacity;
+    private final OwnFacts facts;
 
     private AdminZnodes(
             Peer peer,
             ClientListener listener,
             Clock clock,
             ServerEvents events,
-            CapacityMonitor capacity) {
+            CapacityMonitor capacity,
+            OwnFacts facts) {
+        this.facts = facts;
         this.capacity = capacity;
         this.peer = peer;
         this.clock = clock;
@@ -60,8 +64,9 @@ public final class AdminZnodes implements AdminRequests {
             Clock clock,
             ServerEvents events,
             CapacityMonitor capacity,
+            OwnFacts facts,
             List<Id> administrators) {
-        AdminZnodes znodes = new AdminZnodes(peer, listener, clock, events, capacity);
+        AdminZnodes znodes = new AdminZnodes(peer, listener, clock, events, capacity, facts);
         peer.connections().administer(znodes, administrators);
         peer.limits().onChange(znodes::logLimits);
         if (peer.limits().current().znodeVersion() >= 0) {
@@ -127,6 +132,7 @@ public final class AdminZnodes implements AdminRequests {
                     case "load" -> load(step.next());
                     case "subtrees" -> tree.subtrees();
                     case "capacity" -> capacity.report().table();
+                    case "facts" -> facts.get();
                     case "events" -> ReportJson.events(peer.accounting(), events.timeline());
                     case "limits" -> ReportJson.limits(peer.limits().current());
                     case "znode" -> tree.znode(step.rest());

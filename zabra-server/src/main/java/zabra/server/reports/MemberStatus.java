@@ -1,5 +1,9 @@
 package zabra.server.reports;
 
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -12,6 +16,7 @@ import java.util.stream.Stream;
  * @param version its product and build; empty if that is unknown
  * @param connectError why it does not answer; empty if it does
  * @param wrongCertificate whether it runs, but we do not accept its certificate
+ * @param facts empty if it has told nothing more
  */
 public record MemberStatus(
         long sid,
@@ -22,7 +27,9 @@ public record MemberStatus(
         Counters counters,
         String version,
         String connectError,
-        boolean wrongCertificate) {
+        boolean wrongCertificate,
+        Optional<ServerFacts> facts) {
+    private static final String ZABRA = "-zabra-";
 
     /** A server's connections and received packets, at a time of our monotonic clock. */
     public record Counters(int connections, long requests, long millis) {
@@ -70,7 +77,68 @@ public record MemberStatus(
     /** A server that has told nothing about its data. */
     public static MemberStatus of(long sid, String address, Mode mode, String why) {
         return new MemberStatus(
-                sid, address, mode, mode.role, -1, Counters.UNKNOWN, "", why, false);
+                sid,
+                address,
+                mode,
+                mode.role,
+                -1,
+                Counters.UNKNOWN,
+                "",
+                why,
+                false,
+                Optional.empty());
+    }
+
+    /** A server that has told its facts at this time of our monotonic clock. */
+    public static MemberStatus of(ServerFacts facts, String address, long millis) {
+        ServerFacts.State state = facts.state();
+        return new MemberStatus(
+                facts.sid(),
+                address,
+                Mode.of(state.role()),
+                state.role(),
+                state.zxid(),
+                new Counters(state.connections(), state.requests(), millis),
+                version(facts.build()),
+                "",
+                false,
+                Optional.of(facts));
+    }
+
+    /** {@code Zabra 1a2b3c4} or {@code ZooKeeper 3.9.5}, from the build in {@code srvr}. */
+    public static String version(String build) {
+        if (build.contains(ZABRA)) {
+            return build.replaceFirst(".*" + ZABRA + "([^,]{0,7}).*", "Zabra $1");
+        }
+        return build.isEmpty() ? "" : "ZooKeeper " + build.replaceFirst("[-, ].*", "");
+    }
+
+    /** The zones by server id, of the servers that name one. */
+    public static Map<Long, String> zones(List<MemberStatus> servers) {
+        Map<Long, String> zones = new TreeMap<>();
+        for (MemberStatus server : servers) {
+            server.facts
+                    .map(ServerFacts::zone)
+                    .filter(zone -> !zone.isEmpty())
+                    .ifPresent(zone -> zones.put(server.sid, zone));
+        }
+        return zones;
+    }
+
+    /** Its number, or else its address. */
+    String name() {
+        return sid < 0 ? address : Long.toString(sid);
+    }
+
+    /** A sentence with the server's own reason for having no quorum. */
+    public Optional<String> whyIdle() {
+        return facts.map(known -> known.state().whyIdle())
+                .filter(why -> !why.isEmpty())
+                .map(why -> "Server " + name() + " says: " + why);
+    }
+
+    public boolean hasAnswered() {
+        return mode != Mode.SILENT && mode != Mode.UNKNOWN;
     }
 
     /** The same server, in a mode that we know from elsewhere. */
@@ -84,7 +152,8 @@ public record MemberStatus(
                 counters,
                 version,
                 connectError,
-                wrongCertificate);
+                wrongCertificate,
+                facts);
     }
 
     public boolean leads() {

@@ -39,6 +39,7 @@ public final class BackupLoop {
     private final Executor background;
     private final Consumer<String> notes;
     private final BackupMetrics metrics;
+    private Consumer<Instant> completion;
     private ContinuousBackup backup;
     private long awaited = Long.MAX_VALUE;
     private Instant awaitedSince;
@@ -60,7 +61,13 @@ public final class BackupLoop {
         this.background = background;
         this.notes = notes;
         this.metrics = metrics;
+        completion = metrics::completeAt;
         lastSign = clock.instant();
+    }
+
+    /** Tells this listener, too, up to which time the store is complete. Call it before a copy. */
+    public void whenComplete(Consumer<Instant> listener) {
+        completion = completion.andThen(listener);
     }
 
     public BackupMetrics metrics() {
@@ -85,7 +92,7 @@ public final class BackupLoop {
                             + ". Does this server own the files?");
         }
         if (ContinuousBackup.reaches(stored, committed)) {
-            metrics.completeAt(now);
+            completion.accept(now);
             awaited = Long.MAX_VALUE;
             return stored;
         }
@@ -98,7 +105,7 @@ public final class BackupLoop {
                                 + ", but the log in its directory ends at "
                                 + Zxid.toString(stored));
             }
-            metrics.completeAt(awaitedSince);
+            completion.accept(awaitedSince);
         }
         awaited = committed;
         awaitedSince = now;

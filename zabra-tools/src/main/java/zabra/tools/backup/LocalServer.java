@@ -79,6 +79,11 @@ public record LocalServer(DataLocation location, InetSocketAddress address, Conn
         }
     }
 
+    /** Sends a word that only Zabra knows; see {@link BackupNotice.Channel}. */
+    public String ask(String word) throws IOException {
+        return ServerProbe.askZabra(address, connection.sockets(), word);
+    }
+
     @Override
     public StoredHistory files() throws IOException {
         return location.history();

@@ -34,7 +34,7 @@ final class CapacityCheck {
         all.sort(Comparator.comparing(Usage::kind).thenComparingDouble(usage -> -usage.share()));
         Set<CapacityKind> seen = EnumSet.noneOf(CapacityKind.class);
         for (Usage usage : all) {
-            String id = "capacity-" + usage.kind().key().replace('_', '-');
+            String id = usage.kind().findingId();
             boolean first = seen.add(usage.kind());
             if (usage.isWarning()) {
                 report.warning(id, usage.message(), usage.kind().advice());

@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import zabra.json.JsonObject;
-import zabra.tools.check.Finding.Severity;
+import zabra.server.reports.Finding;
+import zabra.server.reports.Finding.Severity;
 
 /** Collects findings in order, and prints them as text or JSON. Not thread-safe. */
 public final class CheckReport {
@@ -56,6 +57,19 @@ public final class CheckReport {
         all.add(new Finding(severity, id, subject, text, remedy));
     }
 
+    void add(Finding finding) {
+        if (finding.severity() == Severity.UNKNOWN) {
+            unknown(finding.id(), finding.text(), finding.remedy());
+        } else {
+            add(finding.severity(), finding.id(), finding.text(), finding.remedy());
+        }
+    }
+
+    /** Adds a finding that is worse for a migration than on other days. */
+    void blocker(Finding finding) {
+        add(finding.as(Severity.BLOCKER));
+    }
+
     void addAll(CheckReport others) {
         all.addAll(others.all);
     }
@@ -77,7 +91,7 @@ public final class CheckReport {
                 about = finding.about();
                 out.println(about);
             }
-            out.printf("  %-8s  %s%n", finding.severity().label(), finding.text());
+            out.printf("  %-8s  %s%n", label(finding.severity()), finding.text());
             if (!finding.remedy().isEmpty()) {
                 out.printf("  %-8s  -> %s%n", "", finding.remedy());
             }
@@ -106,10 +120,28 @@ public final class CheckReport {
 
     private static JsonObject json(Finding finding) {
         return new JsonObject()
-                .put("severity", finding.severity().id())
+                .put("severity", id(finding.severity()))
                 .put("id", finding.id())
                 .put("about", finding.about())
                 .put("text", finding.text())
                 .put("remedy", finding.remedy());
+    }
+
+    private static String label(Severity severity) {
+        return switch (severity) {
+            case OK -> "ok";
+            case WARNING -> "warning";
+            case UNKNOWN -> "UNKNOWN";
+            case BLOCKER -> "BLOCKING";
+        };
+    }
+
+    private static String id(Severity severity) {
+        return switch (severity) {
+            case OK -> "fine";
+            case WARNING -> "know";
+            case UNKNOWN -> "unknown";
+            case BLOCKER -> "in-the-way";
+        };
     }
 }

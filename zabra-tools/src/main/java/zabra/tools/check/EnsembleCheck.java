@@ -10,8 +10,11 @@ import java.util.stream.Collectors;
 import zabra.consensus.quorum.Membership;
 import zabra.protocol.Zxid;
 import zabra.server.reports.EnsembleStatus;
+import zabra.server.reports.Finding;
+import zabra.server.reports.Findings;
 import zabra.server.reports.MemberStatus;
 import zabra.server.reports.Survey;
+import zabra.server.reports.Tolerance;
 import zabra.tools.connect.Connector;
 import zabra.tools.connect.ServerAddress;
 import zabra.tools.connect.ServerProbe;
@@ -53,11 +56,12 @@ final class EnsembleCheck {
     /** Probes every server, and adds the findings to the report. */
     void check(Connector connector, CheckReport found) {
         report = found.about("the ensemble");
-        servers = Survey.askAll(targets, target -> ServerProbe.of(target, connector));
+        servers = Survey.askAll(targets, target -> ServerProbe.withFacts(target, connector));
         servers.forEach(this::describe);
         List<ServerProbe> serving = servingServers();
         if (serving.isEmpty()) {
             reportNoneServing();
+            configured.ifPresent(this::weakPoints);
             return;
         }
         if (serving.stream().anyMatch(one -> one.hasLimits() && !one.product().equals("Zabra"))) {
@@ -76,12 +80,7 @@ final class EnsembleCheck {
                 .or(() -> known)
                 .ifPresentOrElse(
                         members -> members(members, serving),
-                        () ->
-                                report.unknown(
-                                        "ensemble-members-unknown",
-                                        "No server tells its members, so the quorum is unknown.",
-                                        "Check a zoo.cfg, allow the word conf, or give a login in"
-                                                + " CLIENT_JVMFLAGS."));
+                        () -> report.add(Findings.membersUnknown()));
         leader(serving).ifPresent(one -> lag(one, serving));
         versions(serving);
     }
@@ -120,20 +119,15 @@ final class EnsembleCheck {
         CheckReport own = about(probe);
         if (!probe.connectError().isEmpty()) {
             own.add(
-                    allMustServe ? Finding.Severity.BLOCKER : Finding.Severity.WARNING,
-                    "server-down",
-                    "It does not answer: " + probe.connectError() + ".",
-                    probe.target().isOwn()
-                            ? "Start it, if it is to run now."
-                            : "Start it, or look at the network between here and there.");
+                    Findings.down(probe.connectError())
+                            .as(
+                                    allMustServe
+                                            ? Finding.Severity.BLOCKER
+                                            : Finding.Severity.WARNING));
             return;
         }
         if (!probe.serves()) {
-            own.blocker(
-                    "server-not-serving",
-                    "It answers, but serves nobody: it has found no leader, or still reads"
-                            + " its data.",
-                    "Wait until it serves; its log says what it waits for.");
+            own.blocker(Findings.notServing());
             return;
         }
         own.ok(
@@ -162,14 +156,7 @@ final class EnsembleCheck {
                             + " 4lw.commands.whitelist=srvr,mntr,conf,cons.");
         }
         if (probe.number("digest_mismatches_count").orElse(0) > 0) {
-            own.warning(
-                    "server-digest",
-                    "It has found "
-                            + probe.number("digest_mismatches_count").getAsLong()
-                            + " times that its state is not the leader's (digest"
-                            + " mismatches).",
-                    "Compare the servers' data. A wrong one gets the right data when it"
-                            + " starts with an empty version-2.");
+            own.add(Findings.digestMismatches(probe.number("digest_mismatches_count").getAsLong()));
         }
         long ahead = probe.clockAheadMillis().orElse(0);
         if (Math.abs(ahead) > CLOCK_MILLIS) {
@@ -220,10 +207,7 @@ final class EnsembleCheck {
             if (mode.isEmpty()) {
                 own.unknown("server-role", "It does not tell its role.", "Allow the word srvr.");
             } else if (!server.status().serves()) {
-                own.blocker(
-                        "server-outside",
-                        "It is not in a quorum: its mode is " + mode + ".",
-                        "Look at its server lines and its log.");
+                own.blocker(Findings.outside(mode));
             } else if (said.isPresent()
                     && (server.isOtherServer() || !seen.add(server.id().getAsLong()))) {
                 own.unknown(
@@ -247,17 +231,11 @@ final class EnsembleCheck {
 
     /** Checks that the servers agree on the members, and keep a quorum when one stops. */
     private void members(Membership members, List<ServerProbe> serving) {
+        weakPoints(members);
         for (ServerProbe server : serving) {
             Optional<Membership> theirs = server.membership();
             if (theirs.isPresent() && !theirs.get().hasSameMembers(members)) {
-                about(server)
-                        .blocker(
-                                "ensemble-members-differ",
-                                "Its server lines are not the others': it has servers "
-                                        + theirs.get().members().keySet()
-                                        + " with other addresses or roles.",
-                                "Give all servers the same lines first, by a restart of one after"
-                                        + " the other.");
+                about(server).blocker(Findings.otherMembers(theirs.get().members().keySet()));
             }
         }
         if (members.members().size() > servers.size()) {
@@ -274,32 +252,30 @@ final class EnsembleCheck {
         EnsembleStatus status = new EnsembleStatus(members, statuses(serving), -1, 0);
         List<String> needed = status.needed().stream().map(EnsembleCheck::name).toList();
         fragile = !needed.isEmpty();
-        if (!fragile) {
-            return;
+        if (fragile && serving.size() < servers.size()) {
+            report.blocker(
+                    "ensemble-fragile",
+                    "No quorum is left while one of these is replaced: "
+                            + String.join(", ", needed)
+                            + ". Nobody is served until it is back.",
+                    "Bring the other servers back first.");
         }
-        boolean complete = serving.size() == servers.size();
-        report.add(
-                complete ? Finding.Severity.WARNING : Finding.Severity.BLOCKER,
-                "ensemble-fragile",
-                "No quorum is left while one of these is replaced: "
-                        + String.join(", ", needed)
-                        + ". Nobody is served until it is back.",
-                complete
-                        ? "With so few voters that cannot be helped. Three survive the loss of one."
-                        : "Bring the other servers back first.");
+    }
+
+    /** Warns if one server or one zone can stop the ensemble, even while all servers run. */
+    private void weakPoints(Membership members) {
+        Tolerance tolerance = Tolerance.of(members);
+        tolerance.singleServer().ifPresent(report::add);
+        tolerance
+                .zones(MemberStatus.zones(statuses(servers)))
+                .filter(found -> found.severity() == Finding.Severity.WARNING)
+                .ifPresent(report::add);
     }
 
     private Optional<ServerProbe> leader(List<ServerProbe> serving) {
         List<ServerProbe> leaders = serving.stream().filter(one -> one.status().leads()).toList();
         if (leaders.size() > 1) {
-            report.blocker(
-                    "ensemble-leaders",
-                    "More than one server says that it leads: "
-                            + statuses(leaders).stream()
-                                    .map(EnsembleCheck::name)
-                                    .collect(Collectors.joining(", "))
-                            + ". They are of different ensembles, or the leader changes just now.",
-                    "Check again in a minute.");
+            report.add(Findings.severalLeaders(statuses(leaders)));
             return Optional.empty();
         }
         if (leaders.isEmpty()) {
@@ -335,16 +311,14 @@ final class EnsembleCheck {
             if (zxid.isEmpty() || zxid.getAsLong() < reached.getAsLong()) {
                 about(server)
                         .blocker(
-                                "server-lags",
-                                "It lags behind: after 3 s it has not reached transaction "
-                                        + Zxid.toString(reached.getAsLong())
-                                        + " of the leader"
-                                        + (zxid.isPresent()
-                                                ? ", only " + Zxid.toString(zxid.getAsLong())
-                                                : "")
-                                        + ".",
-                                "Wait until it has. If it does not, look at its disk and its"
-                                        + " network.");
+                                Findings.lags(
+                                        "after 3 s it has not reached transaction "
+                                                + Zxid.toString(reached.getAsLong())
+                                                + " of the leader"
+                                                + (zxid.isPresent()
+                                                        ? ", only "
+                                                                + Zxid.toString(zxid.getAsLong())
+                                                        : "")));
             }
         }
         OptionalLong followers = leader.number("followers");
@@ -380,10 +354,7 @@ final class EnsembleCheck {
             }
         }
         if (products.stream().filter(one -> !one.equals("Zabra")).count() > 1) {
-            report.warning(
-                    "ensemble-versions",
-                    "Its servers are of different versions: " + String.join(", ", products) + ".",
-                    "Finish that update first.");
+            report.add(Findings.versionsDiffer(products));
         }
     }
 

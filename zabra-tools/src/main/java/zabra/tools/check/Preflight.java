@@ -14,6 +14,7 @@ import zabra.server.config.EnsembleConfig;
 import zabra.server.config.LoadedConfig;
 import zabra.server.config.ServerConfig;
 import zabra.server.data.OwnerProcess;
+import zabra.server.reports.Tolerance;
 import zabra.storage.StorageException;
 import zabra.tools.connect.ClientSettings;
 import zabra.tools.connect.Connector;
@@ -79,6 +80,11 @@ public final class Preflight {
                                     ServerAddress.of(config),
                                     Optional.of(config),
                                     occupant.isPresent());
+            if (offline) {
+                config.ensemble()
+                        .flatMap(own -> Tolerance.of(own.membership()).singleServer())
+                        .ifPresent(report.about("the ensemble")::add);
+            }
             HostNameCheck.check(loaded.get(), versions, report.about(file));
         }
         return report;

@@ -3,6 +3,7 @@ package zabra.tools.check;
 import java.util.Optional;
 import zabra.server.config.AuthConfig;
 import zabra.server.config.ServerConfig;
+import zabra.server.reports.Finding;
 
 /** Checks that the configuration enables the features that the data uses. */
 final class RequiredSettingsCheck {

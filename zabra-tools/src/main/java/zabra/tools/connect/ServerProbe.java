@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -21,12 +22,17 @@ import zabra.client.Sockets;
 import zabra.client.ZabraClient;
 import zabra.consensus.quorum.InvalidMembershipException;
 import zabra.consensus.quorum.Membership;
+import zabra.peer.port.AdminRequests;
 import zabra.peer.tenant.LimitText;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.WordAnswer;
+import zabra.server.reports.Findings;
 import zabra.server.reports.MemberStatus;
 import zabra.server.reports.MemberStatus.Counters;
 import zabra.server.reports.MemberStatus.Mode;
+import zabra.server.reports.ServerFacts;
+import zabra.server.reports.ServerFacts.OwnFinding;
+import zabra.server.reports.ServerFacts.Setting;
 
 /**
  * The status that a running Zabra or ZooKeeper server reports, by four-letter words and in a
@@ -34,12 +40,21 @@ import zabra.server.reports.MemberStatus.Mode;
  */
 public final class ServerProbe {
     private static final int TIMEOUT_MILLIS = 5_000;
+
+    /** A frozen server must not keep the status waiting. */
+    private static final int STATUS_TIMEOUT_MILLIS = 2_000;
+
+    /** What {@code conf} tells of the settings that must be equal. */
+    private static final List<String> SHARED_KEYS =
+            List.of("tickTime", "initLimit", "syncLimit", "minSessionTimeout", "maxSessionTimeout");
+
     private static final String ZABRA = "-zabra-";
 
     private static final WordAnswer NONE = new WordAnswer("");
 
     private final ServerAddress target;
     private final Sockets sockets;
+    private final int timeoutMillis;
     private final Set<String> refused = new LinkedHashSet<>();
     private String connectError = "";
     private String loginError = "";
@@ -47,14 +62,17 @@ public final class ServerProbe {
     private boolean portClosed;
     private boolean wrongCertificate;
     private boolean hasLimits;
+    private boolean refusesFacts;
     private WordAnswer summary = NONE;
     private WordAnswer monitor = NONE;
     private WordAnswer configured = NONE;
     private Optional<Membership> membership = Optional.empty();
+    private Optional<ServerFacts> facts = Optional.empty();
     private OptionalLong clockAheadMillis = OptionalLong.empty();
     private OptionalLong creator = OptionalLong.empty();
 
-    private ServerProbe(ServerAddress target, Sockets sockets) {
+    private ServerProbe(ServerAddress target, Sockets sockets, int timeoutMillis) {
+        this.timeoutMillis = timeoutMillis;
         this.target = target;
         this.sockets = sockets;
     }
@@ -68,29 +86,93 @@ public final class ServerProbe {
         return probe;
     }
 
-    /** Asks a server by four-letter words only, which leaves no trace in its log. */
-    public static ServerProbe withoutSession(ServerAddress target, Sockets sockets) {
-        ServerProbe probe = new ServerProbe(target, sockets);
-        try {
-            probe.summary = probe.word("srvr");
-            if (probe.serves && probe.refused.isEmpty() && probe.mode().isEmpty()) {
-                throw new IOException("it sent no status; if the port needs TLS, try --tls");
-            }
-            probe.monitor = probe.word("mntr");
-            probe.configured = probe.word("conf");
-            String conf = probe.configured.text();
-            int members = conf.indexOf("\nmembership:");
-            if (members >= 0) {
-                probe.member(conf.substring(conf.indexOf('\n', members + 1) + 1));
-            }
-        } catch (IOException e) {
-            probe.portClosed = e.getCause() instanceof ConnectException;
-            probe.wrongCertificate =
-                    e instanceof SSLHandshakeException
-                            && e.getCause() instanceof CertificateException;
-            probe.connectError = e.getMessage() == null ? e.toString() : e.getMessage();
+    /** The same, and asks Zabra for its facts. */
+    public static ServerProbe withFacts(ServerAddress target, Connector connector) {
+        ServerProbe probe = of(target, connector);
+        if (probe.isZabra()) {
+            probe.askFacts();
         }
         return probe;
+    }
+
+    /**
+     * Asks for the server's facts, also without a quorum. It opens a session, which is a write,
+     * only if the words do not tell enough.
+     */
+    public static ServerProbe forStatus(ServerAddress target, Connector connector) {
+        ServerProbe probe = new ServerProbe(target, connector.sockets(), STATUS_TIMEOUT_MILLIS);
+        probe.askWords(true);
+        boolean unnamed =
+                !probe.mode().equals("standalone")
+                        && (probe.membership.isEmpty() || probe.id().isEmpty());
+        if (probe.serves() && probe.facts.isEmpty() && (unnamed || probe.refusesFacts)) {
+            probe.session(connector);
+        }
+        return probe;
+    }
+
+    /** Asks a server by four-letter words only, which leaves no trace in its log. */
+    public static ServerProbe withoutSession(ServerAddress target, Sockets sockets) {
+        ServerProbe probe = new ServerProbe(target, sockets, TIMEOUT_MILLIS);
+        probe.askWords(false);
+        return probe;
+    }
+
+    private void askWords(boolean factsFirst) {
+        try {
+            summary = word("srvr");
+            if (serves && refused.isEmpty() && mode().isEmpty()) {
+                throw new IOException("it sent no status; if the port needs TLS, try --tls");
+            }
+            // A server without a quorum does not say which product it is.
+            if (factsFirst && (isZabra() || !serves) && askFacts()) {
+                return;
+            }
+            monitor = word("mntr");
+            configured = word("conf");
+            String conf = configured.text();
+            int members = conf.indexOf("\nmembership:");
+            if (members >= 0) {
+                member(conf.substring(conf.indexOf('\n', members + 1) + 1));
+            }
+        } catch (IOException e) {
+            portClosed = e.getCause() instanceof ConnectException;
+            wrongCertificate =
+                    e instanceof SSLHandshakeException
+                            && e.getCause() instanceof CertificateException;
+            connectError = e.getMessage() == null ? e.toString() : e.getMessage();
+        }
+    }
+
+    private boolean isZabra() {
+        return summary.build().contains(ZABRA);
+    }
+
+    /** Returns whether the server has told its facts. Other products and releases hang up. */
+    private boolean askFacts() {
+        try {
+            String text =
+                    FourLetterWord.ask(target.address(), ServerFacts.WORD, timeoutMillis, sockets);
+            refusesFacts = new WordAnswer(text).isRefused();
+            take(text);
+        } catch (IOException e) {
+            // The facts stay empty.
+        }
+        return facts.isPresent();
+    }
+
+    private void take(String factsText) {
+        facts = ServerFacts.parse(factsText);
+        membership = facts.flatMap(ServerFacts::membership).or(() -> membership);
+    }
+
+    /** Sends a word that only Zabra knows. The answer is empty if the server is something else. */
+    public static String askZabra(InetSocketAddress address, Sockets sockets, String word)
+            throws IOException {
+        ServerProbe probe =
+                new ServerProbe(ServerAddress.of(address), sockets, STATUS_TIMEOUT_MILLIS);
+        probe.summary = probe.word("srvr");
+        return probe.isZabra() ? probe.word(word).text() : "";
     }
 
     /**
@@ -99,7 +181,7 @@ public final class ServerProbe {
      */
     public static long committedZxid(InetSocketAddress address, Sockets sockets)
             throws IOException {
-        ServerProbe probe = new ServerProbe(ServerAddress.of(address), sockets);
+        ServerProbe probe = new ServerProbe(ServerAddress.of(address), sockets, TIMEOUT_MILLIS);
         probe.summary = probe.word("srvr");
         if (!probe.refused.isEmpty()) {
             throw new IOException("add srvr to 4lw.commands.whitelist");
@@ -114,7 +196,7 @@ public final class ServerProbe {
 
     private WordAnswer word(String word) throws IOException {
         WordAnswer answer =
-                new WordAnswer(FourLetterWord.ask(target.address(), word, TIMEOUT_MILLIS, sockets));
+                new WordAnswer(FourLetterWord.ask(target.address(), word, timeoutMillis, sockets));
         if (answer.isRefused()) {
             refused.add(word);
         } else if (answer.isNotServing()) {
@@ -157,6 +239,10 @@ public final class ServerProbe {
                 clockAheadMillis = OptionalLong.of(Long.parseLong(own.group(1)) - middle);
             }
             hasLimits = exists(client, LimitText.PATH);
+            if (refusesFacts) {
+                byte[] text = client.get(AdminRequests.PATH + "/facts").await().data();
+                take(new String(text, StandardCharsets.UTF_8));
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } catch (IOException | ClientException e) {
@@ -229,12 +315,8 @@ public final class ServerProbe {
     public MemberStatus status(long sid, long zxid) {
         String address = ServerAddress.text(target.address());
         Mode mode = connectError.isEmpty() ? Mode.of(mode()) : Mode.SILENT;
-        String build = summary.build();
-        String version = build.isEmpty() ? "" : product();
-        if (build.contains(ZABRA)) {
-            // Adds the revision that it was built from: "Zabra 1a2b3c4".
-            version += " " + build.replaceFirst(".*" + ZABRA + "(.{0,7}).*", "$1");
-        }
+        String version =
+                MemberStatus.version(facts.map(ServerFacts::build).orElse(summary.build()));
         return new MemberStatus(
                 sid,
                 address,
@@ -244,7 +326,37 @@ public final class ServerProbe {
                 Counters.UNKNOWN,
                 version,
                 connectError,
-                wrongCertificate);
+                wrongCertificate,
+                facts.or(() -> fromWords(sid)));
+    }
+
+    /** The few facts that ZooKeeper's words tell. */
+    private Optional<ServerFacts> fromWords(long sid) {
+        if (!serves()) {
+            return Optional.empty();
+        }
+        List<Setting> settings =
+                SHARED_KEYS.stream()
+                        .map(key -> new Setting(key, configured.value(key)))
+                        .filter(setting -> !setting.value().isEmpty())
+                        .toList();
+        List<OwnFinding> found =
+                number("digest_mismatches_count").stream()
+                        .filter(count -> count > 0)
+                        .mapToObj(count -> OwnFinding.of(Findings.digestMismatches(count)))
+                        .toList();
+        return Optional.of(
+                new ServerFacts(
+                        sid,
+                        summary.build(),
+                        "",
+                        new ServerFacts.State(mode(), -1, -1, -1, "", Optional.empty(), 0, 0),
+                        membership.map(Membership::text).orElse(""),
+                        settings,
+                        Optional.empty(),
+                        found,
+                        false,
+                        List.of()));
     }
 
     /** {@code 3.9.5}; empty where it does not say. */
@@ -254,11 +366,14 @@ public final class ServerProbe {
 
     /** Which product it is, and its version. */
     public String product() {
-        return summary.build().contains(ZABRA) ? "Zabra" : "ZooKeeper " + version();
+        return isZabra() ? "Zabra" : "ZooKeeper " + version();
     }
 
     /** Its {@code myid}; empty if it is standalone or does not report it. */
     public OptionalLong sid() {
+        if (facts.filter(known -> !known.members().isEmpty()).isPresent()) {
+            return OptionalLong.of(facts.get().sid());
+        }
         String text = configured.value("serverId");
         if (text.matches("\\d{1,18}")) {
             return OptionalLong.of(Long.parseLong(text));

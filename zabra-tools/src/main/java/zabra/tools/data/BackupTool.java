@@ -30,7 +30,7 @@ public final class BackupTool {
     }
 
     /** ZooKeeper takes no lock, so only a directory that Zabra has used can be known to be idle. */
-    private static boolean mayRun(DataDirs dirs) {
+    public static boolean mayRun(DataDirs dirs) {
         try {
             return DirectoryLock.logs(dirs.snapshotFiles()).isEmpty()
                     || DirectoryLock.holder(dirs.snapshotFiles()).isPresent();

@@ -22,7 +22,6 @@ import zabra.storage.FileSystemDisk;
  */
 public final class SavedFiles {
     private static final String PREFIX = "saved-";
-    private static final String NUMBERED = PREFIX + "[1-9]\\d{0,8}";
 
     /** A copy gets its number only when it is complete. */
     private static final String UNFINISHED = "saving.tmp";
@@ -34,7 +33,7 @@ public final class SavedFiles {
      */
     static boolean isSaved(Path directory) {
         Path name = directory.toAbsolutePath().normalize().getFileName();
-        return name != null && name.toString().matches(NUMBERED);
+        return name != null && name.toString().matches(DataDirs.SAVED_COPY);
     }
 
     /** The directory with the highest number. */
@@ -63,7 +62,7 @@ public final class SavedFiles {
         }
         try (Stream<Path> listed = Files.list(dirs.data())) {
             return listed.map(path -> path.getFileName().toString())
-                    .filter(name -> name.matches(NUMBERED))
+                    .filter(name -> name.matches(DataDirs.SAVED_COPY))
                     .mapToInt(name -> Integer.parseInt(name.substring(PREFIX.length())))
                     .max()
                     .orElse(0);

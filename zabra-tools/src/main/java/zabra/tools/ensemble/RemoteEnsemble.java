@@ -132,8 +132,17 @@ public final class RemoteEnsemble implements EnsembleAdmin, AutoCloseable {
                                 "The members cannot be read: ";
                         default -> "No server serves clients: ";
                     };
-            throw new IOException(problem + e.getMessage(), e);
+            throw new IOException(problem + whyIdle().orElse(e.getMessage()), e);
         }
+    }
+
+    /** A server without a quorum knows the cause, which a client can only guess. */
+    private Optional<String> whyIdle() {
+        return Survey.askAll(
+                        addresses, at -> ServerProbe.forStatus(ServerAddress.of(at), connector))
+                .stream()
+                .flatMap(probe -> probe.status().whyIdle().stream())
+                .findFirst();
     }
 
     @Override

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
@@ -269,5 +270,68 @@ server.2=b:1:2
 server.3=c:1:2
 """);
         assertThat(check()).as(out::toString).isZero();
+    }
+
+    @Test
+    void aHeavyServerCanStopTheEnsemble() throws IOException {
+        servers.forEach((sid, server) ->
+                server.says(
+                        "conf",
+                        "serverId="
+                                + sid
+                                + "\n"
+                                + "membership: \n"
+                                + "server.1=a:1:2\n"
+                                + "server.2=b:1:2\n"
+                                + "server.3=c:1:2\n"
+                                + "group.1=1:2:3\n"
+                                + "weight.1=10\n"
+                                + "weight.2=1\n"
+                                + "weight.3=1"));
+        assertThat(check()).isZero();
+        assertThat(out.toString())
+                .contains("Nobody is served while server 1 is down", "Change the weights");
+    }
+
+    @Test
+    void theStatusOfZooKeeperHasWhatItsWordsTell() throws IOException {
+        servers.get(3)
+                .is(3, OLD, "follower", 0x100000005L)
+                .says("mntr", "zk_digest_mismatches_count\t7\n");
+        assertThat(status())
+                .startsWith(
+                        "Needs attention. Server 2 leads. The time of the last write is unknown.")
+                .contains(
+                        "1 more server may fail",
+                        "[ensemble-versions]",
+                        "server 3: It has found 7 times",
+                        "[backup-unknown]",
+                        "ZooKeeper does not tell them");
+    }
+
+    @Test
+    void theStatusOfZooKeeperWithoutAQuorumNamesWhoIsMissing() throws IOException {
+        servers.get(1).says("srvr", "not currently serving requests").says("conf", "");
+        servers.get(2).close();
+        servers.get(3).close();
+        assertThat(status())
+                .startsWith("No quorum.")
+                .contains(
+                        servers.get(2).address()
+                                + " and "
+                                + servers.get(3).address()
+                                + " do not answer");
+    }
+
+    private String status() throws IOException {
+        List<ServerAddress> given =
+                servers.values().stream()
+                        .map(server ->
+                                ServerAddress.of(
+                                        ConnectString.parse(server.address()).servers().getFirst()))
+                        .toList();
+        return StatusText.of(
+                new StatusSurvey(ClientSettings.read(null, null).connector())
+                        .run(given, Optional.empty(), Set.of()));
     }
 }

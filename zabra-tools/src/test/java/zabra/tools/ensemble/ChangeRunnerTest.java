@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -253,7 +254,8 @@ class ChangeRunnerTest {
                                 Counters.UNKNOWN,
                                 "",
                                 "no name matches",
-                                true));
+                                true,
+                                Optional.empty()));
         servers.sees(wrong);
         for (EnsembleStatus first : List.of(BEFORE, wrong)) {
             assertThatThrownBy(() -> run(addition(), first))

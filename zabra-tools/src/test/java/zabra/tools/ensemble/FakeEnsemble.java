@@ -70,7 +70,8 @@ final class FakeEnsemble implements EnsembleAdmin {
                 Counters.UNKNOWN,
                 "Zabra 1a2b3c4",
                 connectError,
-                false);
+                false,
+                Optional.empty());
     }
 
     static EnsembleStatus with(EnsembleStatus status, MemberStatus server) {

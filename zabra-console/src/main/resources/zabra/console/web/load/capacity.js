@@ -23,8 +23,8 @@ export function Capacity() {
 }
 
 /** @param {CapacityRow} row */
-const sentence = (row) => (row.replicated ? "" : `Server ${row.server}: `) + brief(row.message, 280);
+export const sentence = (row) => (row.replicated ? "" : `Server ${row.server}: `) + brief(row.message, 280);
 
 /** @param {CapacityRow} row */
-export const capacityNotice = (row) =>
+const capacityNotice = (row) =>
   notice(row.share < 1 ? "warn" : "bad", sentence(row), span("muted", visible(row.advice)));

@@ -6,14 +6,35 @@ import { div, span, strong } from "../ui/tags.js";
 
 const HEIGHT = 132;
 
-/** @param {{title: string, unit: string, samples: Sample[], series: keyof Sample}} props */
-export function Chart({ title, unit, samples, series }) {
+/** overview.css has the colours of the lines in these properties. */
+const LINE_PROPERTIES = /** @type {const} */ (["stroke", "fill", "outlineColor", "caretColor", "columnRuleColor"]);
+
+/** Servers sample every two seconds, each at its own moments. */
+const SAME_MOMENT_MILLIS = 3000;
+
+/** @param {ServerSamples[]} charts */
+export const legend = (charts) =>
+  span(
+    "row muted",
+    charts.map(({ server, samples }, index) =>
+      span(
+        `legend line-${index % LINE_PROPERTIES.length}`,
+        `Server ${server}${samples.length > 0 ? "" : " (no data)"}`,
+      ),
+    ),
+  );
+
+/**
+ * One line for each server. The servers must not change. The reading is their sum if `adds`, and else the largest value.
+ * @param {{title: string, unit: string, charts: ServerSamples[], series: keyof Sample, adds?: boolean}} props
+ */
+export function Chart({ title, unit, charts, series, adds }) {
   const ref = useRef(/** @type {HTMLDivElement | null} */ (null));
   const plot = useRef(/** @type {uPlot | null} */ (null));
-  const [pointed, setPointed] = useState(-1);
+  const [pointed, setPointed] = useState(0);
   useLayoutEffect(() => {
     const box = /** @type {HTMLDivElement} */ (ref.current);
-    const chart = new uPlot(options(box, setPointed), [[], []], box);
+    const chart = new uPlot(options(box, charts.length, setPointed), [[], ...charts.map(() => [])], box);
     const resizes = new ResizeObserver(() => chart.setSize({ width: box.clientWidth, height: HEIGHT }));
     const redraw = () => chart.redraw();
     plot.current = chart;
@@ -26,22 +47,28 @@ export function Chart({ title, unit, samples, series }) {
     };
   }, []);
   useLayoutEffect(() => {
-    plot.current?.setData([samples.map((each) => each.time), samples.map((each) => each[series] ?? null)]);
-  }, [samples]);
-  const sample = samples.at(pointed);
-  const value = sample?.[series];
+    /** @type {uPlot.AlignedData[]} */
+    const lines = charts.map(({ samples }) => [
+      samples.map((each) => each.time),
+      samples.map((each) => each[series] ?? null),
+    ]);
+    if (lines.length > 0) plot.current?.setData(uPlot.join(lines));
+  }, [charts]);
+  const values = charts.flatMap(({ samples }) => sampleAt(samples, pointed)?.[series] ?? []);
+  const value = adds ? values.reduce((sum, each) => sum + each, 0) : Math.max(...values);
   return card(
     title,
-    [
-      sample && pointed >= 0 && moment(sample.time),
-      span("", strong("reading", value === undefined ? "–" : decimal(value)), unit),
-    ],
+    [pointed > 0 && moment(pointed), span("", strong("reading", values.length === 0 ? "–" : decimal(value)), unit)],
     div({ ref, class: "chart", role: "img", "aria-label": `${title} in the last minutes` }),
   );
 }
 
-/** @param {HTMLElement} box @param {(index: number) => void} onPoint @returns {uPlot.Options} */
-function options(box, onPoint) {
+/** @param {Sample[]} samples @param {number} time 0 for the newest */
+const sampleAt = (samples, time) =>
+  samples.findLast((each) => time === 0 || (each.time <= time && time - each.time < SAME_MOMENT_MILLIS));
+
+/** @param {HTMLElement} box @param {number} lines @param {(time: number) => void} onPoint @returns {uPlot.Options} */
+function options(box, lines, onPoint) {
   // A canvas cannot read CSS variables, so overview.css puts the colours into properties of the box.
   const style = getComputedStyle(box);
   const axis = { stroke: () => style.color, font: `11px ${style.fontFamily}`, ticks: { show: false } };
@@ -51,8 +78,8 @@ function options(box, onPoint) {
     ms: 1,
     padding: [8, 24, 0, 0],
     legend: { show: false },
-    cursor: { y: false, drag: { x: false }, sync: { key: "overview" } },
-    hooks: { setCursor: [(chart) => onPoint(chart.cursor.idx ?? -1)] },
+    cursor: { y: false, drag: { x: false }, points: { show: false }, sync: { key: "overview" } },
+    hooks: { setCursor: [(chart) => onPoint(chart.data[0][chart.cursor.idx ?? -1] ?? 0)] },
     scales: {
       x: { range: (_, first, last) => (last ? [Math.min(first, last - 60_000), last] : [null, null]) },
       y: { range: (_, _least, most) => [0, Math.max(1, most * 1.15)] },
@@ -77,12 +104,11 @@ function options(box, onPoint) {
     ],
     series: [
       {},
-      {
-        stroke: () => style.stroke,
-        fill: () => style.fill,
+      ...Array.from({ length: lines }, (_, index) => ({
+        stroke: () => style[LINE_PROPERTIES[index % LINE_PROPERTIES.length]],
         width: 1.75,
         points: { show: false, size: 4, filter: singlePoints },
-      },
+      })),
     ],
   };
 }
@@ -90,8 +116,11 @@ function options(box, onPoint) {
 /**
  * A value between two gaps has no line, so it gets a dot.
  * @param {uPlot} chart
+ * @param {number} line
  */
-function singlePoints(chart) {
-  const known = Array.from(chart.data[1], (value) => value !== null);
-  return known.flatMap((is, index) => (is && !known[index - 1] && !known[index + 1] ? [index] : []));
+function singlePoints(chart, line) {
+  // The moments of the other servers are undefined, and gaps are null.
+  const own = Array.from(chart.data[line]).flatMap((value, index) => (value === undefined ? [] : { value, index }));
+  const known = own.map((each) => each.value !== null);
+  return own.filter((_, at) => known[at] && !known[at - 1] && !known[at + 1]).map((each) => each.index);
 }

@@ -1,8 +1,7 @@
 import { useMemo, useRef } from "preact/hooks";
-import { decimal, whole } from "../ui/format.js";
+import { decimal, visible, whole } from "../ui/format.js";
 import { badge, facts } from "../ui/parts.js";
 import { a, h2, header, p, section, span } from "../ui/tags.js";
-import { lagsBehind } from "./health.js";
 
 /** @type {Record<Mode, [Tone, string]>} */
 const MODES = {
@@ -16,14 +15,15 @@ const MODES = {
   unknown: ["plain", "Unknown"],
 };
 
-/** @param {{member: Member, server: Server}} props */
-export function MemberCard({ member, server }) {
-  const { id, report, lag } = member;
+/** @param {{member: Member, server: Server, confirmed: boolean}} props `confirmed`: a quorum has just answered */
+export function MemberCard({ member, server, confirmed }) {
+  const { id, counters: report, behind } = member;
+  const [tone, mode] = MODES[member.mode] ?? MODES.unknown;
   const rate = useRequestRate(report);
   const name = `Server ${id}`;
   const href = id !== server.id && server.links[id];
   return section(
-    { class: `card member ${member.mode}`, "aria-label": name },
+    { class: `card member ${member.mode}${confirmed ? " confirmed" : ""}`, "aria-label": name },
     header(
       "",
       h2(
@@ -31,15 +31,19 @@ export function MemberCard({ member, server }) {
         href ? a({ href, title: "Open its console" }, name) : name,
         id === server.id && span("muted", " · this one"),
       ),
-      badge(...MODES[member.mode]),
+      badge(tone === "good" && !confirmed ? "plain" : tone, mode),
     ),
-    p("row spread mono muted", span("", member.address), span({ title: "The last transaction" }, report?.zxid)),
+    p(
+      "row spread mono muted",
+      span({ title: member.version }, visible([member.address, member.zone].filter(Boolean).join(" · "))),
+      span({ title: "The last transaction" }, member.zxid),
+    ),
     facts("figures", {
       Connections: report ? whole(report.connections) : "–",
       "Requests/s": rate === undefined ? "–" : decimal(rate),
       Lag: span(
-        { class: lagsBehind(member) ? "badge warn" : "", title: "Transactions behind the leader" },
-        lag === null || member.mode === "leader" ? "–" : whole(lag),
+        { title: "Transactions behind the leader" },
+        behind === undefined || member.mode === "leader" ? "–" : whole(behind),
       ),
     }),
   );

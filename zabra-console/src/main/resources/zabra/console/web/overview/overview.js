@@ -1,32 +1,36 @@
 import { h } from "preact";
+import { useEffect, useState } from "preact/hooks";
 import { useCall } from "../api.js";
-import { capacityNotice } from "../load/capacity.js";
-import { link } from "../route.js";
-import { capitalize, duration, moment, plural, size, whole } from "../ui/format.js";
+import { capitalize, moment, size, whole } from "../ui/format.js";
 import { icon } from "../ui/icon.js";
 import { card, empty, facts, loaded } from "../ui/parts.js";
-import { a, div, h1, h2, li, ol, p, section, span } from "../ui/tags.js";
-import { Chart } from "./chart.js";
-import { health, withWarnings } from "./health.js";
+import { div, h1, h2, li, ol, p, section } from "../ui/tags.js";
+import { Chart, legend } from "./chart.js";
+import { findingsCard, TONES } from "./findings.js";
 import { MemberCard } from "./member.js";
 
-const WARNINGS_MAX = 4;
+const PAUSE_MILLIS = 500;
+
+/** Nothing is green by an older call. With the server's cache, that makes two seconds. */
+const RECENT_MILLIS = 1750;
 
 /** Members that see the same event within this time share a line. */
 const SAME_EVENT_MILLIS = 5000;
 
 /** @param {ViewProps} props */
 export function Overview({ server }) {
-  const result = useCall("overview", {}, 2000);
+  const result = useCall("overview", {}, PAUSE_MILLIS);
+  const recent = useRecent(result.asked);
   // A call of its own, because a silent member delays it.
   const outlook = useCall("outlook", {}, 2000);
-  const warnings = outlook.value?.capacity.filter((row) => row.warning) ?? [];
+  const charts = outlook.value?.charts ?? [];
   return loaded(result, (report) => {
-    const { ensemble, samples, totals } = report;
-    /** @type {ReturnType<typeof health>} */
-    const [tone, title, text] = result.error
-      ? ["plain", "Unknown", result.error.message]
-      : withWarnings(health(server.mode, report), warnings.length);
+    const { servers, totals } = report;
+    const confirmed = recent && report.quorum;
+    const tone = recent || report.severity === "critical" ? TONES[report.severity] : "plain";
+    const [title, text] = recent
+      ? [report.title, report.summary]
+      : ["Unknown", `${result.error?.message ?? "The server's answer is late."} This page shows an older state.`];
     return [
       section(
         "summary",
@@ -37,50 +41,53 @@ export function Overview({ server }) {
             Data: size(totals.bytes),
             Sessions: whole(totals.sessions),
             Ephemerals: whole(totals.ephemerals),
+            Watches: whole(totals.watches),
           }),
       ),
-      warnings.slice(0, WARNINGS_MAX).map(capacityNotice),
-      warnings.length > WARNINGS_MAX &&
-        a({ href: link("load", { tab: "capacity" }) }, `Show all ${warnings.length} warnings`),
-      ensemble &&
+      server.mode !== "standalone" &&
         div(
           "members",
-          ensemble.members.map((member) => h(MemberCard, { key: member.id, member, server })),
+          servers.map((member) => h(MemberCard, { key: member.id, member, server, confirmed })),
         ),
-      div(
-        "row spread heading",
-        h2("", "This server"),
-        span(
-          "muted",
-          totals && `${plural(totals.watches, "watch", "watches")} · `,
-          `up for ${duration(report.uptimeMillis)}`,
-        ),
-      ),
+      findingsCard(report.findings, outlook.value?.capacity ?? [], confirmed),
+      div("row spread heading", h2("", "The last five minutes"), charts.length > 1 && legend(charts)),
       div(
         "history",
         div(
-          "columns",
-          h(Chart, { title: "Requests", unit: " /s", samples, series: "requests" }),
-          h(Chart, { title: "Transactions", unit: " /s", samples, series: "transactions" }),
-          h(Chart, { title: "Mean write latency", unit: " ms", samples, series: "writeMillis" }),
-          h(Chart, { title: "Connections", unit: "", samples, series: "connections" }),
+          { class: "columns", key: charts.map((each) => each.server).join() },
+          h(Chart, { title: "Requests", unit: " /s", charts, series: "requests", adds: true }),
+          h(Chart, { title: "Transactions", unit: " /s", charts, series: "transactions" }),
+          h(Chart, { title: "Mean write latency", unit: " ms", charts, series: "writeMillis" }),
+          h(Chart, { title: "Connections", unit: "", charts, series: "connections", adds: true }),
         ),
-        (ensemble || server.mode === "standalone") &&
+        servers.length > 0 &&
           card(
             "Timeline",
-            ensemble ? "of all members" : "newest first",
-            loaded(outlook, ({ timeline, servers }) => [
+            servers.length > 1 ? "of all members" : "newest first",
+            loaded(outlook, ({ timeline, servers: asked }) => [
               timelineList(timeline),
-              servers.map(
+              asked.map(
                 (row) =>
-                  row.problem &&
-                  p("note", `The events and warnings of server ${row.server} are missing: ${row.problem}`),
+                  row.problem && p("note", `The events and charts of server ${row.server} are missing: ${row.problem}`),
               ),
             ]),
           ),
       ),
     ];
   });
+}
+
+/**
+ * Whether a call that began at this time still counts. The view is drawn again when that ends.
+ * @param {number} [asked]
+ */
+function useRecent(asked) {
+  const [expired, setExpired] = useState(asked);
+  useEffect(() => {
+    const timer = setTimeout(() => setExpired(asked), (asked ?? 0) + RECENT_MILLIS - performance.now());
+    return () => clearTimeout(timer);
+  }, [asked]);
+  return asked !== undefined && asked !== expired && performance.now() - asked < RECENT_MILLIS;
 }
 
 /** @param {TimelineEntry[]} entries */

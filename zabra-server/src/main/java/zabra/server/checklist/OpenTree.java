@@ -1,0 +1,50 @@
+package zabra.server.checklist;
+
+import java.util.List;
+import java.util.Set;
+import zabra.network.tls.ClientAuth;
+import zabra.protocol.Acl;
+import zabra.protocol.Id;
+import zabra.server.config.AuthConfig;
+import zabra.server.config.ServerConfig;
+import zabra.server.reports.Finding;
+
+/** Finds out whether everybody who reaches a client port can change the tree. */
+final class OpenTree {
+    private static final String ID = "tree-open";
+
+    /** The other schemes give an identity to everybody: {@code digest} takes any password. */
+    private static final Set<String> CHECKED_SCHEMES = Set.of("sasl", "x509");
+
+    private OpenTree() {}
+
+    static Finding check(ServerConfig config, List<Acl> root) {
+        if (admitsOnlyKnownClients(config)) {
+            return Finding.ok(ID, "Only clients with a login or a certificate can connect.");
+        }
+        if (config.auth().skipAcl()) {
+            return Finding.warning(
+                    ID, "The tree is open to everybody: no ACL is checked.", "Remove skipACL=yes.");
+        }
+        if (root.stream()
+                .anyMatch(entry ->
+                        entry.id().equals(Id.ANYONE) && (entry.perms() & ~Acl.READ) != 0)) {
+            return Finding.warning(
+                    ID,
+                    "The tree is open to everybody: any client may change /.",
+                    "Set ACLs, also on /, or require a login: docs/security.md");
+        }
+        return Finding.ok(
+                ID, "The ACL of / keeps strangers from writing. Other ACLs were not read.");
+    }
+
+    private static boolean admitsOnlyKnownClients(ServerConfig config) {
+        AuthConfig auth = config.auth();
+        return (auth.enforceEnabled() && CHECKED_SCHEMES.containsAll(auth.enforceSchemes()))
+                || (!SettingFindings.takesPlainClients(config)
+                        && config.tls()
+                                .clients()
+                                .filter(tls -> tls.clientAuth() == ClientAuth.NEED)
+                                .isPresent());
+    }
+}

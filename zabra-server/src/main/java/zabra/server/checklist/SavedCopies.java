@@ -1,0 +1,60 @@
+package zabra.server.checklist;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import zabra.server.config.DataDirs;
+import zabra.server.reports.Finding;
+import zabra.storage.FileSystemDisk;
+import zabra.storage.ReplacedData;
+
+/** Finds the saved copies of a server by their names. It does not read them. */
+final class SavedCopies {
+    private static final String ID = "saved-copy";
+
+    private SavedCopies() {}
+
+    static List<Finding> check(DataDirs dirs) throws IOException {
+        List<Finding> found = new ArrayList<>();
+        for (Path directory : List.of(dirs.data(), dirs.snapshotFiles())) {
+            for (ReplacedData.Copy copy :
+                    ReplacedData.copies(FileSystemDisk.forReading(directory))) {
+                found.add(
+                        Finding.warning(
+                                ID,
+                                "The saved copy "
+                                        + dirs.data().relativize(directory.resolve(copy.name()))
+                                        + " in dataDir may hold writes that the ensemble has"
+                                        + " dropped.",
+                                "Delete it if no data is missing. Otherwise restore it:"
+                                        + " docs/operations.md#saved-copies"));
+            }
+        }
+        List<String> replaced = savedByCommands(dirs.data());
+        if (!replaced.isEmpty()) {
+            found.add(
+                    Finding.warning(
+                            ID,
+                            "Writes that a restore or a rescue has dropped may be in dataDir, in "
+                                    + String.join(", ", replaced)
+                                    + ".",
+                            "Delete a saved copy when you will not go back to it:"
+                                    + " docs/recovery.md#go-back"));
+        }
+        return found.isEmpty()
+                ? List.of(Finding.ok(ID, "No saved copy holds dropped writes."))
+                : found;
+    }
+
+    private static List<String> savedByCommands(Path dataDir) throws IOException {
+        try (Stream<Path> files = Files.list(dataDir)) {
+            return files.map(file -> file.getFileName().toString())
+                    .filter(name -> name.matches(DataDirs.SAVED_COPY))
+                    .sorted()
+                    .toList();
+        }
+    }
+}

@@ -1,0 +1,115 @@
+package zabra.server.checklist;
+
+import java.util.ArrayList;
+import java.util.List;
+import zabra.server.config.AuthConfig;
+import zabra.server.config.EnsembleConfig;
+import zabra.server.config.ServerConfig;
+import zabra.server.reports.Finding;
+import zabra.server.reports.ServerFacts.Setting;
+
+/** Compares a configuration with the production checklist. */
+final class SettingFindings {
+    private SettingFindings() {}
+
+    static List<Finding> check(ServerConfig config) {
+        List<Finding> found = new ArrayList<>();
+        if (!config.storage().log().forceSync()) {
+            found.add(
+                    Finding.warning(
+                            "sync-off",
+                            "The log is not synced, so a power failure loses acknowledged writes.",
+                            "Remove forceSync=no."));
+        }
+        if (config.purge().interval().isZero()) {
+            found.add(
+                    Finding.warning(
+                            "purge-off",
+                            "Nothing deletes old snapshots and logs, so the disk fills up.",
+                            "Set autopurge.purgeInterval=1."));
+        }
+        boolean plainServers = config.ensemble().filter(SettingFindings::isPlain).isPresent();
+        if (takesPlainClients(config) || plainServers) {
+            found.add(
+                    Finding.warning(
+                            "tls-off",
+                            takesPlainClients(config)
+                                    ? "Clients can connect without TLS."
+                                    : "Servers can connect to each other without TLS.",
+                            "Switch on TLS: docs/security.md"));
+        }
+        if (!hasAdministrator(config)) {
+            found.add(
+                    Finding.warning(
+                            "administrator-none",
+                            "No administrator can see or limit the clients of all servers.",
+                            "Set load.administrators: docs/load.md#administrators"));
+        }
+        config.ensemble().ifPresent(ensemble -> checkMember(config, ensemble, found));
+        return found;
+    }
+
+    private static void checkMember(
+            ServerConfig config, EnsembleConfig ensemble, List<Finding> found) {
+        if (config.identity().cluster().isEmpty()
+                || (!ensemble.mayBegin() && config.storage().recovery().autocreate())) {
+            found.add(
+                    Finding.warning(
+                            "disk-unguarded",
+                            "A server that starts with an empty or wrong disk can lose writes.",
+                            "Set db.autocreate=agreed, and the same cluster.name on all servers."));
+        }
+        if (!ensemble.reconfiguration()) {
+            found.add(
+                    Finding.warning(
+                            "reconfig-off",
+                            "Replacing a machine needs a restart of all servers.",
+                            "Set reconfigEnabled=true."));
+        }
+    }
+
+    static boolean takesPlainClients(ServerConfig config) {
+        return config.clientPort().isListening() && config.tls().clientPort().takesPlain();
+    }
+
+    private static boolean isPlain(EnsembleConfig ensemble) {
+        return ensemble.ports().tls().map(tls -> tls.accepts().takesPlain()).orElse(true);
+    }
+
+    private static boolean hasAdministrator(ServerConfig config) {
+        AuthConfig auth = config.auth();
+        return !config.monitor().administrators().isEmpty()
+                || !auth.superDigest().isEmpty()
+                || !auth.x509SuperUser().isEmpty()
+                || auth.sasl().filter(sasl -> !sasl.superUsers().isEmpty()).isPresent();
+    }
+
+    /** The settings that must be equal on all members, as the server applies them. */
+    static List<Setting> shared(ServerConfig config) {
+        return config.ensemble().map(own -> shared(config, own)).orElse(List.of());
+    }
+
+    private static List<Setting> shared(ServerConfig config, EnsembleConfig ensemble) {
+        return List.of(
+                setting("tickTime", config.sessions().tickMillis()),
+                setting("initLimit", ensemble.initLimit()),
+                setting("syncLimit", ensemble.syncLimit()),
+                setting("minSessionTimeout", config.sessions().timeoutMillisMin()),
+                setting("maxSessionTimeout", config.sessions().timeoutMillisMax()),
+                setting("jute.maxbuffer", config.requests().frameBytesMax()),
+                setting("extendedTypesEnabled", config.tree().tree().extendedTypes()),
+                setting("digest.enabled", config.tree().tree().digest()),
+                setting("enforceQuota", config.tree().prepare().enforceQuota()),
+                setting("skipACL", config.auth().skipAcl() ? "yes" : "no"),
+                setting("enforce.auth.enabled", config.auth().enforceEnabled()),
+                setting("reconfigEnabled", ensemble.reconfiguration()),
+                setting("localSessionsEnabled", ensemble.clients().localSessions()),
+                setting("failover.timeoutMs", ensemble.ports().failoverTimeoutMillis()),
+                setting("keeper.extensions", config.requests().extensions().keeper()),
+                setting("cluster.name", config.identity().cluster()));
+    }
+
+    private static Setting setting(String key, Object value) {
+        return new Setting(key, value.toString());
+    }
+}
