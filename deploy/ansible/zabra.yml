@@ -1,0 +1,106 @@
+# Installs Zabra on Debian or Ubuntu, replaces ZooKeeper's package, or updates Zabra. It stops one server at a time, the
+# leader last, and ends at the first failure. It never changes an existing zoo.cfg. docs/install.md has an inventory.
+#
+#   ansible-playbook -i inventory zabra.yml -e zabra_package=$PWD/zabra_0.4.0_amd64.deb
+- name: Look at all servers
+  hosts: zabra
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  vars:
+    client_port: "{{ zabra_client_port | default(2181) }}"
+  tasks:
+    - name: Ask for the state
+      ansible.builtin.shell: |
+        if [[ ! -e /etc/zookeeper/conf/zoo.cfg ]]; then state=new
+        elif ! grep -Eq '^\s*(server\.|dynamicConfigFile)' /etc/zookeeper/conf/zoo.cfg; then
+          echo "/etc/zookeeper/conf/zoo.cfg names no ensemble" >&2; exit 1
+        elif ! systemctl --quiet is-active zabra zookeeper zookeeper-server; then state=stopped
+        else state=following; fi
+        if exec 3<>/dev/tcp/127.0.0.1/{{ client_port }}; then
+          [[ $state == following ]] || { echo "A server that no package has started uses port {{ client_port }}" >&2; exit 1; }
+          if echo srvr >&3 && timeout 10 grep -q '^Mode: leader' <&3; then state=leading; fi
+        fi
+        echo $state
+      args: {executable: /bin/bash}
+      register: state
+      changed_when: false
+
+    - name: Group the servers by their state
+      ansible.builtin.group_by: {key: "zabra_{{ state.stdout }}"}
+      changed_when: false
+
+    - name: Configure a new server
+      when: state.stdout == 'new'
+      block:
+        - name: Make the group
+          ansible.builtin.group: {name: zookeeper, system: true}
+        - name: Make the user
+          ansible.builtin.user:
+            {name: zookeeper, group: zookeeper, system: true, home: /var/lib/zookeeper, create_home: false, shell: /usr/sbin/nologin}
+        - name: Make the data directory
+          ansible.builtin.file: {path: /var/lib/zookeeper, state: directory, owner: zookeeper, group: zookeeper, mode: "0750"}
+        - name: Make the directory of zoo.cfg
+          ansible.builtin.file: {path: /etc/zookeeper/conf, state: directory, mode: "0755"}
+        - name: Write myid
+          ansible.builtin.copy: {dest: /var/lib/zookeeper/myid, content: "{{ zabra_id }}\n", force: false, mode: "0644"}
+        - name: Write zoo.cfg
+          ansible.builtin.template: {src: zoo.cfg.j2, dest: /etc/zookeeper/conf/zoo.cfg, mode: "0644"}
+
+# They serve nobody, and may need each other for a quorum.
+- name: Start the servers that do not run, all at once
+  hosts: zabra_new:zabra_stopped
+  become: true
+  gather_facts: false
+  any_errors_fatal: true
+  vars: &vars
+    work: /var/cache/zabra-install
+    as_server: runuser -u zookeeper -- env -C / ZOOCFGDIR=/etc/zookeeper/conf
+    check: "check /etc/zookeeper/conf/zoo.cfg --wait={{ zabra_wait | default('10m') }} {{ zabra_check_options | default('') }}"
+  tasks: &tasks
+    - name: Make a directory for the package
+      ansible.builtin.file: {path: "{{ work }}", state: directory, mode: "0755"}
+
+    - name: Copy the package
+      ansible.builtin.copy: {src: "{{ zabra_package }}", dest: "{{ work }}/zabra.deb", mode: "0644"}
+
+    - name: Check with the new version that all servers are healthy, and that it can start here
+      when: state.stdout != 'new'
+      ansible.builtin.shell: |
+        set -e
+        trap 'rm -rf {{ work }}/files' EXIT
+        dpkg-deb --extract {{ work }}/zabra.deb {{ work }}/files
+        {{ as_server }} {{ work }}/files/usr/lib/zabra/bin/zabra {{ check }} {{ '--offline' if state.stdout == 'stopped' else '' }}
+      changed_when: false
+
+    - name: Install the package, which restarts a running server
+      ansible.builtin.command: apt-get install --yes --allow-downgrades {{ work }}/zabra.deb
+      environment: {DEBIAN_FRONTEND: noninteractive, LC_ALL: C}
+      register: apt
+      changed_when: "'Setting up zabra' in apt.stdout"
+
+    - name: Start the server
+      ansible.builtin.systemd:
+        name: zabra
+        enabled: true
+        state: "{{ 'restarted' if zabra_restart | default(false) | bool and not apt.changed else 'started' }}"
+
+    - name: Wait until all servers serve
+      ansible.builtin.shell: "{{ as_server }} zabra {{ check }} && systemctl is-active zabra"
+      changed_when: false
+
+- name: Take the followers and observers, one at a time
+  hosts: zabra_following
+  become: true
+  gather_facts: false
+  serial: 1
+  vars: *vars
+  tasks: *tasks
+
+- name: Take the leader
+  hosts: zabra_leading
+  become: true
+  gather_facts: false
+  serial: 1
+  vars: *vars
+  tasks: *tasks
