@@ -147,7 +147,7 @@ public final class ZabraServer implements AutoCloseable {
         FourLetterWords words = new FourLetterWords(status, config);
         SaslServers sasl = inputs.logins().clients().orElse(null);
         TreeBrowser browser = new TreeBrowser(peer.tree(), peer.treeLock(), acls);
-        facts = new OwnFacts(config, status, peer, events, disks.stats().damage(), clock);
+        facts = new OwnFacts(config, status, peer, events, disks, clock);
         listener =
                 new ClientListener(
                         loops, config.connections(), withStatus(words, browser), x509, sasl);

@@ -3,6 +3,7 @@ package zabra.server.capacity;
 import java.util.Locale;
 import java.util.Optional;
 import zabra.protocol.Printable;
+import zabra.server.reports.Findings;
 import zabra.server.reports.Reports;
 import zabra.server.status.CapacityWarning;
 
@@ -53,8 +54,14 @@ public record Usage(CapacityKind kind, String subject, long used, long limit) {
     }
 
     CapacityWarning withoutSubject() {
-        return new CapacityWarning(
-                kind.id, share(), sentence(kind.unnamed), kind.advice(), kind.isReplicated());
+        String message = sentence(kind.unnamed);
+        if (kind == CapacityKind.CERTIFICATE) {
+            message +=
+                    used < limit
+                            ? " It ends in " + Findings.duration((limit - used) * 1000) + "."
+                            : " It has expired.";
+        }
+        return new CapacityWarning(kind.id, share(), message, kind.advice(), kind.isReplicated());
     }
 
     Reports.Usage row() {

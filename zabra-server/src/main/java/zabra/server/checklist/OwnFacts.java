@@ -8,9 +8,11 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import zabra.peer.Peer;
+import zabra.peer.durable.LogWriter;
 import zabra.peer.port.Clock;
 import zabra.server.capacity.CapacityKind;
 import zabra.server.config.ServerConfig;
+import zabra.server.data.ServerStorage;
 import zabra.server.events.ServerEvents;
 import zabra.server.metrics.LiveServerStatus;
 import zabra.server.reports.Finding;
@@ -30,8 +32,8 @@ import zabra.server.status.ServerVersion;
 public final class OwnFacts {
     private static final long PAUSE_MILLIS = 1_000;
 
-    /** A look may take this long. Then the facts are incomplete. */
-    private static final long PATIENCE_MILLIS = 700;
+    /** A look may take this long. Then the facts are incomplete. The command waits two seconds. */
+    private static final long PATIENCE_MILLIS = 1_500;
 
     /** A server counts as serving only while a client with this session timeout gets answers. */
     private static final int SESSION_MILLIS = 6_000;
@@ -46,6 +48,7 @@ public final class OwnFacts {
     private final Peer peer;
     private final ServerEvents events;
     private final DamageStats damage;
+    private final LogWriter journal;
     private final Clock clock;
     private final LastBackup lastBackup;
     private Optional<Look> look = Optional.empty();
@@ -55,13 +58,14 @@ public final class OwnFacts {
             LiveServerStatus status,
             Peer peer,
             ServerEvents events,
-            DamageStats damage,
+            ServerStorage disks,
             Clock clock) {
         this.config = config;
         this.status = status;
         this.peer = peer;
         this.events = events;
-        this.damage = damage;
+        this.damage = disks.stats().damage();
+        this.journal = disks.journal();
         this.clock = clock;
         this.lastBackup = new LastBackup(config.dirs().snapshotFiles(), clock);
     }
@@ -74,8 +78,13 @@ public final class OwnFacts {
     }
 
     public ServerFacts get() {
+        return get(PATIENCE_MILLIS);
+    }
+
+    /** For a caller that has less time. */
+    public ServerFacts get(long patienceMillis) {
         Look last = recentLook();
-        long wait = Math.max(0, last.millis + PATIENCE_MILLIS - clock.monotonicMillis());
+        long wait = Math.max(0, last.millis + patienceMillis - clock.monotonicMillis());
         Optional<Seen> seen =
                 last.result
                         .copy()
@@ -151,11 +160,16 @@ public final class OwnFacts {
             return List.of(
                     Finding.ok("capacity", "No limit, full disk or end of a certificate is near."));
         }
-        return warnings.stream()
-                .map(near ->
-                        Finding.warning(
-                                CapacityKind.findingId(near.kind()), near.message(), near.advice()))
-                .toList();
+        return warnings.stream().map(OwnFacts::limit).toList();
+    }
+
+    private static Finding limit(CapacityWarning near) {
+        String id = CapacityKind.findingId(near.kind());
+        Finding found =
+                Finding.warning(
+                        id, near.message(), near.advice() + " Details: zabra top --view capacity");
+        boolean expired = id.equals(CapacityKind.CERTIFICATE.findingId()) && near.share() >= 1;
+        return expired ? found.as(Finding.Severity.BLOCKER) : found;
     }
 
     private List<Finding> troubles() {
@@ -167,13 +181,13 @@ public final class OwnFacts {
                             "The memory is full, so writes that add data are refused.",
                             "Delete znodes, or give all servers more heap."));
         }
-        long syncMillis = events.syncMillis();
-        if (syncMillis > Math.max(PAUSE_MILLIS, config.storage().fsyncWarningMillis())) {
+        long busyMillis = status.isServing() ? journal.busyMillis() : 0;
+        if (busyMillis > Math.max(PAUSE_MILLIS, config.storage().fsyncWarningMillis())) {
             found.add(
                     Finding.warning(
                             "server-disk-slow",
-                            "A sync of the log has been running for "
-                                    + Findings.duration(syncMillis)
+                            "The log has been waiting for the disk for "
+                                    + Findings.duration(busyMillis)
                                     + ". Writes wait if the quorum needs this server.",
                             "Look at the disk of dataLogDir."));
         }

@@ -33,6 +33,9 @@ public final class ReportService {
      */
     static final String FACTS = "facts";
 
+    /** Less than a console waits for the facts. */
+    private static final long FACTS_MILLIS = 700;
+
     /**
      * The timeline, the charts and the capacity warnings. It needs no quorum, and no administrator.
      */
@@ -70,7 +73,7 @@ public final class ReportService {
 
     public void addTo(MemberRequests members) {
         members.serve(NAME, this::answer);
-        members.serve(FACTS, _ -> JsonRecords.write(facts.get()));
+        members.serve(FACTS, _ -> JsonRecords.write(facts.get(FACTS_MILLIS)));
     }
 
     /** Whether a console would show the members to a user without any identity. */

@@ -54,7 +54,9 @@ record FactFindings(Optional<Membership> members, List<MemberStatus> servers) {
 
     List<Finding> all() {
         List<Finding> found = new ArrayList<>(differences());
-        if (found.isEmpty() && isComplete() && servers.size() > 1) {
+        // A build without its revision cannot be compared.
+        boolean comparable = servers.stream().noneMatch(one -> one.version().endsWith("unknown"));
+        if (found.isEmpty() && comparable && isComplete() && servers.size() > 1) {
             found.add(
                     Finding.ok(
                             "ensemble-alike", "All servers have the same version and settings."));

@@ -71,8 +71,10 @@ final class CapacityReportTest {
         Instant end = Instant.EPOCH.plus(Duration.ofDays(lifeDays));
         Instant now = end.minus(Duration.ofDays(daysLeft));
 
-        assertThat(CertificateCapacity.measure("CN=a", Instant.EPOCH, end, now).isWarning())
-                .isEqualTo(warns);
+        Usage usage = CertificateCapacity.measure("CN=a", Instant.EPOCH, end, now);
+        assertThat(usage.isWarning()).isEqualTo(warns);
+        assertThat(usage.withoutSubject().message())
+                .endsWith(daysLeft < 0 ? "It has expired." : "It ends in " + daysLeft + " days.");
     }
 
     @Test

@@ -126,6 +126,8 @@ public final class ServerProbe {
             }
             // A server without a quorum does not say which product it is.
             if (factsFirst && (isZabra() || !serves) && askFacts()) {
+                // A server that is cut off still has its old role in srvr.
+                serves &= !facts.orElseThrow().state().role().equals("looking");
                 return;
             }
             monitor = word("mntr");
@@ -314,14 +316,15 @@ public final class ServerProbe {
     /** The same, for a caller that knows its id or its last transaction better. */
     public MemberStatus status(long sid, long zxid) {
         String address = ServerAddress.text(target.address());
-        Mode mode = connectError.isEmpty() ? Mode.of(mode()) : Mode.SILENT;
+        String role = serves ? mode() : "";
+        Mode mode = connectError.isEmpty() ? Mode.of(role) : Mode.SILENT;
         String version =
                 MemberStatus.version(facts.map(ServerFacts::build).orElse(summary.build()));
         return new MemberStatus(
                 sid,
                 address,
                 mode,
-                mode(),
+                role,
                 zxid,
                 Counters.UNKNOWN,
                 version,

@@ -323,6 +323,16 @@ server.3=c:1:2
                                 + " do not answer");
     }
 
+    @Test
+    void theStatusBelievesTheFactsOfAServerThatIsCutOff() throws IOException {
+        servers.forEach((sid, server) ->
+                server.is(sid, "3.9.5-zabra-1", sid == 2 ? "leader" : "follower", 5)
+                        .says(
+                                "safe",
+                                "{\"state\":{\"role\":\"looking\",\"whyIdle\":\"cut off.\"}}"));
+        assertThat(status()).startsWith("No quorum.").contains("says: cut off.");
+    }
+
     private String status() throws IOException {
         List<ServerAddress> given =
                 servers.values().stream()

@@ -23,7 +23,7 @@ export function Capacity() {
 }
 
 /** @param {CapacityRow} row */
-export const sentence = (row) => (row.replicated ? "" : `Server ${row.server}: `) + brief(row.message, 280);
+const sentence = (row) => (row.replicated ? "" : `Server ${row.server}: `) + brief(row.message, 280);
 
 /** @param {CapacityRow} row */
 const capacityNotice = (row) =>

@@ -9,6 +9,9 @@ const HEIGHT = 132;
 /** overview.css has the colours of the lines in these properties. */
 const LINE_PROPERTIES = /** @type {const} */ (["stroke", "fill", "outlineColor", "caretColor", "columnRuleColor"]);
 
+/** Makes uPlot extend a gap over the moments of the other servers. */
+const WIDE_GAPS = 2;
+
 /** Servers sample every two seconds, each at its own moments. */
 const SAME_MOMENT_MILLIS = 3000;
 
@@ -52,7 +55,13 @@ export function Chart({ title, unit, charts, series, adds }) {
       samples.map((each) => each.time),
       samples.map((each) => each[series] ?? null),
     ]);
-    if (lines.length > 0) plot.current?.setData(uPlot.join(lines));
+    if (lines.length > 0)
+      plot.current?.setData(
+        uPlot.join(
+          lines,
+          lines.map(() => [WIDE_GAPS, WIDE_GAPS]),
+        ),
+      );
   }, [charts]);
   const values = charts.flatMap(({ samples }) => sampleAt(samples, pointed)?.[series] ?? []);
   const value = adds ? values.reduce((sum, each) => sum + each, 0) : Math.max(...values);

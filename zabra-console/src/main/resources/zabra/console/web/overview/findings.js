@@ -1,7 +1,6 @@
 // Shows the findings that the server has made, with the code of `zabra status`.
 
-import { sentence } from "../load/capacity.js";
-import { capitalize, visible } from "../ui/format.js";
+import { brief, capitalize, visible } from "../ui/format.js";
 import { icon } from "../ui/icon.js";
 import { badge, card } from "../ui/parts.js";
 import { div, li, ol, p, span } from "../ui/tags.js";
@@ -49,7 +48,7 @@ function openFinding(finding, capacity) {
     div(
       { role: "alert" },
       p("", text(finding)),
-      named.map((row) => p("", sentence(row))),
+      [...new Set(named.map((row) => row.subject))].map((subject) => p("mono", brief(subject ?? ""))),
       p("muted", visible(finding.remedy)),
     ),
     span({ class: "mono muted", title: "The id for status.accept" }, finding.id),
