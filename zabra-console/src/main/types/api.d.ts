@@ -126,6 +126,23 @@ type Limit = {
 };
 type LimitReport = Merged & { version: number; problems: string[]; limits: Limit[] };
 
+type AccessRefusals = {
+  rows: { client: string; action: string; path: string; rule: string; count: number; last: number }[];
+  dropped: number;
+};
+type AccessReport = {
+  problems: string[];
+  watchedSince: number;
+  enforced: string;
+  rehearsed: string;
+  revertsInMillis: number;
+  reverted: number;
+  gaps: { server: number; from: number; to: number; reason: string }[];
+  uses: { client: string; path: string; permissions: string; last: number }[];
+  refused: AccessRefusals;
+  wouldRefuse: AccessRefusals;
+};
+
 /** Each call with its request and its reply. */
 type Calls = {
   state: [object, { user: User; server: Server | null }];
@@ -152,6 +169,7 @@ type Calls = {
   znode: [{ of: string }, ZnodeReport];
   sessions: [{ of: string }, SessionReport];
   limits: [{ of: "" }, LimitReport];
+  access: [object, AccessReport];
   disconnect: [{ session: string }, object];
   expire: [{ session: string }, object];
   "set-limit": [{ name: string; fields: Record<string, string>; version: number }, object];

@@ -351,6 +351,7 @@ test("every view fits a narrow screen, and the theme can be switched", async () 
     ["load?tab=capacity", "A warning begins"],
     [`tree?path=${long}`, "long name"],
     ["load?tab=subtrees", "Largest subtrees"],
+    ["access", "Nothing is recorded"],
   ]) {
     await open(route);
     await see(text);

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 public final class ConsoleFiles {
     /** The directories that have files. */
     public static final List<String> DIRECTORIES =
-            List.of("/", "/lib/", "/ui/", "/overview/", "/load/", "/tree/");
+            List.of("/", "/lib/", "/ui/", "/overview/", "/load/", "/tree/", "/access/");
 
     private static final Map<String, String> TYPES =
             Map.of(

@@ -5,12 +5,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import zabra.consensus.zab.Census;
+import zabra.peer.access.AccessControl;
 import zabra.peer.connection.ConnectionContext;
 import zabra.peer.connection.Lane;
 import zabra.peer.ensemble.Ensemble;
 import zabra.peer.ensemble.EnsembleInbox;
 import zabra.peer.ensemble.MemberView;
 import zabra.peer.exchange.ClientLease;
+import zabra.peer.exchange.EventGate;
 import zabra.peer.exchange.Extensions;
 import zabra.peer.exchange.SharedState;
 import zabra.peer.exchange.TreeLock;
@@ -59,7 +61,9 @@ public final class Peer {
         SharedPieces pieces =
                 new SharedPieces(
                         budget.of(MemoryKind.REPLIES), budget.limits().replyCacheBytesMax());
-        Watches watches = new Watches(acls, stats::fired);
+        AccessControl access = new AccessControl(acls, options.memory().budgetBytes());
+        EventGate eventGate = new EventGate(access, options.memory().budgetBytes());
+        Watches watches = new Watches(acls, stats::fired, eventGate::passes);
         Clock clock = ports.clock();
         ClientLease lease =
                 new ClientLease(
@@ -75,6 +79,8 @@ public final class Peer {
                         lease,
                         Accounting.of(options.memory().budgetBytes(), clock.monotonicMillis()),
                         new TenantLimits(),
+                        access,
+                        eventGate,
                         new Extensions(options.extensions(), ensemble == null));
         replica =
                 new Replica(
@@ -125,6 +131,10 @@ public final class Peer {
 
     public TenantLimits limits() {
         return shared.limits();
+    }
+
+    public AccessControl access() {
+        return shared.access();
     }
 
     public Extensions extensions() {

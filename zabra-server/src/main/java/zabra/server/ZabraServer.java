@@ -17,6 +17,7 @@ import zabra.peer.exchange.TreeLock;
 import zabra.peer.limits.MemoryLimits;
 import zabra.peer.port.Clock;
 import zabra.peer.port.PeerPorts;
+import zabra.server.access.AccessZnodes;
 import zabra.server.admin.AdminAccess;
 import zabra.server.admin.AdminPages;
 import zabra.server.capacity.CapacityMonitor;
@@ -24,6 +25,7 @@ import zabra.server.checklist.OwnFacts;
 import zabra.server.checklist.StatusWords;
 import zabra.server.config.EnsembleConfig;
 import zabra.server.config.ServerConfig;
+import zabra.server.console.AccessService;
 import zabra.server.console.ChartSamples;
 import zabra.server.console.Console;
 import zabra.server.console.MemberRequests;
@@ -92,6 +94,7 @@ public final class ZabraServer implements AutoCloseable {
     private final OwnFacts facts;
     private final ChartSamples samples;
     private final AdminPages admin;
+    private final AccessZnodes access;
     private final Optional<Console> console;
     private boolean closed;
 
@@ -129,7 +132,8 @@ public final class ZabraServer implements AutoCloseable {
             member = null;
             disks.beginAlone();
         }
-        X509AuthProvider x509 = new X509AuthProvider(config.auth().x509SuperUser());
+        X509AuthProvider x509 =
+                new X509AuthProvider(config.auth().x509SuperUser(), config.auth().altNamePattern());
         Acls acls = AuthProviders.acls(config.auth(), x509, disks.tree(), lock, events::meant);
         peer = newPeer(lock, acls, memory);
         loops = new EventLoops(peer, PeerLimits.lanes(config));
@@ -146,7 +150,7 @@ public final class ZabraServer implements AutoCloseable {
         status = new LiveServerStatus(config, peer, clock, events, disks.stats(), heap);
         FourLetterWords words = new FourLetterWords(status, config);
         SaslServers sasl = inputs.logins().clients().orElse(null);
-        TreeBrowser browser = new TreeBrowser(peer.tree(), peer.treeLock(), acls);
+        TreeBrowser browser = new TreeBrowser(peer.tree(), peer.treeLock(), acls, peer.access());
         facts = new OwnFacts(config, status, peer, events, disks, clock);
         listener =
                 new ClientListener(
@@ -158,7 +162,9 @@ public final class ZabraServer implements AutoCloseable {
         rebalancer = config.ensemble().map(this::newRebalancer);
         admin = newAdmin(words, acls, x509);
         samples = new ChartSamples(status, peer.replica().stats().writes(), clock);
-        console = newConsole(browser, certificates);
+        MemberRequests members = newMemberRequests();
+        access = newAccess(members);
+        console = newConsole(browser, certificates, members);
     }
 
     /**
@@ -285,7 +291,12 @@ public final class ZabraServer implements AutoCloseable {
                 config,
                 status,
                 words.traceMask(),
-                new AdminAccess(acls, x509, status::rootAcl, config.http().admin().forwarded()),
+                new AdminAccess(
+                        acls,
+                        x509,
+                        status::rootAcl,
+                        peer.access()::restricts,
+                        config.http().admin().forwarded()),
                 new AdminSnapshots(config, peer, disks),
                 status.adminCounts(),
                 rebalancer.map(clients -> clients::ask),
@@ -301,11 +312,29 @@ public final class ZabraServer implements AutoCloseable {
                                 || ReportService.showsMembersToAnybody(config.auth(), browser));
     }
 
-    private Optional<Console> newConsole(TreeBrowser browser, Certificates certificates) {
-        MemberRequests members =
-                new MemberRequests(
-                        config.ensemble().map(EnsembleConfig::sid).orElse((long) STANDALONE_ID),
-                        member == null ? null : member.calls());
+    private MemberRequests newMemberRequests() {
+        return new MemberRequests(
+                config.ensemble().map(EnsembleConfig::sid).orElse((long) STANDALONE_ID),
+                member == null ? null : member.calls());
+    }
+
+    private AccessZnodes newAccess(MemberRequests members) {
+        AccessService service = new AccessService(members);
+        AccessZnodes znodes =
+                new AccessZnodes(
+                        peer,
+                        listener,
+                        status,
+                        service,
+                        events.timeline(),
+                        config.dirs().snapshotFiles(),
+                        environment.clock());
+        service.serve(znodes, peer.connections()::isAdministrator);
+        return znodes;
+    }
+
+    private Optional<Console> newConsole(
+            TreeBrowser browser, Certificates certificates, MemberRequests members) {
         // The consoles of other members show this server, also if it has none.
         new ReportService(
                         config.auth(),
@@ -327,6 +356,7 @@ public final class ZabraServer implements AutoCloseable {
                         listener,
                         browser,
                         members,
+                        access,
                         peer.connections()::isAdministrator,
                         certificates,
                         environment.clock()));
@@ -408,6 +438,8 @@ public final class ZabraServer implements AutoCloseable {
             samples.start();
         }
         parts.push(samples);
+        access.start();
+        parts.push(access);
         AdminZnodes.install(
                 peer,
                 listener,
@@ -415,6 +447,7 @@ public final class ZabraServer implements AutoCloseable {
                 events,
                 capacity,
                 facts,
+                access,
                 config.monitor().administrators());
     }
 

@@ -18,14 +18,16 @@ final class InnerPackagesTest {
             Map.ofEntries(
                     Map.entry(
                             "peer.connection",
-                            "exchange read output limits stats port load tenant"),
+                            "exchange read output limits stats port load tenant access"),
                     Map.entry(
                             "peer.replica",
-                            "exchange read output limits stats port load tenant ensemble durable"),
-                    Map.entry("peer.read", "exchange output limits stats port tenant"),
-                    Map.entry("peer.exchange", "output limits load tenant"),
+                            "exchange read output limits stats port load tenant access ensemble"
+                                    + " durable"),
+                    Map.entry("peer.read", "exchange output limits stats port tenant access"),
+                    Map.entry("peer.exchange", "output limits load tenant access"),
                     Map.entry("peer.load", ""),
                     Map.entry("peer.tenant", "load"),
+                    Map.entry("peer.access", "load"),
                     Map.entry("peer.output", "limits"),
                     Map.entry("peer.limits", ""),
                     Map.entry("peer.stats", ""),

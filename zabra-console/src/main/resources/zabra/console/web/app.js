@@ -2,6 +2,7 @@
 
 import { h, render } from "preact";
 import { useEffect } from "preact/hooks";
+import { Access } from "./access/access.js";
 import { logOut, useCall } from "./api.js";
 import { Load } from "./load/load.js";
 import { Account, RequiredLogin } from "./login.js";
@@ -17,6 +18,7 @@ const VIEWS = [
   { name: "overview", title: "Overview", component: Overview },
   { name: "load", title: "Load", component: Load },
   { name: "tree", title: "Tree", component: Tree },
+  { name: "access", title: "Access", component: Access },
 ];
 
 function App() {

@@ -31,6 +31,7 @@ import zabra.network.sasl.SaslServers;
 import zabra.network.tls.TlsPort;
 import zabra.peer.connection.ClientConnection;
 import zabra.protocol.Id;
+import zabra.tree.acl.ClientCertificate;
 import zabra.tree.acl.X509AuthProvider;
 
 /**
@@ -187,7 +188,7 @@ public final class ClientListener {
     private void serve(Channel accepted, boolean secure, Optional<X509Certificate> certificate) {
         List<Id> proved =
                 certificate
-                        .map(shown -> x509.identities(shown.getSubjectX500Principal().getName()))
+                        .map(shown -> x509.identities(ClientCertificate.of(shown)))
                         .orElse(List.of());
         serve(accepted, secure, proved);
     }

@@ -21,7 +21,6 @@ import jdk.net.ExtendedSocketOptions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import zabra.peer.ConnectionThrottle;
-import zabra.peer.port.Transport;
 import zabra.protocol.Id;
 import zabra.tree.acl.Acls;
 
@@ -87,7 +86,7 @@ public final class LocalSocket implements AutoCloseable {
     /** The identities of its clients. The second one names the user in logs and reports. */
     public static List<Id> identities() {
         String user = System.getProperty("user.name", "");
-        return List.of(Acls.SUPER, new Id(Transport.LOCAL_SCHEME, user));
+        return List.of(Acls.SUPER, new Id(Acls.LOCAL_SCHEME, user));
     }
 
     /** Whether the file belongs to the user of this process. It does not follow a link. */

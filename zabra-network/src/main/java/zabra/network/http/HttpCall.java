@@ -4,6 +4,7 @@ import java.io.InputStream;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import zabra.tree.acl.ClientCertificate;
 
 /**
  * One request for a page. It belongs to the thread that answers.
@@ -14,8 +15,7 @@ import java.util.Optional;
  * @param headers by their names in small letters; of several with one name the first
  * @param remoteHost the address that the request came from, as text
  * @param secure whether it came by TLS
- * @param subject of the certificate that the caller proved to be its own, as {@code
- *     CN=alice,O=Example}; empty where it showed none
+ * @param certificate the one that the caller proved to be its own; empty where it showed none
  * @param body what a POST carries, read from the socket as it is asked for; nothing for others
  */
 public record HttpCall(
@@ -25,7 +25,7 @@ public record HttpCall(
         Map<String, String> headers,
         String remoteHost,
         boolean secure,
-        Optional<String> subject,
+        Optional<ClientCertificate> certificate,
         InputStream body) {
 
     public boolean isPost() {

@@ -34,6 +34,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import zabra.tree.acl.ClientCertificate;
 
 /**
  * One request and its answer, and then the end of the connection. A body is read where a page takes
@@ -217,7 +218,7 @@ final class HttpExchange extends ChannelInboundHandlerAdapter {
                 headers,
                 remote.getAddress().getHostAddress(),
                 secure,
-                certificate.map(shown -> shown.getSubjectX500Principal().getName()),
+                certificate.map(ClientCertificate::of),
                 body == null ? InputStream.nullInputStream() : body);
     }
 

@@ -3,6 +3,7 @@ package zabra.peer.connection;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
+import zabra.peer.access.StoredAccess;
 import zabra.peer.connection.RequestDispatcher.Verdict;
 import zabra.peer.load.RequestClass;
 import zabra.peer.port.AdminRequests;
@@ -17,13 +18,14 @@ import zabra.protocol.Stat;
 import zabra.tree.acl.Acls;
 
 /**
- * Handles a connection's requests for the paths that only administrators may use: the reports and
- * the limits. Lane thread only.
+ * Handles a connection's requests for the paths that only administrators may use: the reports, the
+ * limits and the access rules. Lane thread only.
  */
 final class AdminGate {
     private static final byte[] SYSTEM = RequestClass.subtree("/zookeeper");
     private static final byte[] REPORTS = RequestClass.subtree(AdminRequests.PATH);
     private static final byte[] LIMITS = RequestClass.subtree(LimitText.PATH);
+    private static final byte[] ACCESS = RequestClass.subtree(StoredAccess.PATH);
 
     private final ClientConnection connection;
     private final Lane scheduler;
@@ -50,7 +52,11 @@ final class AdminGate {
     void inspect(RequestClass request) {
         systemParts = request.partsIn(SYSTEM);
         overridesAcls =
-                systemParts > 0 && request.partsIn(LIMITS) == request.parts() && isAdministrator();
+                systemParts > 0 && settingsIn(request) == request.parts() && isAdministrator();
+    }
+
+    private static int settingsIn(RequestClass request) {
+        return request.partsIn(LIMITS) + request.partsIn(ACCESS);
     }
 
     /** Whether the request passes all limits. An administrator must be able to remove any limit. */
@@ -67,7 +73,7 @@ final class AdminGate {
         }
         boolean report = request.partsIn(REPORTS) > 0;
         OpCode op = request.op();
-        if (isForEverybody(op) || (!report && request.partsIn(LIMITS) == 0)) {
+        if (isForEverybody(op) || (!report && settingsIn(request) == 0)) {
             return Verdict.PASS;
         }
         if (!isAdministrator()) {
@@ -110,8 +116,9 @@ final class AdminGate {
     }
 
     /**
-     * The identities with which the request that was inspected last runs. For the limits, an
-     * administrator is the super user: any client may have set the ACLs in {@code /zookeeper}.
+     * The identities with which the request that was inspected last runs. For the limits and the
+     * rules, an administrator is the super user: any client may have set the ACLs in {@code
+     * /zookeeper}.
      */
     List<Id> identities() {
         List<Id> own = connection.identities();

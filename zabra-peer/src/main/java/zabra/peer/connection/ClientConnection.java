@@ -2,9 +2,12 @@ package zabra.peer.connection;
 
 import java.util.List;
 import java.util.Locale;
+import zabra.peer.access.ClientAccess;
+import zabra.peer.access.Need;
 import zabra.peer.exchange.ClientHandle;
 import zabra.peer.exchange.OutputBatch;
 import zabra.peer.exchange.ReplicaMessage;
+import zabra.peer.exchange.SharedState;
 import zabra.peer.limits.Limit;
 import zabra.peer.load.ClientInfo;
 import zabra.peer.load.EndedSessions;
@@ -101,6 +104,28 @@ public final class ClientConnection implements ClientHandle.Connection {
 
     public ClientLimits limits() {
         return handle.limits();
+    }
+
+    /**
+     * Records the client's watches and ephemerals as uses of their paths. It may have made them
+     * long ago, and will make them again in its next session. Any thread that does not hold the
+     * tree lock.
+     */
+    public void recordWatchesAndEphemerals() {
+        SharedState shared = scheduler.context.shared;
+        ClientAccess access = shared.access().of(identities());
+        for (String path : shared.watches().pathsOf(handle)) {
+            access.holds(
+                    path,
+                    shared.watches().hasRecursive(path, handle) ? Need.READ_SUBTREE : Need.WATCH);
+        }
+        List<String> ephemerals =
+                shared.treeLock()
+                        .read(() ->
+                                shared.tree().isUnloaded()
+                                        ? List.of()
+                                        : shared.tree().ephemerals(sessionId()));
+        ephemerals.forEach(path -> access.holds(path, Need.CREATE_EPHEMERAL));
     }
 
     public ConnectionStats stats() {

@@ -16,6 +16,7 @@ import zabra.protocol.Id;
 import zabra.protocol.JuteReader;
 import zabra.protocol.MarshallingException;
 import zabra.protocol.OpCode;
+import zabra.tree.acl.Acls;
 import zabra.tree.acl.AuthProvider;
 import zabra.tree.acl.Authentication;
 
@@ -69,7 +70,7 @@ final class ClientLogin {
         Set<String> required = context.limits.requiredSchemes();
         for (int i = 0; !required.isEmpty() && i < identities.size(); i++) {
             String scheme = identities.get(i).scheme();
-            if (required.contains(scheme) || scheme.equals(Transport.LOCAL_SCHEME)) {
+            if (required.contains(scheme) || scheme.equals(Acls.LOCAL_SCHEME)) {
                 return true;
             }
         }

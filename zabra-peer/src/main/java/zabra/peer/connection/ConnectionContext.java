@@ -62,6 +62,7 @@ public final class ConnectionContext {
         this.admission = admission;
         this.throttle = throttle;
         this.enforced = shared.acls().enforced();
+        shared.access().setAdministrators(this::isAdministrator);
     }
 
     /** Sets who answers administrators, and who is one besides the super user. */

@@ -97,6 +97,7 @@ public final class Lane {
         this.rounds = new ReadRounds(this);
         this.timer = timer == null ? (task, _) -> mailbox.execute(task) : timer;
         context.shared.limits().onChange(() -> mailbox.execute(this::refreshLimits));
+        context.shared.access().onChange(() -> mailbox.execute(this::forgetAccess));
     }
 
     public Mailbox mailbox() {
@@ -161,6 +162,10 @@ public final class Lane {
                 state.unlock();
             }
         }
+    }
+
+    private void forgetAccess() {
+        connections().forEach(connection -> connection.dispatcher.forgetAccess());
     }
 
     /** Runs a task after a delay, and then ends a batch. */

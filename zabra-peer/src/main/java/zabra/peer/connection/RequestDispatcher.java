@@ -18,8 +18,9 @@ import zabra.protocol.txn.RequestRecord;
 
 /**
  * Takes each request of a connection through these steps: its turn, the limits of tenants, the
- * paths of administrators, the read round, and memory. Then the lane answers it, or passes it to
- * the replica. A request that must wait stays in the input, and later takes all steps again.
+ * paths of administrators, the read round, the access rules, and memory. Then the lane answers it,
+ * or passes it to the replica. A request that must wait stays in the input, and later takes all
+ * steps again.
  *
  * <p>Order: the lane answers or refuses a request only if the replica has no earlier one of this
  * connection. Otherwise a read follows these requests through the replica, and sees their result; a
@@ -48,6 +49,7 @@ final class RequestDispatcher implements FrameInput.Owner {
     private final ReplySender sender;
     private final Admission admission;
     private final AdminGate admin;
+    private final AccessGate access;
     private final ReadRounds.Ticket round;
 
     RequestDispatcher(ClientConnection connection, Lane scheduler) {
@@ -60,6 +62,7 @@ final class RequestDispatcher implements FrameInput.Owner {
         this.sender = connection.sender;
         this.admission = connection.admission;
         this.admin = new AdminGate(connection, scheduler);
+        this.access = new AccessGate(connection, scheduler);
         this.round = scheduler.rounds.new Ticket(connection);
     }
 
@@ -172,11 +175,15 @@ final class RequestDispatcher implements FrameInput.Owner {
         if (verdict == Verdict.PASS) {
             verdict = admin.check(xid, request);
         }
-        if (verdict != Verdict.PASS
-                || route != Route.READ
-                || !context.shared.extensions().isLinearizable(request)) {
-            return verdict;
+        if (verdict == Verdict.PASS
+                && route == Route.READ
+                && context.shared.extensions().isLinearizable(request)) {
+            verdict = awaitRound(xid);
         }
+        return verdict == Verdict.PASS ? access.check(xid, request, route) : verdict;
+    }
+
+    private Verdict awaitRound(int xid) {
         ErrorCode result = round.await();
         if (result == null) {
             return Verdict.WAIT;
@@ -291,6 +298,7 @@ final class RequestDispatcher implements FrameInput.Owner {
             case AUTH -> loginAnswered(login.auth(xid, in));
             case SASL -> loginAnswered(login.sasl(xid, in));
             case ORDERED, READ -> {
+                access.accepted(lane.request);
                 if (needsReplica(op, route)) {
                     long expected = route == Route.READ ? replyBytes - margin(op) : 0;
                     ClientRequest request = accept(xid, op, in, replyBytes);
@@ -401,8 +409,14 @@ final class RequestDispatcher implements FrameInput.Owner {
                         lane.nowMicros(),
                         reserved);
         request.setKeeperWrite(KeeperFrames.isWrite(context, op, lane.request));
+        request.setAllowedBy(access.passed());
         flow.submitted(length, cost(length), reserved);
         return request;
+    }
+
+    /** See {@link ClientHandle#forgetAccess}. */
+    void forgetAccess() {
+        access.forget();
     }
 
     /** Closes the session in the client's name, after the requests in flight. */

@@ -8,6 +8,7 @@ import zabra.peer.port.Transport;
 import zabra.protocol.ConnectRequest;
 import zabra.protocol.JuteReader;
 import zabra.protocol.MarshallingException;
+import zabra.tree.acl.Acls;
 
 /**
  * Takes a connection from its ConnectRequest to an open session. If the server requires a login, a
@@ -92,7 +93,7 @@ final class SessionHandshake {
     private boolean isOperator() {
         return transport.isInProcess()
                 || connection.identities().stream()
-                        .anyMatch(id -> id.scheme().equals(Transport.LOCAL_SCHEME));
+                        .anyMatch(id -> id.scheme().equals(Acls.LOCAL_SCHEME));
     }
 
     private void create(ConnectRequest request) {

@@ -1,6 +1,8 @@
 package zabra.peer.exchange;
 
 import java.util.List;
+import zabra.peer.access.AccessControl;
+import zabra.peer.access.ClientAccess;
 import zabra.peer.limits.Limit;
 import zabra.peer.load.ClientInfo;
 import zabra.peer.output.Backlog;
@@ -70,6 +72,7 @@ public final class ClientHandle implements Watcher {
     private volatile boolean local;
     private volatile long sessionId;
     private volatile SessionTracker.Session session;
+    private volatile ClientAccess access;
 
     public ClientHandle(Connection connection, Mailbox mailbox) {
         this.connection = connection;
@@ -108,6 +111,21 @@ public final class ClientHandle implements Watcher {
 
     public ClientLimits limits() {
         return limits;
+    }
+
+    /** What the present rules mean for these identities of the client. Any thread. */
+    public ClientAccess access(AccessControl control, List<Id> identities) {
+        ClientAccess known = access;
+        if (known == null || !known.isFor(identities)) {
+            known = control.of(identities);
+            access = known;
+        }
+        return known;
+    }
+
+    /** The rules have changed. An idle connection must not keep the old ones in the heap. */
+    public void forgetAccess() {
+        access = null;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package zabra.peer.exchange;
 
 import java.util.List;
+import zabra.peer.access.ClientAccess;
 import zabra.protocol.Effect;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.HeapBytes;
@@ -55,6 +56,7 @@ public final class ClientRequest implements ReplicaMessage, WriteRequest {
      */
     private long zxid = UNKNOWN;
 
+    private ClientAccess allowedBy;
     private boolean reached;
     private boolean keeperWrite;
     private int queuedMillis;
@@ -88,6 +90,18 @@ public final class ClientRequest implements ReplicaMessage, WriteRequest {
     /** The memory that a request takes. Its identities travel with it to the leader. */
     public static long cost(int bytes, long identityBytes) {
         return REQUEST_BYTES + HeapBytes.ofArray(bytes) + identityBytes;
+    }
+
+    /**
+     * @param access what the lane has checked the request with; null if there were no rules
+     */
+    public void setAllowedBy(ClientAccess access) {
+        allowedBy = access;
+    }
+
+    /** Whether the lane has checked the request with the present access rules. */
+    public boolean isStillAllowed() {
+        return allowedBy != null && allowedBy.isCurrent();
     }
 
     public ClientHandle connection() {

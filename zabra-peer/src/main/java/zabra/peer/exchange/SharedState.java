@@ -1,5 +1,6 @@
 package zabra.peer.exchange;
 
+import zabra.peer.access.AccessControl;
 import zabra.peer.limits.MemoryBudget;
 import zabra.peer.load.Accounting;
 import zabra.peer.output.SharedPieces;
@@ -22,4 +23,6 @@ public record SharedState(
         ClientLease lease,
         Accounting accounting,
         TenantLimits limits,
+        AccessControl access,
+        EventGate eventGate,
         Extensions extensions) {}

@@ -33,5 +33,9 @@ public enum Limit {
      */
     STALLED_SENDER,
     /** A connection is closed, because its client is too far behind with its watch events. */
-    EVENTS
+    EVENTS,
+    /**
+     * A connection is closed, because access rules on trial have refused too many of its events.
+     */
+    HELD_EVENTS
 }

@@ -21,7 +21,7 @@ import zabra.tree.prepare.CreateMode;
 public final class RequestClass {
     private static final int KEPT_PARTS = 256;
 
-    /** Each part has the offset and the length of its path, and 1 if it is a create. */
+    /** Each part has the offset and the length of its path, and the code of its operation. */
     private static final int FIELDS = 3;
 
     private final JuteReader frame;
@@ -30,6 +30,7 @@ public final class RequestClass {
     private int bytes;
     private int parts;
     private boolean keeper;
+    private boolean complete;
 
     public RequestClass(JuteReader frame) {
         this.frame = frame;
@@ -51,12 +52,14 @@ public final class RequestClass {
         keeper = op.isOfKeeper();
         bytes = Integer.BYTES + RequestHeader.LENGTH + frame.remaining();
         parts = 0;
+        complete = !op.layout().beginsWithPath();
         if (op.layout() == Layout.PARTS) {
             readMulti();
-        } else if (op.layout().beginsWithPath() && frame.remaining() >= Integer.BYTES) {
+        } else if (!complete && frame.remaining() >= Integer.BYTES) {
             int length = frame.peekInt();
             if (length <= frame.remaining() - Integer.BYTES) {
                 add(frame.position() + Integer.BYTES, length, op);
+                complete = true;
             }
         }
     }
@@ -72,7 +75,7 @@ public final class RequestClass {
             }
         } catch (MarshallingException e) {
             // The server refuses the request, after it has worked on the earlier parts.
-
+            complete = false;
         }
         frame.wrap(frame.array(), start, length);
     }
@@ -95,8 +98,7 @@ public final class RequestClass {
         }
         fields[at] = offset;
         fields[at + 1] = Math.max(0, length);
-        boolean creates = part != null && part.effect() == Effect.Write.CREATES;
-        fields[at + 2] = creates && part != OpCode.CREATE_CONTAINER ? 1 : 0;
+        fields[at + 2] = (part == null ? OpCode.ERROR : part).code();
     }
 
     /** Releases the memory that a long multi has taken. */
@@ -123,6 +125,40 @@ public final class RequestClass {
     /** The number of requests that it counts as. */
     public int requests() {
         return Math.max(1, parts);
+    }
+
+    /** False if the request is malformed, so that some of its paths may be unknown. */
+    public boolean isComplete() {
+        return complete;
+    }
+
+    public OpCode op(int part) {
+        return OpCode.of(fields[FIELDS * part + 2]);
+    }
+
+    /** The array that has the paths. */
+    public byte[] array() {
+        return frame.array();
+    }
+
+    public int pathFrom(int part) {
+        return fields[FIELDS * part];
+    }
+
+    public int pathEnd(int part) {
+        return pathFrom(part) + fields[FIELDS * part + 1];
+    }
+
+    /** A new reader of the request's record. */
+    public JuteReader record() {
+        return new JuteReader().wrap(frame.array(), frame.position(), frame.remaining());
+    }
+
+    /** A new reader of what follows the path of a part. */
+    public JuteReader behindPath(int part) {
+        int from = pathEnd(part);
+        return new JuteReader()
+                .wrap(frame.array(), from, frame.position() + frame.remaining() - from);
     }
 
     /** The path of a part, cut after that many bytes. */
@@ -163,10 +199,7 @@ public final class RequestClass {
         }
         String prefix;
         try {
-            prefix =
-                    new JuteReader()
-                            .wrap(frame.array(), frame.position(), frame.remaining())
-                            .readString();
+            prefix = record().readString();
         } catch (MarshallingException e) {
             return false;
         }
@@ -194,19 +227,20 @@ public final class RequestClass {
     public int ephemeralsIn(byte[] subtree) {
         int count = 0;
         for (int part = 0; part < parts; part++) {
-            if (fields[FIELDS * part + 2] == 1 && isIn(part, subtree) && isEphemeral(part)) {
+            if (mayBeEphemeral(op(part)) && isIn(part, subtree) && isEphemeral(part)) {
                 count++;
             }
         }
         return count;
     }
 
+    private static boolean mayBeEphemeral(OpCode part) {
+        return part.effect() == Effect.Write.CREATES && part != OpCode.CREATE_CONTAINER;
+    }
+
     private boolean isEphemeral(int part) {
-        int from = fields[FIELDS * part] + fields[FIELDS * part + 1];
-        int end = frame.position() + frame.remaining();
         try {
-            return CreateMode.isEphemeral(
-                    Layout.readCreateFlags(new JuteReader().wrap(frame.array(), from, end - from)));
+            return CreateMode.isEphemeral(Layout.readCreateFlags(behindPath(part)));
         } catch (MarshallingException e) {
             return false;
         }

@@ -6,9 +6,6 @@ import zabra.tree.acl.IpAuthProvider;
 
 /** The socket of a client. Only the connection's lane thread calls it. */
 public interface Transport {
-    /** The scheme of the system user who runs the server. No login can prove it. */
-    String LOCAL_SCHEME = "local";
-
     /** Queues bytes for the client; they are copied before this returns. */
     void send(byte[] bytes, int offset, int length);
 

@@ -3,7 +3,11 @@ package zabra.peer.read;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
+import zabra.peer.access.AccessControl;
+import zabra.peer.access.ClientAccess;
+import zabra.peer.access.Need;
 import zabra.peer.exchange.ClientHandle;
+import zabra.peer.exchange.EventGate;
 import zabra.peer.exchange.SharedState;
 import zabra.peer.limits.Limit;
 import zabra.peer.limits.MemoryBudget;
@@ -44,6 +48,8 @@ public final class ReadExecutor {
     private final DataTree tree;
     private final Watches watches;
     private final Acls acls;
+    private final AccessControl access;
+    private final EventGate eventGate;
 
     private final MemoryBudget budget;
     private final ReplySizes sizes;
@@ -56,6 +62,8 @@ public final class ReadExecutor {
         this.tree = shared.tree();
         this.watches = shared.watches();
         this.acls = shared.acls();
+        this.access = shared.access();
+        this.eventGate = shared.eventGate();
         this.budget = shared.budget();
         this.events = events;
         this.content = new ZnodeContent(tree);
@@ -226,7 +234,7 @@ public final class ReadExecutor {
             case ADDS_WATCH -> addWatch(connection, in, out);
             case CHECKS_WATCHES -> matchWatches(connection, in, false);
             case REMOVES_WATCHES -> matchWatches(connection, in, true);
-            case EPHEMERALS -> getEphemerals(connection, in, scratch.pieces, out);
+            case EPHEMERALS -> getEphemerals(connection, in, identities, scratch.pieces, out);
             case DESCENDANT_COUNT -> getAllChildrenNumber(in, identities, scratch, out);
             case IDENTITIES -> whoAmI(identities, out);
             case RESTORES_WATCHES -> throw new IllegalArgumentException(op + " has no reply body");
@@ -416,8 +424,10 @@ public final class ReadExecutor {
                         watches,
                         watcher,
                         (type, path) -> {
-                            EventBlock.writeFrame(out, type, path, WatchReplay.REPLAY_ZXID);
-                            scratch.pieces.moveIfLong(out);
+                            if (eventGate.passes(watcher, type, path)) {
+                                EventBlock.writeFrame(out, type, path, WatchReplay.REPLAY_ZXID);
+                                scratch.pieces.moveIfLong(out);
+                            }
                         },
                         request.relativeZxid())
                 .replay(
@@ -440,9 +450,17 @@ public final class ReadExecutor {
     }
 
     private ErrorCode getEphemerals(
-            ClientHandle connection, JuteReader in, ReplyPieces pieces, JuteWriter out) {
+            ClientHandle connection,
+            JuteReader in,
+            List<Id> identities,
+            ReplyPieces pieces,
+            JuteWriter out) {
         String prefix = ReplySizes.prefix(in);
         List<String> paths = tree.ephemerals(connection.sessionId(), prefix);
+        if (!access.state().isIdle()) {
+            ClientAccess rights = connection.access(access, identities);
+            paths = paths.stream().filter(path -> rights.allows(path, Need.STAT)).toList();
+        }
         out.writeInt(paths.size());
         paths.forEach(path -> pieces.moveIfLong(out.writeString(path)));
         return ErrorCode.OK;

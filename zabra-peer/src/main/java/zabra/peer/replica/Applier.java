@@ -5,9 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import zabra.consensus.quorum.Membership;
+import zabra.peer.access.AccessControl;
 import zabra.peer.ensemble.RareBranch;
 import zabra.peer.exchange.ClientHandle;
 import zabra.peer.exchange.ClientRequest;
+import zabra.peer.exchange.EventGate;
 import zabra.peer.exchange.Mailbox;
 import zabra.peer.exchange.SharedState;
 import zabra.peer.exchange.TreeLock;
@@ -58,6 +60,8 @@ final class Applier {
     private final SlowRequests slow;
     private final Responder responder;
     private final TenantLimits limits;
+    private final AccessControl access;
+    private final EventGate eventGate;
     private final DigestHistory digests = new DigestHistory();
     private final ArrayDeque<Proposal> logged = new ArrayDeque<>(4096);
     private final AppendTimes appendTimes = new AppendTimes();
@@ -101,7 +105,10 @@ final class Applier {
         this.slow = new SlowRequests(shared.accounting().slow(), serving);
         this.responder = new Responder(shared, events, stats, audit, slow);
         this.limits = shared.limits();
+        this.access = shared.access();
+        this.eventGate = shared.eventGate();
         limits.reload(tree, clock.monotonicMillis());
+        readAccess();
         this.committed = tree.lastZxid();
         this.delivered = tree.lastZxid();
         this.lastZxid = tree.lastZxid();
@@ -204,7 +211,11 @@ final class Applier {
 
     /** Replaces the tree by another one. The transactions in the log do not continue it. */
     void replace(DataTree other) {
-        changeTree(() -> tree.become(other));
+        changeTree(() -> {
+            tree.become(other);
+            eventGate.clear();
+            readAccess();
+        });
         limits.reload(tree, clock.monotonicMillis());
         logged.forEach(memory::remove);
         logged.clear();
@@ -212,6 +223,10 @@ final class Applier {
         committed = tree.lastZxid();
         delivered = tree.lastZxid();
         lastZxid = tree.lastZxid();
+    }
+
+    private void readAccess() {
+        access.update(tree, clock.wallMillis(), clock.monotonicMillis());
     }
 
     /** See {@link DataTree#unload}. */
@@ -431,6 +446,10 @@ final class Applier {
         stats.lastTxnAt(txn.timeMillis());
         audit.applying(txn, tree);
         tree.apply(txn, watches, asked == null ? null : responder.stats());
+        if (AccessControl.isChangedBy(txn.txn()) && !txn.txn().isFailed()) {
+            readAccess();
+            eventGate.release(txn.zxid());
+        }
         if (txn.zxid() > comparableAfter) {
             if (txn.hasDigest() && txn.digest() != tree.digest()) {
                 events.digestMismatch(txn.zxid(), txn.digest(), tree.digest());

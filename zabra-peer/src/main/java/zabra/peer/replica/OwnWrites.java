@@ -2,6 +2,9 @@ package zabra.peer.replica;
 
 import java.util.ArrayList;
 import java.util.List;
+import zabra.peer.access.AccessControl;
+import zabra.peer.access.AccessState;
+import zabra.peer.access.StoredAccess;
 import zabra.protocol.Id;
 import zabra.protocol.JuteWriter;
 import zabra.protocol.OpCode;
@@ -25,12 +28,15 @@ final class OwnWrites {
     private final LeaderSessions sessions;
     private final Proposer proposer;
     private final WaitingRequests waiting;
+    private final AccessControl access;
+    private boolean revertWaits;
 
     OwnWrites(ReplicaParts parts, Proposer proposer, WaitingRequests waiting) {
         this.tree = parts.tree();
         this.sessions = parts.leaderSessions();
         this.proposer = proposer;
         this.waiting = waiting;
+        this.access = parts.shared().access();
     }
 
     /** Proposes the session at once. The caller has waited for its turn. */
@@ -85,6 +91,26 @@ final class OwnWrites {
     void deleteContainer(String path, long mzxid) {
         JuteWriter body = new JuteWriter().writeString(path).writeLong(mzxid);
         waiting.inOrder(() -> propose(0, 0, OpCode.DELETE_CONTAINER, record(body)));
+    }
+
+    /** Ends a trial of access rules whose time is over, unless they change meanwhile. */
+    void revertAccess(long wallMillis, long monotonicMillis) {
+        AccessState state = access.state();
+        if (revertWaits || state.revertsInMillis(wallMillis, monotonicMillis) > 0) {
+            return;
+        }
+        revertWaits = true;
+        JuteWriter body =
+                new JuteWriter()
+                        .writeString(StoredAccess.PATH)
+                        .writeString(state.stored().reverted().text())
+                        .writeInt(state.version());
+        waiting.inOrder(() -> {
+            revertWaits = false;
+            if (access.state().zxid() == state.zxid()) {
+                propose(0, 0, OpCode.SET_DATA, record(body));
+            }
+        });
     }
 
     /** See {@link Replica#changeMembers}. */

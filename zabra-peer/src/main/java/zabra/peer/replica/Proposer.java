@@ -2,6 +2,8 @@ package zabra.peer.replica;
 
 import zabra.consensus.Consensus;
 import zabra.consensus.zab.Link;
+import zabra.peer.access.AccessControl;
+import zabra.peer.access.StoredAccess;
 import zabra.peer.exchange.ClientRequest;
 import zabra.peer.load.Accounting;
 import zabra.peer.load.RequestClass;
@@ -33,6 +35,7 @@ final class Proposer {
     private final ReplicaStats stats;
     private final DataTree tree;
     private final Clock clock;
+    private final ReplicaAccess access;
     private final TxnEncoder encoder = new TxnEncoder();
 
     Proposer(ReplicaParts parts, Consensus consensus) {
@@ -45,6 +48,7 @@ final class Proposer {
         this.stats = parts.stats();
         this.tree = parts.tree();
         this.clock = parts.ports().clock();
+        this.access = new ReplicaAccess(parts.shared().access());
     }
 
     /** Whether this server makes transactions. All methods but {@link #reset} require it. */
@@ -67,20 +71,28 @@ final class Proposer {
         if (sessions.check(request.sessionId(), request.attachment()) == ErrorCode.SESSIONMOVED) {
             return new Prepared(null, ErrorCode.SESSIONMOVED);
         }
-        boolean full = memory.isFull() && !changesLimits(request);
+        if (!access.allows(request)) {
+            return new Prepared(null, ErrorCode.NOAUTH);
+        }
+        boolean full = memory.isFull() && !changesSettings(request);
         Prepared made = preparer.prepare(request, consensus.nextZxid(), clock.wallMillis(), full);
         if (made.txn() != null
                 && made.txn().txn() instanceof Txn.Failed(int error)
                 && error == ErrorCode.QUOTAEXCEEDED.code()) {
             stats.exceededQuota(request, tree);
         }
+        if (made.txn() != null && AccessControl.isChangedBy(made.txn().txn())) {
+            // Each later write is then checked with the rules that precede it in the history.
+            preparer.blockUntilApplied(made.txn().zxid());
+        }
         return made;
     }
 
-    /** An administrator must be able to limit the client that has filled the memory. */
-    private static boolean changesLimits(WriteRequest request) {
+    /** An administrator must be able to limit or refuse the client that has filled the memory. */
+    private static boolean changesSettings(WriteRequest request) {
         RequestClass write = RequestClass.of(request.op(), request.body().bytes());
-        return write.parts() == 1 && write.path(0, Accounting.TEXT_MAX).equals(LimitText.PATH);
+        String path = write.parts() == 1 ? write.path(0, Accounting.TEXT_MAX) : "";
+        return path.equals(LimitText.PATH) || path.equals(StoredAccess.PATH);
     }
 
     void propose(LoggedTxn txn) {

@@ -8,6 +8,7 @@ import zabra.consensus.Consensus;
 import zabra.consensus.Effects;
 import zabra.consensus.quorum.MembershipRequest;
 import zabra.consensus.zab.Census;
+import zabra.peer.access.AccessControl;
 import zabra.peer.durable.DurableStep;
 import zabra.peer.durable.Journal;
 import zabra.peer.durable.StepResult;
@@ -77,6 +78,7 @@ public final class Replica implements ReplicaInbox {
     private final ReplicaMemory memory;
     private final LongWork longWork;
     private final Accounting accounting;
+    private final AccessControl access;
 
     /** Null for a single server. */
     private final ZabAdapter member;
@@ -123,6 +125,7 @@ public final class Replica implements ReplicaInbox {
         treeLock = shared.treeLock();
         watches = shared.watches();
         accounting = shared.accounting();
+        access = shared.access();
         journal = ports.journal();
         clock = ports.clock();
         events = ports.events();
@@ -377,11 +380,7 @@ public final class Replica implements ReplicaInbox {
         removeWatches();
         boolean primary = requests.proposer().isPrimary();
         if (tick) {
-            accounting.expire(nowMillis);
-            sessions.expireLocal(nowMillis);
-            if (primary) {
-                sessions.leader().expire(nowMillis);
-            }
+            expire(primary);
         }
         if (primary) {
             sessions.leader().expired().close(nowMillis, requests.own()::closeSession);
@@ -408,6 +407,17 @@ public final class Replica implements ReplicaInbox {
                 || requests.waiting().canContinue()
                 || !closed.isEmpty()
                 || longWork.hasDeferred();
+    }
+
+    private void expire(boolean primary) {
+        long wallMillis = clock.wallMillis();
+        access.setTime(wallMillis);
+        accounting.expire(nowMillis);
+        sessions.expireLocal(nowMillis);
+        if (primary) {
+            sessions.leader().expire(nowMillis);
+            requests.own().revertAccess(wallMillis, nowMillis);
+        }
     }
 
     /** Requests for which there is no time left only join those that wait. */

@@ -34,6 +34,7 @@ final class Responder {
 
     private final DataTree tree;
     private final ReadExecutor reads;
+    private final ReplicaAccess access;
     private final PeerEvents events;
     private final ReplicaStats stats;
     private final Account replyBytes;
@@ -55,6 +56,7 @@ final class Responder {
             SlowRequests slow) {
         this.tree = shared.tree();
         this.reads = new ReadExecutor(shared, events);
+        this.access = new ReplicaAccess(shared.access());
         this.events = events;
         this.stats = stats;
         this.replyBytes = shared.budget().of(MemoryKind.REPLIES);
@@ -134,6 +136,10 @@ final class Responder {
             ReplyFrames.writeReply(batch.frames, request.xid(), -1, refusal);
             complete(request, OutputBatch.Kind.CLOSE);
             return;
+        }
+        // A sync shows nothing of the tree, and the lanes send their own.
+        if (refusal == null && request.op() != OpCode.SYNC && !access.allows(request)) {
+            refusal = ErrorCode.NOAUTH;
         }
         if (refusal != null) {
             audit.answered(request, null);

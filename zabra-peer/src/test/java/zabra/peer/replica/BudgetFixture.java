@@ -6,11 +6,13 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
+import zabra.peer.access.AccessControl;
 import zabra.peer.durable.DurableStep;
 import zabra.peer.durable.Journal;
 import zabra.peer.exchange.ClientHandle;
 import zabra.peer.exchange.ClientLease;
 import zabra.peer.exchange.ClientRequest;
+import zabra.peer.exchange.EventGate;
 import zabra.peer.exchange.Extensions;
 import zabra.peer.exchange.Mailbox;
 import zabra.peer.exchange.OutputBatch;
@@ -70,6 +72,7 @@ final class BudgetFixture {
     BudgetFixture(MemoryLimits limits) {
         MemoryBudget budget = new MemoryBudget(limits);
         Acls acls = new Acls(List.of(new IpAuthProvider()), false);
+        AccessControl access = new AccessControl(acls, limits.budgetBytes());
         shared =
                 new SharedState(
                         tree,
@@ -83,6 +86,8 @@ final class BudgetFixture {
                         new ClientLease(0),
                         Accounting.of(limits.budgetBytes(), 0),
                         new TenantLimits(),
+                        access,
+                        new EventGate(access, limits.budgetBytes()),
                         new Extensions(Extensions.Options.NONE, true));
         Ports all = new Ports();
         ports = new PeerPorts(all, all, all, new Random(1), all);

@@ -3,6 +3,7 @@ package zabra.server.admin;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import zabra.network.http.HttpCall;
 import zabra.protocol.Acl;
@@ -26,15 +27,22 @@ public final class AdminAccess {
     private final Acls acls;
     private final X509AuthProvider x509;
     private final Supplier<List<Acl>> root;
+    private final Predicate<List<Id>> restricted;
     private final boolean forwarded;
 
     /**
      * @param x509 maps certificates to identities
      * @param root the ACL of the root znode
+     * @param restricted whether access rules apply to these identities
      * @param forwarded whether to trust {@code X-Forwarded-For}
      */
     public AdminAccess(
-            Acls acls, X509AuthProvider x509, Supplier<List<Acl>> root, boolean forwarded) {
+            Acls acls,
+            X509AuthProvider x509,
+            Supplier<List<Acl>> root,
+            Predicate<List<Id>> restricted,
+            boolean forwarded) {
+        this.restricted = restricted;
         this.acls = acls.enforced();
         this.x509 = x509;
         this.root = root;
@@ -67,6 +75,15 @@ public final class AdminAccess {
         if (identities.isEmpty()) {
             return Optional.of(AdminAnswer.error(UNAUTHORIZED, "Not authenticated"));
         }
+        if (restricted.test(identities)) {
+            // A snapshot has the whole tree, and any client may once have set the root's ACL.
+            return Optional.of(
+                    AdminAnswer.error(
+                            FORBIDDEN,
+                            "Not authorized",
+                            "access rules are in force, so this identity must also be in"
+                                    + " load.administrators"));
+        }
         return acls.allowsAllByName(root.get(), identities)
                 ? Optional.empty()
                 : Optional.of(
@@ -88,7 +105,7 @@ public final class AdminAccess {
             return List.of();
         }
         if (scheme.equals(X509AuthProvider.SCHEME)) {
-            return call.subject().map(x509::identities).orElse(List.of());
+            return call.certificate().map(x509::identities).orElse(List.of());
         }
         byte[] proof = parts.length < 2 ? null : parts[1].getBytes(StandardCharsets.UTF_8);
         return provider.authenticate(proof, host) instanceof Authentication.Accepted(List<Id> ids)

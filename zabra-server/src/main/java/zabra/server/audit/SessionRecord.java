@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import zabra.json.JsonObject;
 import zabra.json.JsonReader;
-import zabra.peer.port.Transport;
 import zabra.protocol.Id;
 import zabra.protocol.Zxid;
+import zabra.tree.acl.Acls;
 
 /**
  * A connection that wrote in a session.
@@ -36,7 +36,7 @@ public record SessionRecord(long session, Instant time, String address, List<Str
     private static String name(Id id) {
         String name =
                 switch (id.scheme()) {
-                    case "digest", "sasl", "x509", Transport.LOCAL_SCHEME ->
+                    case "digest", "sasl", "x509", Acls.LOCAL_SCHEME ->
                             id.scheme() + ":" + AuditEntry.name(id);
                     // The id of another scheme may be a secret.
                     default -> id.scheme();

@@ -1,8 +1,12 @@
 package zabra.server.checklist;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import zabra.network.tls.ClientAuth;
+import zabra.peer.access.AccessControl;
+import zabra.peer.access.AccessState;
+import zabra.peer.access.Rules;
 import zabra.protocol.Acl;
 import zabra.protocol.Id;
 import zabra.server.config.AuthConfig;
@@ -18,7 +22,11 @@ final class OpenTree {
 
     private OpenTree() {}
 
-    static Finding check(ServerConfig config, List<Acl> root) {
+    static Finding check(ServerConfig config, List<Acl> root, AccessState access) {
+        Rules rules = access.enforced();
+        if (rules != null && !rules.letsStrangersChangeRoot()) {
+            return Finding.ok(ID, "Access rules keep strangers from writing.");
+        }
         if (admitsOnlyKnownClients(config)) {
             return Finding.ok(ID, "Only clients with a login or a certificate can connect.");
         }
@@ -32,10 +40,30 @@ final class OpenTree {
             return Finding.warning(
                     ID,
                     "The tree is open to everybody: any client may change /.",
-                    "Set ACLs, also on /, or require a login: docs/security.md");
+                    "Lock it with zabra access (docs/access.md), or require a login.");
         }
         return Finding.ok(
                 ID, "The ACL of / keeps strangers from writing. Other ACLs were not read.");
+    }
+
+    /** What may be wrong with the access rules in force. */
+    static List<Finding> ofRules(AccessControl access) {
+        List<Finding> found = new ArrayList<>();
+        for (long sid : access.ignoringServers()) {
+            found.add(
+                    Finding.warning(
+                            "access-ignored",
+                            "Server " + sid + " serves clients, and may ignore the access rules.",
+                            "Update or stop that server: docs/access.md#older-servers"));
+        }
+        if (access.state().enforced() != null && !access.state().problem().isEmpty()) {
+            found.add(
+                    Finding.critical(
+                            "access-unreadable",
+                            "The access rules cannot be read, so only administrators have access.",
+                            "Run zabra access off, and apply the rules again."));
+        }
+        return found;
     }
 
     private static boolean admitsOnlyKnownClients(ServerConfig config) {

@@ -147,7 +147,8 @@ public final class OwnFacts {
         try {
             List<Finding> found = new ArrayList<>(limits(status.capacityWarnings()));
             found.addAll(SavedCopies.check(config.dirs()));
-            found.add(OpenTree.check(config, status.rootAcl()));
+            found.add(OpenTree.check(config, status.rootAcl(), peer.access().state()));
+            found.addAll(OpenTree.ofRules(peer.access()));
             return new Seen(lastBackup.read(), found);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -3,6 +3,7 @@ package zabra.server.config;
 import static zabra.server.config.ConfigKey.Trait.LOWERS_PROTECTION;
 import static zabra.server.config.ConfigKey.Trait.PROTECTS;
 import static zabra.server.config.ConfigKey.Trait.SECRET;
+import static zabra.server.config.Values.alternativeNames;
 import static zabra.server.config.Values.digestAlgorithm;
 import static zabra.server.config.Values.exactlyYesOrNo;
 import static zabra.server.config.Values.identities;
@@ -53,6 +54,11 @@ final class AccessKeys {
             KEYS.prefixed("enforce.auth.schemes", list("schemes, separated by commas"), List.of())
                     .with(PROTECTS)
                     .means("the schemes that count for this");
+    static final Applied<String> ALT_NAME_PATTERN =
+            KEYS.own("tls.identityPattern", alternativeNames(), "")
+                    .means(
+                            "the [alternative names](access.md#certificates-without-a-subject) of a"
+                                    + " client's certificate that become `san` identities");
     static final Applied<List<Id>> LOAD_ADMINISTRATORS =
             KEYS.own("load.administrators", identities(), List.of())
                     .means(

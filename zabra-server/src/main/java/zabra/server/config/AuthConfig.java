@@ -22,6 +22,8 @@ import zabra.network.sasl.SaslOptions;
  * @param ensembleNames the names that scheme {@code ensemble} accepts
  * @param enforceEnabled sessions without an identity of {@code enforceSchemes} are refused
  * @param enforceSchemes the schemes that satisfy {@code enforceEnabled}
+ * @param altNamePattern chooses the alternative names of a certificate that are identities; empty
+ *     for none
  */
 public record AuthConfig(
         boolean skipAcl,
@@ -37,7 +39,8 @@ public record AuthConfig(
         Optional<SaslOptions> sasl,
         Set<String> ensembleNames,
         boolean enforceEnabled,
-        List<String> enforceSchemes) {
+        List<String> enforceSchemes,
+        String altNamePattern) {
     public static final AuthConfig DEFAULT =
             new AuthConfig(
                     false,
@@ -58,6 +61,40 @@ public record AuthConfig(
     public AuthConfig {
         ensembleNames = Set.copyOf(ensembleNames);
         enforceSchemes = List.copyOf(enforceSchemes);
+    }
+
+    /** Without identities from alternative names. */
+    public AuthConfig(
+            boolean skipAcl,
+            boolean digestEnabled,
+            String digestAlgorithm,
+            String superDigest,
+            boolean ensembleEnabled,
+            boolean keyEnabled,
+            boolean x509Enabled,
+            String x509SuperUser,
+            boolean saslEnabled,
+            String anySaslUser,
+            Optional<SaslOptions> sasl,
+            Set<String> ensembleNames,
+            boolean enforceEnabled,
+            List<String> enforceSchemes) {
+        this(
+                skipAcl,
+                digestEnabled,
+                digestAlgorithm,
+                superDigest,
+                ensembleEnabled,
+                keyEnabled,
+                x509Enabled,
+                x509SuperUser,
+                saslEnabled,
+                anySaslUser,
+                sasl,
+                ensembleNames,
+                enforceEnabled,
+                enforceSchemes,
+                "");
     }
 
     /** Without the secret. */

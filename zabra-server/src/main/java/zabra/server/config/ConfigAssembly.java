@@ -143,7 +143,8 @@ final class ConfigAssembly {
                 SaslKeys.options(settings, families.superUsers()),
                 Set.copyOf(settings.get(AccessKeys.ENSEMBLE_NAMES)),
                 enforce,
-                schemes);
+                schemes,
+                settings.get(AccessKeys.ALT_NAME_PATTERN));
     }
 
     /** An unavailable scheme would lock all clients out. ZooKeeper refuses it, too. */

@@ -12,6 +12,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 import zabra.protocol.Id;
 import zabra.protocol.Paths;
@@ -203,6 +205,22 @@ record Values<T>(Function<String, T> parse, String allowed, Otherwise<T> otherwi
                 allowed);
     }
 
+    static Values<String> alternativeNames() {
+        return new Values<>(
+                        text -> {
+                            if (!text.matches("(URI|DNS|email):.+")) {
+                                throw new IllegalArgumentException("it names no kind");
+                            }
+                            try {
+                                return Pattern.compile(text).pattern();
+                            } catch (PatternSyntaxException e) {
+                                throw new IllegalArgumentException(e.getDescription(), e);
+                            }
+                        },
+                        "URI:, DNS: or email:, and then a regular expression")
+                .orNothing();
+    }
+
     static Values<Path> directory() {
         return new Values<>(
                 text -> {
@@ -282,7 +300,7 @@ record Values<T>(Function<String, T> parse, String allowed, Otherwise<T> otherwi
                             case "digest" -> new DigestAuthProvider().isValid(parts[1]);
                             case "world" -> parts[1].equals(Id.ANYONE.id());
                             case "sasl" -> parts[1].matches("[^,]+");
-                            case "x509" -> !parts[1].isEmpty();
+                            case "x509", "san" -> !parts[1].isEmpty();
                             default -> false;
                         };
         if (!valid) {

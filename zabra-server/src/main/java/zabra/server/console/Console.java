@@ -13,6 +13,7 @@ import zabra.network.timer.PeriodicTask;
 import zabra.network.tls.Certificates;
 import zabra.peer.port.Clock;
 import zabra.protocol.Id;
+import zabra.server.access.AccessZnodes;
 import zabra.server.config.ServerConfig;
 import zabra.server.console.ConsolePages.Access;
 import zabra.server.status.ServerStatus;
@@ -35,6 +36,7 @@ public final class Console implements AutoCloseable {
             ClientListener listener,
             TreeBrowser browser,
             MemberRequests members,
+            AccessZnodes access,
             Predicate<List<Id>> isAdministrator,
             Certificates certificates,
             Clock clock) {
@@ -79,6 +81,7 @@ public final class Console implements AutoCloseable {
         pages.add("set-acl", Access.WRITE, tree::setAcl);
         pages.add("delete-below", Access.WRITE, tree::deleteBelow);
         new LoadApi(members, status, browser, administrators).addTo(pages);
+        pages.add("access", Access.READ, new AccessApi(access, administrators)::overview);
         pages.add("set-limit", Access.WRITE, LimitsApi::setLimit);
         pages.add("remove-limit", Access.WRITE, LimitsApi::removeLimit);
     }

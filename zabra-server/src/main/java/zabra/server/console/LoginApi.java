@@ -50,8 +50,8 @@ final class LoginApi {
         if (ipIdentity) {
             identities.add(new Id(IpAuthProvider.SCHEME, call.remoteHost()));
         }
-        call.subject()
-                .map(new X509AuthProvider(auth.x509SuperUser())::identities)
+        call.certificate()
+                .map(new X509AuthProvider(auth.x509SuperUser(), auth.altNamePattern())::identities)
                 .ifPresent(identities::addAll);
         return new LocalConnection.Client(
                 call.remoteHost(), call.secure(), List.copyOf(identities));

@@ -78,7 +78,7 @@ public final class ReportService {
 
     /** Whether a console would show the members to a user without any identity. */
     public static boolean showsMembersToAnybody(AuthConfig auth, TreeBrowser browser) {
-        return LoginApi.isAdmitted(auth, List.of()) && browser.showsMembers(List.of());
+        return LoginApi.isAdmitted(auth, List.of()) && browser.isConfigOpen();
     }
 
     static JsonObject request(UserSession user, boolean delete, String path) {

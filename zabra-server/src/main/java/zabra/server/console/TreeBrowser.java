@@ -5,6 +5,8 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import zabra.json.JsonObject;
+import zabra.peer.access.AccessControl;
+import zabra.peer.access.Need;
 import zabra.peer.exchange.TreeLock;
 import zabra.peer.tenant.LimitText;
 import zabra.protocol.Acl;
@@ -18,15 +20,17 @@ import zabra.tree.acl.Acls;
 
 /**
  * Lists and searches children for the console. The client protocol can only return all children at
- * once, so this class reads the tree itself. It checks the ACL as {@code getChildren} does, and
- * holds the tree lock for one slice of children at a time. Thread-safe.
+ * once, so this class reads the tree itself. It checks the ACL and the access rules as {@code
+ * getChildren} does, and holds the tree lock for one slice of children at a time. Thread-safe.
  */
 public final class TreeBrowser {
     private final DataTree tree;
     private final TreeLock lock;
     private final Acls acls;
+    private final AccessControl access;
 
-    public TreeBrowser(DataTree tree, TreeLock lock, Acls acls) {
+    public TreeBrowser(DataTree tree, TreeLock lock, Acls acls, AccessControl access) {
+        this.access = access;
         this.tree = tree;
         this.lock = lock;
         this.acls = acls;
@@ -110,8 +114,17 @@ public final class TreeBrowser {
         return isReadable("/zookeeper/config", identities);
     }
 
+    /** Whether the ACL lets everybody read the members. Access rules do not apply to monitoring. */
+    boolean isConfigOpen() {
+        ZnodeView view = new ZnodeView();
+        return lock.read(() ->
+                !tree.isUnloaded()
+                        && tree.find("/zookeeper/config", view)
+                        && acls.allows(view.acl(), Acl.READ, List.of()));
+    }
+
     boolean isReadable(String path, List<Id> identities) {
-        return read(path, new ZnodeView(), identities, () -> true).isPresent();
+        return read(path, Need.READ, new ZnodeView(), identities, () -> true).isPresent();
     }
 
     /** Returns false if the znode is gone, or the user may not read it. */
@@ -125,7 +138,7 @@ public final class TreeBrowser {
         Optional<Long> next = Optional.of(0L);
         while (next.isPresent() && next.get() >= 0 && !enough.getAsBoolean()) {
             long cursor = next.get();
-            next = read(path, view, identities, () -> view.childSlice(cursor, visitor));
+            next = read(path, Need.READ, view, identities, () -> view.childSlice(cursor, visitor));
 
             Thread.yield();
         }
@@ -142,6 +155,7 @@ public final class TreeBrowser {
         }
         return read(
                         path,
+                        Need.STAT,
                         view,
                         identities,
                         () -> {
@@ -154,11 +168,12 @@ public final class TreeBrowser {
     }
 
     private <T> Optional<T> read(
-            String path, ZnodeView view, List<Id> identities, Supplier<T> reader) {
+            String path, Need need, ZnodeView view, List<Id> identities, Supplier<T> reader) {
         return lock.read(() ->
                 !tree.isUnloaded()
                                 && tree.find(path, view)
                                 && acls.allows(view.acl(), Acl.READ, identities)
+                                && access.of(identities).allows(path, need)
                         ? Optional.of(reader.get())
                         : Optional.empty());
     }

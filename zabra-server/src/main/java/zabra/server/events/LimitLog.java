@@ -86,6 +86,9 @@ public final class LimitLog {
             case EVENTS ->
                     "Closing the connection of {}: it reads its watch events too slowly, and they"
                             + " have filled the memory budget";
+            case HELD_EVENTS ->
+                    "Closing the connection of {}: the access rules on trial refuse its watch"
+                            + " events, and there is no room to keep them. Run zabra access";
         };
     }
 

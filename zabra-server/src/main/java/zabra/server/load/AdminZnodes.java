@@ -1,10 +1,12 @@
 package zabra.server.load;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import zabra.json.JsonObject;
 import zabra.json.JsonRecords;
 import zabra.network.client.ClientListener;
 import zabra.peer.Peer;
@@ -21,6 +23,8 @@ import zabra.protocol.OpCode;
 import zabra.protocol.Paths;
 import zabra.protocol.Printable;
 import zabra.protocol.quorum.QuorumMessage.MoveLeader;
+import zabra.server.access.AccessReports;
+import zabra.server.access.AccessZnodes;
 import zabra.server.capacity.CapacityMonitor;
 import zabra.server.capacity.ChildPages;
 import zabra.server.checklist.OwnFacts;
@@ -40,6 +44,7 @@ public final class AdminZnodes implements AdminRequests {
     private final TreeReports tree;
     private final CapacityMonitor capacity;
     private final OwnFacts facts;
+    private final AccessZnodes access;
 
     private AdminZnodes(
             Peer peer,
@@ -47,8 +52,10 @@ public final class AdminZnodes implements AdminRequests {
             Clock clock,
             ServerEvents events,
             CapacityMonitor capacity,
-            OwnFacts facts) {
+            OwnFacts facts,
+            AccessZnodes access) {
         this.facts = facts;
+        this.access = access;
         this.capacity = capacity;
         this.peer = peer;
         this.clock = clock;
@@ -65,8 +72,10 @@ public final class AdminZnodes implements AdminRequests {
             ServerEvents events,
             CapacityMonitor capacity,
             OwnFacts facts,
+            AccessZnodes access,
             List<Id> administrators) {
-        AdminZnodes znodes = new AdminZnodes(peer, listener, clock, events, capacity, facts);
+        AdminZnodes znodes =
+                new AdminZnodes(peer, listener, clock, events, capacity, facts, access);
         peer.connections().administer(znodes, administrators);
         peer.limits().onChange(znodes::logLimits);
         if (peer.limits().current().znodeVersion() >= 0) {
@@ -109,7 +118,27 @@ public final class AdminZnodes implements AdminRequests {
                 });
     }
 
+    /** These reports may wait for other members, so they do not delay the others. */
+    private AdminRequests.Answer answerAccess(AdminRequests.Request request) {
+        if (request.op() != OpCode.GET_DATA) {
+            return AdminRequests.Answer.of(ErrorCode.NONODE);
+        }
+        String json;
+        try {
+            json =
+                    access.answer(
+                            request.path().substring(AccessReports.PATH.length()),
+                            request.identities());
+        } catch (IOException e) {
+            json = new JsonObject().put("failure", e.getMessage()).toString();
+        }
+        return new AdminRequests.Answer(ErrorCode.OK, json);
+    }
+
     private AdminRequests.Answer answer(AdminRequests.Request request) {
+        if (Paths.isIn(request.path(), AccessReports.PATH)) {
+            return answerAccess(request);
+        }
         Step step = Step.of(request.path());
         boolean dryRun = step.name().equals(LeaderMove.CHECK);
         return request.op() == OpCode.GET_DATA && (dryRun || step.name().equals(LeaderMove.MOVE))

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import zabra.peer.access.AccessControl;
 import zabra.peer.limits.Limit;
 import zabra.peer.limits.MemoryBudget;
 import zabra.peer.limits.MemoryKind;
@@ -45,6 +46,7 @@ public final class DeclaredMetrics {
         ClientPorts.declare(OTHERS.part(s -> s.ports));
         memory(OTHERS);
         limits(OTHERS);
+        access(OTHERS.part(s -> s.peer.access()));
     }
 
     private DeclaredMetrics() {}
@@ -273,6 +275,22 @@ public final class DeclaredMetrics {
                         "capacity_used_ratio",
                         "how near each [limit](monitoring.md#capacity-warnings) is")
                 .decimal(Double::doubleValue);
+    }
+
+    private static void access(MetricTable<AccessControl> t) {
+        t.own("access_rules_enforced", "1 while [access rules](access.md) are in force")
+                .flag(access -> access.state().enforced() != null);
+        t.byKey(AccessControl::refusedByBlock)
+                .own(
+                        "access_refused_count",
+                        "requests and events that the rules refused, by the client's first block")
+                .count(Long::longValue);
+        t.own("access_would_refuse_count", "those that rehearsed rules would have refused")
+                .count(AccessControl::wouldRefuseCount);
+        t.own(
+                        "access_ignoring_servers",
+                        "connected servers that may [ignore the rules](access.md#older-servers)")
+                .gauge(access -> access.ignoringServers().size());
     }
 
     /** The values that are to be shown, by the names of the constants. */

@@ -14,6 +14,7 @@ import zabra.tree.acl.DigestAuthProvider;
 import zabra.tree.acl.EnsembleAuthProvider;
 import zabra.tree.acl.IpAuthProvider;
 import zabra.tree.acl.KeyAuthProvider;
+import zabra.tree.acl.SanAuthProvider;
 import zabra.tree.acl.SaslAuthProvider;
 import zabra.tree.acl.X509AuthProvider;
 
@@ -47,6 +48,7 @@ public final class AuthProviders {
         }
         if (config.x509Enabled()) {
             providers.add(x509);
+            providers.add(new SanAuthProvider());
         }
         if (config.saslEnabled()) {
             providers.add(new SaslAuthProvider(config.anySaslUser()));

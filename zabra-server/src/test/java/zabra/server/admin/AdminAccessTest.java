@@ -16,12 +16,15 @@ import zabra.tree.acl.Acls;
 import zabra.tree.acl.IpAuthProvider;
 
 class AdminAccessTest {
-    private static boolean allows(int permissions, boolean behindProxy, String forwardedFor) {
+    private boolean restricted;
+
+    private boolean allows(int permissions, boolean behindProxy, String forwardedFor) {
         AdminAccess access =
                 new AdminAccess(
                         new Acls(List.of(new IpAuthProvider()), false),
                         null,
                         () -> List.of(new Acl(permissions, new Id("ip", "192.0.2.1"))),
+                        _ -> restricted,
                         behindProxy);
         HttpCall call =
                 new HttpCall(
@@ -48,5 +51,11 @@ class AdminAccessTest {
     @ValueSource(ints = {Acl.READ, Acl.WRITE, Acl.CREATE, Acl.DELETE, Acl.ADMIN})
     void everyPermissionIsNeeded(int missing) {
         assertThat(allows(Acl.ALL & ~missing, true, "192.0.2.1")).isFalse();
+    }
+
+    @Test
+    void theRootsAclIsNoWayAroundAccessRules() {
+        restricted = true;
+        assertThat(allows(Acl.ALL, true, "192.0.2.1")).isFalse();
     }
 }

@@ -12,6 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import zabra.json.JsonObject;
+import zabra.peer.access.AccessControl;
+import zabra.peer.access.StoredAccess;
 import zabra.peer.exchange.TreeLock;
 import zabra.protocol.Acl;
 import zabra.protocol.Id;
@@ -27,8 +29,9 @@ import zabra.tree.acl.Acls;
 
 class TreeBrowserTest {
     private final DataTree tree = new DataTree(new TreeOptions(false, false, true), 1);
-    private final TreeBrowser browser =
-            new TreeBrowser(tree, new TreeLock(), new Acls(List.of(), false));
+    private final Acls acls = new Acls(List.of(), false);
+    private final AccessControl access = new AccessControl(acls, 0);
+    private final TreeBrowser browser = new TreeBrowser(tree, new TreeLock(), acls, access);
 
     private void apply(Txn txn) {
         tree.apply(new LoggedTxn(1, 0, tree.lastZxid() + 1, 0, txn, false, 0), TreeListener.NONE);
@@ -112,5 +115,20 @@ class TreeBrowserTest {
         assertThat(many.toString()).contains("\"complete\":false");
         assertThat(browser.search("/", new NameFilter("499x"), List.of()).toString())
                 .contains("\"complete\":true", "p/499x");
+    }
+
+    @Test
+    void theAccessRulesHideChildrenFromListsAndSearches() {
+        fill(1, "secret");
+        String rules = "[a]\nclient world:anyone\nznode / read";
+        byte[] data = StoredAccess.NONE.trying(rules, 1).text().getBytes(StandardCharsets.UTF_8);
+        apply(
+                new Txn.Create(
+                        OpCode.CREATE, StoredAccess.PATH, Slice.of(data), Acl.OPEN, false, -1));
+        access.update(tree, 0, 0);
+        assertThat(browser.isReadable("/p", List.of())).isFalse();
+        assertThat(names(browser.search("/", new NameFilter("secret"), List.of()))).isEmpty();
+        assertThat(names(browser.search("/", new NameFilter("secret"), List.of(Acls.SUPER))))
+                .hasSize(1);
     }
 }

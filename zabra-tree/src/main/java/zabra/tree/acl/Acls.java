@@ -16,6 +16,9 @@ public final class Acls {
     /** The identity that passes every check. It has no provider: no ACL entry can hold it. */
     public static final Id SUPER = new Id("super", "");
 
+    /** The scheme of the system user who runs the server. No login can prove it. */
+    public static final String LOCAL_SCHEME = "local";
+
     private static final String WORLD = Id.ANYONE.scheme();
     private static final String AUTH = "auth";
 
@@ -177,11 +180,16 @@ public final class Acls {
         int before = result.size();
         for (Id identity : identities) {
             AuthProvider provider = providers.get(identity.scheme());
-            if (provider != null && provider.isAuthenticating()) {
+            if (provider != null && provider.isAuthenticating() && !isNameless(identity)) {
                 result.add(new Acl(perms, identity));
             }
         }
         return result.size() > before;
+    }
+
+    /** A certificate without a subject. */
+    private static boolean isNameless(Id identity) {
+        return identity.scheme().equals(X509AuthProvider.SCHEME) && "".equals(identity.id());
     }
 
     private boolean isWellFormed(Id id) {

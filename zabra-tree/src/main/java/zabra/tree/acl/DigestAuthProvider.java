@@ -95,6 +95,11 @@ public final class DigestAuthProvider implements AuthProvider {
         return user(id);
     }
 
+    /** The user's name; empty if the login had no colon, because it may then be a password. */
+    public String safeName(String id) {
+        return digest(algorithm, user(id)).equals(id) ? "" : user(id);
+    }
+
     /** All before the first colon. */
     static String user(String id) {
         int colon = id.indexOf(':');

@@ -4,11 +4,11 @@ package zabra.tree.acl;
  * The texts of IP addresses: IPv4 as four decimal numbers, IPv6 as groups of hexadecimal digits
  * with at most one {@code ::}. No host names, scopes or IPv4 inside IPv6.
  */
-final class IpAddress {
+public final class IpAddress {
     private IpAddress() {}
 
     /** 4 or 16 bytes; null where {@code text} is no address. */
-    static byte[] parse(String text) {
+    public static byte[] parse(String text) {
         return text.indexOf(':') < 0 ? parseV4(text) : parseV6(text);
     }
 

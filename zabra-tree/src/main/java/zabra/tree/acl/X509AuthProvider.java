@@ -1,24 +1,32 @@
 package zabra.tree.acl;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import javax.security.auth.x500.X500Principal;
 import zabra.protocol.Id;
 
 /**
  * Scheme {@code x509}: a client is whom the certificate names that it showed when it connected by
  * TLS. The identity, which is also the ACL id, is the certificate's subject as RFC 2253 writes it:
- * {@code CN=alice,O=Example}.
+ * {@code CN=alice,O=Example}. Many certificates have an empty subject, so that identity matches no
+ * ACL entry.
  */
 public final class X509AuthProvider implements AuthProvider {
     public static final String SCHEME = "x509";
 
     private final String superUser;
 
+    /** Null if alternative names do not count. */
+    private final Pattern alternativeNames;
+
     /**
      * @param superUser the subject that is also {@link Acls#SUPER}; empty for none
+     * @param namePattern see {@link SanAuthProvider}; empty for none
      */
-    public X509AuthProvider(String superUser) {
+    public X509AuthProvider(String superUser, String namePattern) {
         this.superUser = superUser;
+        this.alternativeNames = namePattern.isEmpty() ? null : Pattern.compile(namePattern);
     }
 
     @Override
@@ -26,10 +34,19 @@ public final class X509AuthProvider implements AuthProvider {
         return SCHEME;
     }
 
-    /** The super user is the client whose certificate has this subject. */
-    public List<Id> identities(String subject) {
-        Id id = new Id(SCHEME, subject);
-        return subject.equals(superUser) ? List.of(Acls.SUPER, id) : List.of(id);
+    /** All identities that the certificate proves, also those of the scheme {@code san}. */
+    public List<Id> identities(ClientCertificate certificate) {
+        List<Id> identities = new ArrayList<>();
+        if (!superUser.isEmpty() && certificate.subject().equals(superUser)) {
+            identities.add(Acls.SUPER);
+        }
+        identities.add(new Id(SCHEME, certificate.subject()));
+        if (alternativeNames != null) {
+            for (String name : SanAuthProvider.names(certificate, alternativeNames)) {
+                identities.add(new Id(SanAuthProvider.SCHEME, name));
+            }
+        }
+        return List.copyOf(identities);
     }
 
     @Override
@@ -58,7 +75,7 @@ public final class X509AuthProvider implements AuthProvider {
 
     @Override
     public boolean matches(String id, String aclId) {
-        return id.equals(aclId);
+        return !id.isEmpty() && id.equals(aclId);
     }
 
     @Override

@@ -36,7 +36,7 @@ public final class CreateMode {
         return flags == EPHEMERAL || flags == EPHEMERAL_SEQUENTIAL;
     }
 
-    static boolean isSequential(int flags) {
+    public static boolean isSequential(int flags) {
         return flags == PERSISTENT_SEQUENTIAL
                 || flags == EPHEMERAL_SEQUENTIAL
                 || flags == PERSISTENT_SEQUENTIAL_WITH_TTL;

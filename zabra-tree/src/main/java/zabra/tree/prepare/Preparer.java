@@ -283,10 +283,15 @@ public final class Preparer {
         blockedUntilZxid = NOT_BLOCKED;
     }
 
+    /** The transaction that was prepared last decides how the next ones are checked. */
+    public void blockUntilApplied(long zxid) {
+        blockedUntilZxid = zxid;
+    }
+
     /**
-     * Whether nothing may be prepared until the last transaction is applied. It closes a session
-     * with so many ephemerals that remembering their deletion could fill the heap. It has no digest
-     * for the same reason.
+     * Whether nothing may be prepared until the last transaction is applied. Either {@link
+     * #blockUntilApplied} says so, or it closes a session with so many ephemerals that remembering
+     * their deletion could fill the heap. It then has no digest for the same reason.
      */
     public boolean isBlocked() {
         return blockedUntilZxid != NOT_BLOCKED;

@@ -36,6 +36,7 @@ public final class Watches implements TreeListener {
     private static final int PERSISTENT_RECURSIVE = 5;
 
     private final ReadCheck access;
+    private final EventFilter filter;
     private final ObjIntConsumer<EventType> fired;
     private final Object lock = new Object();
     private PathIds paths = new PathIds();
@@ -55,23 +56,24 @@ public final class Watches implements TreeListener {
     private int targetCount;
 
     public Watches(Acls acls) {
-        this(acls, (_, _) -> {});
+        this(acls, (_, _) -> {}, EventFilter.ALL);
     }
 
     /**
      * @param fired told how many watches each event fires, on the thread that does; not told where
      *     there are none
      */
-    public Watches(Acls acls, ObjIntConsumer<EventType> fired) {
-        this((acl, identities) -> acls.allows(acl, Acl.READ, identities), fired);
+    public Watches(Acls acls, ObjIntConsumer<EventType> fired, EventFilter filter) {
+        this((acl, identities) -> acls.allows(acl, Acl.READ, identities), fired, filter);
     }
 
     Watches(ReadCheck access) {
-        this(access, (_, _) -> {});
+        this(access, (_, _) -> {}, EventFilter.ALL);
     }
 
-    private Watches(ReadCheck access, ObjIntConsumer<EventType> fired) {
+    private Watches(ReadCheck access, ObjIntConsumer<EventType> fired, EventFilter filter) {
         this.access = access;
+        this.filter = filter;
         this.fired = fired;
     }
 
@@ -318,18 +320,27 @@ public final class Watches implements TreeListener {
 
     /** The watches of one connection on matching paths, counted as in {@link #count()}. */
     public int countOf(Watcher watcher, Predicate<String> matches) {
+        return (int) pathsOf(watcher).stream().filter(matches).count();
+    }
+
+    /** The paths that one connection watches, once for each table. */
+    public List<String> pathsOf(Watcher watcher) {
         synchronized (lock) {
             int id = watchers.find(watcher);
-            int count = 0;
+            List<String> watched = new ArrayList<>();
             for (WatchTable table : id < 0 ? List.<WatchTable>of() : List.of(data, child)) {
                 IdBits ids = new IdBits();
                 table.collectPaths(id, ids);
                 for (int path = ids.next(0); path >= 0; path = ids.next(path + 1)) {
-                    count += matches.test(paths.get(path)) ? 1 : 0;
+                    watched.add(paths.get(path));
                 }
             }
-            return count;
+            return watched;
         }
+    }
+
+    public boolean hasRecursive(String path, Watcher watcher) {
+        return match(path, watcher, PERSISTENT_RECURSIVE, false);
     }
 
     /** Whether the connection has a watch of any mode on the data or the children of that path. */
@@ -475,7 +486,7 @@ public final class Watches implements TreeListener {
         for (int i = 0; i < count; i++) {
             Watcher watcher = targets[i];
             targets[i] = null;
-            if (access.mayRead(acl, watcher.identities())) {
+            if (access.mayRead(acl, watcher.identities()) && filter.passes(watcher, type, path)) {
                 watcher.event(type, path, zxid);
             }
         }

@@ -1,0 +1,62 @@
+package zabra.peer.access;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one version of the znode {@link StoredAccess#PATH} means on this server. Immutable, except
+ * for the record and the lists.
+ *
+ * @param version of the znode; -1 without one
+ * @param zxid of the znode's last change
+ * @param changedMillis the leader's wall clock at that change
+ * @param seenMillis this server's monotonic clock when it read that change
+ * @param enforced null if only ACLs count
+ * @param rehearsed null without a rehearsal
+ * @param record null unless the server watches
+ * @param refused since the last trial began
+ * @param wouldRefuse since the rehearsal began
+ * @param problem what is wrong with the znode; empty if nothing is
+ */
+public record AccessState(
+        StoredAccess stored,
+        int version,
+        long zxid,
+        long changedMillis,
+        long seenMillis,
+        @Nullable Rules enforced,
+        @Nullable Rules rehearsed,
+        @Nullable UseRecord record,
+        Refusals refused,
+        Refusals wouldRefuse,
+        String problem) {
+    static AccessState none() {
+        return new AccessState(
+                StoredAccess.NONE,
+                -1,
+                -1,
+                0,
+                0,
+                null,
+                null,
+                null,
+                new Refusals(),
+                new Refusals(),
+                "");
+    }
+
+    /** Whether requests need not be looked at. */
+    public boolean isIdle() {
+        return enforced == null && rehearsed == null && record == null;
+    }
+
+    /**
+     * How long the trial still lasts; {@link Long#MAX_VALUE} without one. The wall clock covers
+     * restarts, and the monotonic clock covers a wall clock that is behind.
+     */
+    public long revertsInMillis(long wallMillis, long monotonicMillis) {
+        long passed = Math.max(wallMillis - changedMillis, monotonicMillis - seenMillis);
+        return stored.trial()
+                .map(trial -> Math.max(0, trial.timeoutMillis() - passed))
+                .orElse(Long.MAX_VALUE);
+    }
+}

@@ -1,0 +1,78 @@
+package zabra.peer.connection;
+
+import zabra.peer.access.AccessControl;
+import zabra.peer.access.ClientAccess;
+import zabra.peer.connection.RequestDispatcher.Verdict;
+import zabra.peer.load.RequestClass;
+import zabra.protocol.ErrorCode;
+import zabra.protocol.Route;
+
+/**
+ * Applies the access rules to the requests of one connection, and records them. Lane thread only.
+ */
+final class AccessGate {
+    private final ClientConnection connection;
+    private final AccessControl control;
+    private final LaneState lane;
+
+    /**
+     * What has let the last request pass; null if there were no rules, and nothing was recorded.
+     */
+    private ClientAccess passed;
+
+    AccessGate(ClientConnection connection, Lane scheduler) {
+        this.connection = connection;
+        this.control = scheduler.context.shared.access();
+        this.lane = scheduler.state;
+    }
+
+    /** Refuses the request with NoAuth, or lets it pass. */
+    Verdict check(int xid, RequestClass request, Route route) {
+        if (route == Route.READ) {
+            // The rules then belong to the state of the tree that the reply shows.
+            lane.lockForRead();
+        }
+        if (control.state().isIdle()) {
+            setPassed(null);
+            return Verdict.PASS;
+        }
+        ClientAccess access = connection.handle.access(control, connection.identities());
+        if (access.allows(request)) {
+            setPassed(access);
+            return Verdict.PASS;
+        }
+        lane.lockForRead();
+        if (!access.isCurrent()) {
+            return check(xid, request, route);
+        }
+        Verdict verdict = connection.dispatcher.refuse(xid, ErrorCode.NOAUTH);
+        if (verdict == Verdict.ANSWERED) {
+            access.refused(request);
+        }
+        return verdict;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // Storing a reference costs more than comparing it.
+    private void setPassed(ClientAccess access) {
+        if (passed != access) {
+            passed = access;
+        }
+    }
+
+    void forget() {
+        passed = null;
+        connection.handle.forgetAccess();
+    }
+
+    /** See {@link zabra.peer.exchange.ClientRequest#setAllowedBy}. */
+    ClientAccess passed() {
+        return passed;
+    }
+
+    /** The request that has passed last is executed, or passed on. */
+    void accepted(RequestClass request) {
+        if (!control.state().isIdle()) {
+            connection.handle.access(control, connection.identities()).accepted(request);
+        }
+    }
+}

@@ -1,0 +1,84 @@
+package zabra.peer.exchange;
+
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+import zabra.peer.access.AccessControl;
+import zabra.peer.access.Need;
+import zabra.peer.limits.Limit;
+import zabra.protocol.HeapBytes;
+import zabra.tree.watch.EventType;
+import zabra.tree.watch.Watcher;
+
+/**
+ * Applies the access rules to watch events. While rules are on trial, it keeps the refused events,
+ * and sends them if the rules revert. Otherwise a wrong rule would leave a client waiting for ever.
+ * The caller holds the tree lock.
+ */
+public final class EventGate {
+    private static final int CLIENT_EVENTS_MAX = 10_000;
+    private static final int EVENT_BYTES = 200;
+
+    private record Event(EventType type, String path) {}
+
+    private final AccessControl access;
+    private final long bytesMax;
+    private final Map<ClientHandle, Set<Event>> held = new LinkedHashMap<>();
+    private long bytes;
+
+    public EventGate(AccessControl access, long budgetBytes) {
+        this.access = access;
+        this.bytesMax = budgetBytes / 32;
+    }
+
+    /** Whether the connection gets this event now. */
+    public boolean passes(Watcher watcher, EventType type, String path) {
+        if (access.state().isIdle()) {
+            return true;
+        }
+        ClientHandle client = (ClientHandle) watcher;
+        if (client.access(access, client.identities()).admitsEvent(path)) {
+            return true;
+        }
+        if (access.state().stored().trial().isPresent()) {
+            hold(client, new Event(type, path));
+        }
+        return false;
+    }
+
+    private synchronized void hold(ClientHandle client, Event event) {
+        Set<Event> events = held.get(client);
+        if (bytes >= bytesMax || (events != null && events.size() >= CLIENT_EVENTS_MAX)) {
+            // The client learns that it may have missed events.
+            client.disconnect(Limit.HELD_EVENTS);
+            return;
+        }
+        events = held.computeIfAbsent(client, _ -> new LinkedHashSet<>());
+        // A repeated event moves to the end, so that the last event of a path tells its state.
+        bytes += events.remove(event) ? 0 : EVENT_BYTES + HeapBytes.of(event.path);
+        events.add(event);
+    }
+
+    /**
+     * The rules have changed. Sends the kept events that they allow, and drops the others. Replica
+     * thread, under the write side of the tree lock.
+     */
+    public synchronized void release(long zxid) {
+        held.forEach((client, events) -> {
+            for (Event event : events) {
+                if (!client.isGone()
+                        && client.access(access, client.identities())
+                                .allows(event.path, Need.WATCH)) {
+                    client.event(event.type, event.path, zxid);
+                }
+            }
+        });
+        clear();
+    }
+
+    public synchronized void clear() {
+        held.clear();
+        bytes = 0;
+    }
+}

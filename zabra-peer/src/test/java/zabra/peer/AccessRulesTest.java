@@ -1,0 +1,315 @@
+package zabra.peer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static zabra.protocol.ErrorCode.NOAUTH;
+import static zabra.protocol.ErrorCode.OK;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import zabra.peer.PeerHarness.Client;
+import zabra.peer.PeerHarness.Part;
+import zabra.peer.access.AccessState;
+import zabra.peer.access.Refusals;
+import zabra.peer.access.StoredAccess;
+import zabra.peer.access.UseRecord;
+import zabra.peer.ensemble.MemberOptions;
+import zabra.peer.exchange.Extensions;
+import zabra.peer.port.AdminRequests;
+import zabra.protocol.Acl;
+import zabra.protocol.ErrorCode;
+import zabra.protocol.Id;
+import zabra.protocol.JuteReader;
+import zabra.protocol.JuteWriter;
+import zabra.protocol.Layout;
+import zabra.protocol.OpCode;
+import zabra.protocol.ReplyHeader;
+import zabra.protocol.Route;
+import zabra.protocol.SetWatches;
+import zabra.tree.acl.DigestAuthProvider;
+
+/** What clients of three servers see of the access rules. */
+final class AccessRulesTest {
+    private static final int EPHEMERAL = 1;
+    private static final int SEQUENTIAL = 2;
+    private static final int CONTAINER = 4;
+    private static final String RULES =
+            "[ann]\nclient digest:" + digest("ann") + "\nsubtree /a/b all\n";
+
+    private final Members members = new Members(3, MemberOptions.DEFAULT);
+    private Client admin;
+    private Client ann;
+    private Client stranger;
+
+    private static String digest(String user) {
+        return DigestAuthProvider.digest("SHA1", user + ":secret");
+    }
+
+    @BeforeEach
+    void start() {
+        for (long sid = 1; sid <= 3; sid++) {
+            members.start(sid, new Extensions.Options(true, List.of()))
+                    .harness
+                    .peer
+                    .connections()
+                    .administer(AdminRequests.NONE, List.of(new Id("digest", digest("admin"))));
+        }
+        members.pass(1_000);
+        admin = login(members.followers().getLast(), "admin");
+        ann = login(members.follower(), "ann");
+        stranger = login(members.follower(), "eve");
+        for (String path : List.of(StoredAccess.PATH, "/a", "/a/b", "/a/b/c", "/a/x")) {
+            admin.create(1, path, "");
+        }
+        assertThat(errors(admin)).containsOnly(OK);
+    }
+
+    private Client login(Members.One server, String user) {
+        Client client = members.connect(server);
+        client.request(
+                -4,
+                OpCode.AUTH,
+                out -> out.writeInt(0).writeString("digest").writeString(user + ":secret"));
+        client.frames();
+        return client;
+    }
+
+    private List<ErrorCode> errors(Client client) {
+        members.settle();
+        return client.errors();
+    }
+
+    private void store(StoredAccess stored) {
+        admin.setData(1, StoredAccess.PATH, stored.text());
+        assertThat(errors(admin)).containsExactly(OK);
+    }
+
+    private static StoredAccess confirmed() {
+        return StoredAccess.NONE.trying(RULES, 1).confirming();
+    }
+
+    private AccessState state() {
+        return members.follower().harness.peer.access().state();
+    }
+
+    /** A valid record of that operation, for this path. */
+    private static Consumer<JuteWriter> record(OpCode op, String path) {
+        return out -> {
+            switch (op.layout()) {
+                case PARTS -> {
+                    OpCode part = op == OpCode.MULTI ? OpCode.SET_DATA : OpCode.GET_DATA;
+                    PeerHarness.multiBody(
+                                    new Part(part, record(part, "/a/b")),
+                                    new Part(part, record(part, path)))
+                            .accept(out);
+                }
+                case PATH, PREFIX -> out.writeString(path);
+                case PATH_WATCH -> out.writeString(path).writeBoolean(false);
+                case PATH_WATCH_FILTER -> out.writeString(path).writeBoolean(false).writeByte(0);
+                case PATH_INT -> out.writeString(path).writeInt(1);
+                case PATH_DATA_VERSION -> out.writeString(path).writeString("x").writeInt(-1);
+                case PATH_ACL_VERSION -> {
+                    Acl.writeList(out.writeString(path), Acl.OPEN);
+                    out.writeInt(-1);
+                }
+                case CREATE -> PeerHarness.createBody(path, "x", 0).accept(out);
+                case CREATE_TTL -> {
+                    PeerHarness.createBody(path, "x", 5).accept(out);
+                    out.writeLong(1_000);
+                }
+                case NO_PATH ->
+                        out.writeString(null).writeString("3").writeString(null).writeLong(-1);
+                case PATH_LISTS -> throw new IllegalArgumentException(op.name());
+            }
+        };
+    }
+
+    /** All requests that name a znode, also those that are added later. */
+    private static List<OpCode> requestsWithPaths() {
+        return Arrays.stream(OpCode.values())
+                .filter(op -> op.route() == Route.READ || op.route() == Route.ORDERED)
+                .filter(op -> op.layout() != Layout.PATH_LISTS)
+                .filter(op -> op.layout() != Layout.NO_PATH || op == OpCode.RECONFIG)
+                .toList();
+    }
+
+    /** The error of each request. Without rules, a TTL znode would end the connection. */
+    private List<ErrorCode> sendAll(Client client, String path) {
+        return requestsWithPaths().stream()
+                .filter(op -> op != OpCode.CREATE_TTL || state().enforced() != null)
+                .map(op -> {
+                    client.request(1, op, record(op, path));
+                    members.settle();
+                    return ErrorCode.of(client.headers().getLast().error());
+                })
+                .toList();
+    }
+
+    @Test
+    void everyRequestOutsideTheOwnSubtreeIsRefused() {
+        store(confirmed());
+        assertThat(sendAll(stranger, "/a/b/c"))
+                .hasSize(requestsWithPaths().size())
+                .containsOnly(NOAUTH);
+        assertThat(sendAll(ann, "/a/x")).containsOnly(NOAUTH);
+        assertThat(sendAll(ann, "/a/b/c")).filteredOn(error -> error == NOAUTH).hasSize(1);
+        assertThat(state().refused().report().rows())
+                .filteredOn(
+                        row -> row.client().endsWith("ann") && row.path().startsWith("/zookeeper"))
+                .extracting(Refusals.Row::rule)
+                .containsExactly("protect /: no line of [ann] (line 1) gives write here");
+    }
+
+    @Test
+    void aRehearsalRefusesNothingAndPredictsTheRefusals() {
+        store(StoredAccess.NONE.rehearsing(Optional.of(RULES)));
+        assertThat(sendAll(stranger, "/a/x")).doesNotContain(NOAUTH);
+        List<String> predicted = names(state().wouldRefuse());
+        store(confirmed());
+        sendAll(stranger, "/a/x");
+        assertThat(predicted)
+                .hasSizeGreaterThan(9)
+                .filteredOn(name -> !name.startsWith("event"))
+                .containsExactlyInAnyOrderElementsOf(names(state().refused()));
+    }
+
+    private static List<String> names(Refusals refusals) {
+        return refusals.report().rows().stream()
+                .map(row -> row.action() + " " + row.path())
+                .toList();
+    }
+
+    @Test
+    void anApplicationCanMakeTheParentsOfItsSubtreeButNothingElseThere() {
+        store(StoredAccess.NONE.trying(RULES.replace("/a/b", "/p/q/r"), 1).confirming());
+        ann.request(1, OpCode.EXISTS, record(OpCode.EXISTS, "/p"));
+        ann.create(2, "/p", "");
+        ann.request(3, OpCode.CREATE_CONTAINER, PeerHarness.createBody("/p/q", "", CONTAINER));
+        ann.create(4, "/p/q/r", "mine");
+        ann.getData(5, "/zookeeper/config", true);
+        assertThat(errors(ann)).containsExactly(ErrorCode.NONODE, OK, OK, OK, OK);
+        ann.create(1, "/p", "data");
+        ann.request(2, OpCode.CREATE, PeerHarness.createBody("/p", "", EPHEMERAL));
+        ann.request(3, OpCode.CREATE, PeerHarness.createBody("/p/q/r", "", SEQUENTIAL));
+        ann.request(4, OpCode.GET_CHILDREN, record(OpCode.GET_CHILDREN, "/p"));
+        ann.request(5, OpCode.GET_ALL_CHILDREN_NUMBER, record(OpCode.GET_ACL, "/p"));
+        ann.request(6, OpCode.DELETE, record(OpCode.DELETE, "/p/q"));
+        assertThat(errors(ann)).hasSize(6).containsOnly(NOAUTH);
+    }
+
+    @Test
+    void onlyAnAdministratorReadsOrChangesTheRules() {
+        stranger.getData(1, StoredAccess.PATH, false);
+        stranger.setData(2, StoredAccess.PATH, confirmed().text());
+        stranger.request(3, OpCode.MULTI, record(OpCode.MULTI, StoredAccess.PATH));
+        assertThat(errors(stranger)).containsExactly(NOAUTH, NOAUTH, NOAUTH);
+    }
+
+    @Test
+    void theLeaderRefusesAWriteThatAFollowerHasPassedUnderOlderRules() {
+        Client atLeader = login(members.leader(), "admin");
+        atLeader.setData(1, StoredAccess.PATH, confirmed().text());
+        stranger.setData(1, "/a/b", "late");
+        stranger.getData(2, "/a/b", false);
+        assertThat(errors(stranger)).containsExactly(NOAUTH, NOAUTH);
+    }
+
+    @Test
+    void aMalformedMultiIsRefused() {
+        store(confirmed());
+        ann.request(
+                1,
+                OpCode.MULTI,
+                PeerHarness.multiBody(new Part(OpCode.SYNC, record(OpCode.SYNC, "/a/b"))));
+        assertThat(errors(ann)).containsExactly(NOAUTH);
+    }
+
+    @Test
+    void getEphemeralsLeavesOutWhatTheRulesHide() {
+        ann.request(1, OpCode.CREATE, PeerHarness.createBody("/a/b/e", "", EPHEMERAL));
+        ann.request(2, OpCode.CREATE, PeerHarness.createBody("/a/x/e", "", EPHEMERAL));
+        assertThat(errors(ann)).containsOnly(OK);
+        store(confirmed());
+        ann.request(1, OpCode.GET_EPHEMERALS, out -> out.writeString("/"));
+        JuteReader reply = ann.frames().getFirst();
+        ReplyHeader.read(reply);
+        assertThat(reply.readStrings()).containsExactly("/a/b/e");
+    }
+
+    private void watchAndChange(StoredAccess rules) {
+        stranger.getData(1, "/a/b", true);
+        stranger.request(2, OpCode.ADD_WATCH, record(OpCode.ADD_WATCH, "/a/x"));
+        assertThat(errors(stranger)).containsOnly(OK);
+        store(rules);
+        admin.setData(1, "/a/b", "1");
+        admin.create(2, "/a/x/new", "");
+        assertThat(errors(admin)).containsOnly(OK);
+        SetWatches restored =
+                new SetWatches(0, List.of("/gone"), List.of(), List.of(), List.of(), List.of());
+        stranger.request(-8, OpCode.SET_WATCHES, out -> restored.write(out, OpCode.SET_WATCHES));
+        assertThat(stranger.xids()).containsExactly(-8);
+    }
+
+    @Test
+    void watchesFromBeforeTheRulesAndRestoredWatchesGetNoEvents() {
+        watchAndChange(StoredAccess.NONE.trying(RULES, 60_000));
+        store(confirmed());
+        store(StoredAccess.NONE);
+        assertThat(stranger.frames()).isEmpty();
+    }
+
+    @Test
+    void whenATrialRevertsItsClientsGetTheEventsThatTheyHaveMissed() {
+        watchAndChange(StoredAccess.NONE.trying(RULES, 10_000));
+        members.pass(9_000);
+        assertThat(stranger.frames()).isEmpty();
+        members.pass(2_500);
+        assertThat(stranger.xids()).containsExactly(-1, -1, -1);
+    }
+
+    @Test
+    void theNextLeaderRevertsATrialToTheConfirmedRules() {
+        store(confirmed().trying("protect /", 10_000));
+        members.pass(4_000);
+        members.end(members.leader());
+        members.pass(5_000);
+        assertThat(state().stored().trial()).isPresent();
+        members.pass(2_500);
+        assertThat(state().stored()).isEqualTo(confirmed());
+    }
+
+    @Test
+    void rulesThatCannotBeReadRefuseEverybodyButForeignContentHasNoEffect() {
+        admin.setData(1, StoredAccess.PATH, "zabra-access 2\n");
+        members.settle();
+        ann.getData(1, "/a/b", false);
+        admin.setData(2, StoredAccess.PATH, "the data of an application");
+        members.settle();
+        ann.getData(2, "/a/b", false);
+        assertThat(errors(ann)).containsExactly(NOAUTH, OK);
+    }
+
+    @Test
+    void theRecordHasEachUseAndWhatClientsHeldBeforeButNoSecret() {
+        ann.request(1, OpCode.CREATE, PeerHarness.createBody("/a/x/e", "", EPHEMERAL));
+        ann.request(2, OpCode.ADD_WATCH, record(OpCode.ADD_WATCH, "/a/b"));
+        ann.request(
+                -4,
+                OpCode.AUTH,
+                out -> out.writeInt(0).writeString("digest").writeString("password"));
+        members.settle();
+        store(StoredAccess.NONE.watching(1));
+        ann.connection.recordWatchesAndEphemerals();
+        ann.setData(1, "/a/b/c", "x");
+        members.settle();
+        UseRecord.Client recorded = state().record().clients().getFirst();
+        assertThat(recorded.logins()).containsExactly("digest:", "digest:ann");
+        assertThat(recorded.uses())
+                .extracting(use -> use.path() + use.here() + use.below())
+                .containsExactly(
+                        "/a/b[][read-subtree]", "/a/b/c[write][]", "/a/x[][create-ephemeral]");
+    }
+}
