@@ -62,7 +62,9 @@ public final class Checks {
         all.add(history.model());
         all.add(new OneTransactionPerRequest());
         all.add(new OldConnectionsEnd(history.model()));
-        all.add(new RepliesMatchRequests(history, linearizable));
+        AccessRulesHold access = new AccessRulesHold(history);
+        all.add(new RepliesMatchRequests(history, linearizable, access));
+        all.add(access);
         all.add(new RealTimeOrder());
         all.add(new SyncIsFresh());
         all.add(new ReadsAreLinearizable(history, linearizable));

@@ -31,6 +31,10 @@ record ExpectedRead(Model model, Operation operation) {
                                             .ephemerals(operation.session().id(), operation.zxid())
                                             .stream()
                                             .filter(path -> path.startsWith(request.path))
+                                            .filter(path ->
+                                                    model.rules(operation.zxid())
+                                                            .allowsStat(
+                                                                    path, operation.identities()))
                                             .toList()));
             default -> readZnode(request);
         };

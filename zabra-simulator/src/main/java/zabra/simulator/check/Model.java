@@ -8,6 +8,7 @@ import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import zabra.protocol.Acl;
 import zabra.protocol.Paths;
 import zabra.protocol.Slice;
@@ -29,6 +30,10 @@ public final class Model implements Check {
 
     /** The zxid that created each global session. */
     private final Map<Long, Long> sessions = new LinkedHashMap<>();
+
+    /** The access rules, by the zxid from which they hold. */
+    private final NavigableMap<Long, ModelRules> rules =
+            new TreeMap<>(Map.of(Long.MIN_VALUE, new ModelRules(Znode.ABSENT)));
 
     private boolean treeWasFull;
 
@@ -90,6 +95,9 @@ public final class Model implements Check {
             apply(effect, txn, txn.txn());
         }
         effect.changed.forEach((path, znode) -> put(path, zxid, znode));
+        if (effect.changed.containsKey(ModelRules.PATH)) {
+            rules.put(zxid, new ModelRules(at(ModelRules.PATH, zxid)));
+        }
         effects.put(zxid, effect);
         events.addAll(effect.events);
     }
@@ -160,6 +168,16 @@ public final class Model implements Check {
     List<String> ephemerals(long session, long zxid) {
         NameHistory paths = ephemerals.get(session);
         return paths == null ? List.of() : paths.at(zxid);
+    }
+
+    /** The access rules in the state of {@code zxid}. */
+    ModelRules rules(long zxid) {
+        return rules.floorEntry(zxid).getValue();
+    }
+
+    /** The access rules of all states from the first zxid to the second. */
+    Stream<ModelRules> rulesBetween(long from, long to) {
+        return rules.subMap(rules.floorKey(Math.min(from, to)), true, to, true).values().stream();
     }
 
     /** What that transaction of the history has changed. */

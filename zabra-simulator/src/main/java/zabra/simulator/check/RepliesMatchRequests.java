@@ -24,6 +24,7 @@ final class RepliesMatchRequests implements Check {
     private final History history;
     private final Model model;
     private final List<String> linearizable;
+    private final AccessRulesHold access;
 
     /** What the limits of tenants have ever limited. */
     private boolean limitsWatches;
@@ -37,7 +38,8 @@ final class RepliesMatchRequests implements Check {
      */
     private int forwardedRefused;
 
-    RepliesMatchRequests(History history, List<String> linearizable) {
+    RepliesMatchRequests(History history, List<String> linearizable, AccessRulesHold access) {
+        this.access = access;
         this.history = history;
         this.model = history.model();
         this.linearizable = linearizable;
@@ -55,9 +57,10 @@ final class RepliesMatchRequests implements Check {
 
     @Override
     public void completed(Operation operation) {
-        if (isRefusedByServer(operation)) {
+        if (isRefusedByServer(operation) || access.explainsRefusal(operation)) {
             return;
         }
+        access.executed(operation);
         if (operation.isWrite()) {
             checkWrite(operation);
         } else {

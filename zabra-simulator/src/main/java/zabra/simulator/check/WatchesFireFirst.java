@@ -87,6 +87,9 @@ final class WatchesFireFirst implements Check {
         private final List<Due> due = new ArrayList<>();
         private final List<Event> replayed = new ArrayList<>();
 
+        /** The events that rules on trial have refused, and whether each is optional. */
+        private final Map<Event, Boolean> held = new LinkedHashMap<>();
+
         /** The identities that the server is known to have. */
         private List<Id> identities = List.of();
 
@@ -115,12 +118,44 @@ final class WatchesFireFirst implements Check {
                 if (!watches.isEmpty()
                         && fire(event)
                         && Permissions.allow(event.acl(), Acl.READ, connection.identities())) {
-                    due.add(
-                            new Due(
-                                    new Event(event.zxid(), event.type(), event.path()),
-                                    !Permissions.allow(event.acl(), Acl.READ, identities)));
+                    expect(event);
+                }
+                if (event.path().equals(ModelRules.PATH)) {
+                    release(event.zxid());
                 }
             }
+        }
+
+        private void expect(Effect.Event event) {
+            ModelRules rules = model.rules(event.zxid() - 1);
+            boolean readable = Permissions.allow(event.acl(), Acl.READ, identities);
+            boolean surelyAllowed = rules.allowsEvent(event.path(), identities);
+            boolean perhapsAllowed = rules.allowsEvent(event.path(), connection.identities());
+            if (perhapsAllowed) {
+                due.add(
+                        new Due(
+                                new Event(event.zxid(), event.type(), event.path()),
+                                !readable || !surelyAllowed));
+            }
+            if (!surelyAllowed && rules.isOnTrial()) {
+                hold(event.type(), event.path(), !readable || perhapsAllowed);
+            }
+        }
+
+        private void hold(int type, String path, boolean optional) {
+            held.merge(new Event(REPLAYED, type, path), optional, Boolean::logicalAnd);
+        }
+
+        /** The rules have changed. */
+        private void release(long zxid) {
+            ModelRules rules = model.rules(zxid);
+            held.forEach((event, optional) -> {
+                if (rules.allowsEvent(event.path, connection.identities())) {
+                    boolean unsure = optional || !rules.allowsEvent(event.path, identities);
+                    due.add(new Due(new Event(zxid, event.type, event.path), unsure));
+                }
+            });
+            held.clear();
         }
 
         private boolean fire(Effect.Event event) {
@@ -161,10 +196,14 @@ final class WatchesFireFirst implements Check {
                     "an event has a watch and a change", connection + " got " + text(event));
         }
 
-        /** The ephemerals of a session are deleted in any order. */
+        /**
+         * The ephemerals of a session are deleted in any order. The order of held events is not
+         * modelled.
+         */
         private boolean mayOvertake(Event event, Event other) {
             return event.zxid == other.zxid
-                    && history.txn(event.zxid).txn() instanceof Txn.CloseSession;
+                    && (history.txn(event.zxid).txn() instanceof Txn.CloseSession
+                            || model.effect(event.zxid).changed.containsKey(ModelRules.PATH));
         }
 
         void heard(long zxid) {
@@ -186,7 +225,10 @@ final class WatchesFireFirst implements Check {
             }
             // If the connection breaks now, the client restores its watches from this zxid.
             if (restoring != null) {
-                List<Event> expected = replay(zxid, new LinkedHashSet<>());
+                List<Event> expected =
+                        replay(zxid, new LinkedHashSet<>()).stream()
+                                .filter(event -> isAllowed(event, zxid))
+                                .toList();
                 if (!expected.equals(replayed)) {
                     throw new Violation(
                             MISSED,
@@ -216,7 +258,12 @@ final class WatchesFireFirst implements Check {
             }
             switch (operation.op()) {
                 case SET_WATCHES, SET_WATCHES2 -> {
-                    replay(operation.zxid(), watches);
+                    for (Event event : replay(operation.zxid(), watches)) {
+                        if (!isAllowed(event, operation.zxid())
+                                && model.rules(operation.zxid()).isOnTrial()) {
+                            hold(event.type, event.path, false);
+                        }
+                    }
                     restoring = null;
                     replayed.clear();
                 }
@@ -224,6 +271,10 @@ final class WatchesFireFirst implements Check {
                 case REMOVE_WATCHES -> match(operation, true);
                 default -> {}
             }
+        }
+
+        private boolean isAllowed(Event replayed, long zxid) {
+            return model.rules(zxid).allowsEvent(replayed.path, restoring.identities());
         }
 
         private void match(Operation operation, boolean removes) {

@@ -90,6 +90,8 @@ final class Activity {
             link.stopReading(dice.between(1_000L, dice.oneIn(3) ? 8_000_000L : 300_000L));
         } else if (habits.setsLimits() && dice.oneIn(40)) {
             Administration.changeLimits(dice).forEach(client::askAsSuperUser);
+        } else if (habits.setsRules() && dice.oneIn(10)) {
+            Administration.changeRules(dice).forEach(client::askAsSuperUser);
         } else if (!candidates.isEmpty() && dice.oneIn(40)) {
             client.askAsSuperUser(Administration.changeMembers(candidates, dice));
         } else {

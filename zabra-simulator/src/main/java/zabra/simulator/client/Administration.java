@@ -2,15 +2,22 @@ package zabra.simulator.client;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.stream.Stream;
 import zabra.consensus.quorum.Member;
+import zabra.peer.access.StoredAccess;
 import zabra.peer.tenant.LimitText;
 import zabra.protocol.Acl;
 import zabra.protocol.OpCode;
+import zabra.simulator.check.Permissions;
 import zabra.simulator.client.Script.Request;
 import zabra.simulator.world.Dice;
 
-/** The requests of an administrator: other members, and other limits for tenants. */
+/**
+ * The requests of an administrator: other members, other limits for tenants, and other access
+ * rules.
+ */
 final class Administration {
     private static final List<String> TENANTS =
             List.of(
@@ -20,6 +27,28 @@ final class Administration {
                     "path=/members",
                     "identity=digest:ann",
                     "address=127.0.0.0/8");
+
+    private static final List<String> RULE_PATHS =
+            List.of(
+                    "/tree",
+                    "/tree",
+                    "/tree/a",
+                    "/tree/a/b",
+                    "/tree/b",
+                    "/data",
+                    "/data/1",
+                    "/members",
+                    "/queue");
+
+    private static final List<String> RULE_CLIENTS =
+            Stream.concat(
+                            Stream.of("ip:127.0.0.0/8", "ip:127.0.0.0/8", "ip:10.0.0.0/8"),
+                            Script.LOGINS.stream()
+                                    .map(login -> "digest:" + Permissions.digest(login).id()))
+                    .toList();
+
+    private static final List<String> RULE_PERMISSIONS =
+            List.of("all", "read", "read", "create", "read write", "create delete", "write admin");
 
     private Administration() {}
 
@@ -47,10 +76,46 @@ final class Administration {
         for (int left = dice.between(0, 3); left > 0; left--) {
             text.add("limit" + left + " " + limit(dice));
         }
-        byte[] data = text.toString().getBytes(StandardCharsets.UTF_8);
+        return store(LimitText.PATH, text.toString());
+    }
+
+    private static List<Request> store(String path, String text) {
+        byte[] data = text.getBytes(StandardCharsets.UTF_8);
         return List.of(
-                Requests.setData(LimitText.PATH, data, Requests.ANY_VERSION),
-                Requests.create(OpCode.CREATE, LimitText.PATH, data, Acl.OPEN, 0));
+                Requests.setData(path, data, Requests.ANY_VERSION),
+                Requests.create(OpCode.CREATE, path, data, Acl.OPEN, 0));
+    }
+
+    /** One of the two succeeds. */
+    static List<Request> changeRules(Dice dice) {
+        StoredAccess stored =
+                new StoredAccess(
+                        dice.between(0, 1),
+                        dice.oneIn(2) ? Optional.of(rules(dice)) : Optional.empty(),
+                        Optional.empty(),
+                        dice.oneIn(4) ? Optional.of(rules(dice)) : Optional.empty());
+        return store(
+                StoredAccess.PATH,
+                (dice.oneIn(2) ? stored.trying(rules(dice), dice.between(1L, 2_000L)) : stored)
+                        .text());
+    }
+
+    private static String rules(Dice dice) {
+        StringJoiner text = new StringJoiner("\n");
+        for (int left = dice.between(1, 3); left > 0; left--) {
+            text.add("protect " + dice.pick(RULE_PATHS));
+        }
+        for (int block = dice.between(0, 3); block > 0; block--) {
+            text.add("[block" + block + "]").add("client " + dice.pick(RULE_CLIENTS));
+            for (int left = dice.between(1, 3); left > 0; left--) {
+                text.add(
+                        (dice.oneIn(4) ? "znode " : "subtree ")
+                                + dice.pick(RULE_PATHS)
+                                + " "
+                                + dice.pick(RULE_PERMISSIONS));
+            }
+        }
+        return text.toString();
     }
 
     private static String limit(Dice dice) {

@@ -14,6 +14,7 @@ import zabra.simulator.world.Dice;
  * @param burstMax the most requests that it sends in one packet
  * @param stopsReading whether it sometimes reads nothing for a while
  * @param setsLimits whether it changes the limits of tenants
+ * @param setsRules whether it changes the access rules
  */
 record Habits(
         Xids xids,
@@ -23,9 +24,10 @@ record Habits(
         boolean isClickHouse,
         int burstMax,
         boolean stopsReading,
-        boolean setsLimits) {
+        boolean setsLimits,
+        boolean setsRules) {
     static final Habits PLAIN =
-            new Habits(Xids.RISING, false, false, false, false, 1, false, false);
+            new Habits(Xids.RISING, false, false, false, false, 1, false, false, false);
 
     static Habits draw(Dice dice) {
         List<Xids> others = List.of(Xids.RESTARTING, Xids.RESTARTING, Xids.ZERO, Xids.NEGATIVE);
@@ -37,6 +39,7 @@ record Habits(
                 dice.oneIn(8),
                 dice.pick(List.of(1, 1, 4, 16, 100)),
                 dice.oneIn(4),
-                dice.oneIn(10));
+                dice.oneIn(10),
+                dice.oneIn(12));
     }
 }

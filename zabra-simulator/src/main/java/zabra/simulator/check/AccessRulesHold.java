@@ -1,0 +1,75 @@
+package zabra.simulator.check;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import zabra.protocol.ErrorCode;
+import zabra.protocol.OpCode;
+import zabra.tree.DataTree;
+
+/**
+ * A write is allowed by the access rules that precede it in the history, and a read by those of the
+ * state that it shows. A trial ends.
+ */
+final class AccessRulesHold implements Check {
+    static final String RULE = "the access rules hold";
+
+    private final History history;
+    private final Model model;
+    private final Map<Connection, Long> heard = new LinkedHashMap<>();
+
+    /** For each open write, a state that its server had reached before it got the write. */
+    private final Map<Operation, Long> reached = new LinkedHashMap<>();
+
+    AccessRulesHold(History history) {
+        this.history = history;
+        this.model = history.model();
+    }
+
+    @Override
+    public void heard(Connection connection, long zxid) {
+        heard.merge(connection, zxid, Math::max);
+    }
+
+    @Override
+    public void invoked(Operation operation) {
+        if (operation.isWrite()) {
+            reached.put(operation, heard.getOrDefault(operation.connection(), 0L));
+        }
+    }
+
+    /**
+     * Whether the rules explain its NoAuth. A leader's refusal waits for the earlier replies, and
+     * the rules may change meanwhile.
+     */
+    boolean explainsRefusal(Operation operation) {
+        return operation.error() == ErrorCode.NOAUTH.code()
+                && model.rulesBetween(
+                                reached.getOrDefault(operation, operation.zxid()), operation.zxid())
+                        .anyMatch(rules ->
+                                !rules.allows(operation.request(), operation.identities()));
+    }
+
+    /** The operation has got an answer that depends on the znodes. */
+    void executed(Operation operation) {
+        long zxid = operation.isWrite() ? operation.zxid() - 1 : operation.zxid();
+        // A sync shows nothing, so only its arrival is checked.
+        if (operation.op() != OpCode.SYNC
+                && history.bytes(operation.zxid()) != null
+                && !model.rules(zxid).allows(operation.request(), operation.identities())) {
+            throw new Violation(
+                    RULE, operation + ", but the rules refuse " + operation.identities());
+        }
+    }
+
+    @Override
+    public void completed(Operation operation) {
+        reached.remove(operation);
+    }
+
+    @Override
+    public void settled(String server, DataTree tree) {
+        if (model.rules(tree.lastZxid()).isOnTrial()) {
+            throw new Violation("a trial of access rules ends", server + " still enforces one");
+        }
+    }
+}
