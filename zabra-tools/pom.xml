@@ -57,6 +57,11 @@
             <groupId>com.exceptionfactory.jagged</groupId>
             <artifactId>jagged-x25519</artifactId>
         </dependency>
+        <dependency>
+            <groupId>org.jspecify</groupId>
+            <artifactId>jspecify</artifactId>
+            <scope>provided</scope>
+        </dependency>
     </dependencies>
 
     <build>

@@ -16,6 +16,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 import picocli.CommandLine.UnmatchedArgumentException;
+import zabra.cli.access.AccessCommand;
 import zabra.cli.aot.AotCommand;
 import zabra.cli.bench.BenchCommand;
 import zabra.cli.check.CheckCommand;
@@ -110,6 +111,7 @@ final class ZabraCommand implements Runnable {
                                     SessionCommand.class,
                                     LimitsCommand.class,
                                     AskCommand.class)),
+                    new Task("Protect the tree", List.of(AccessCommand.class)),
                     new Task(
                             "Back up and recover",
                             List.of(

@@ -36,6 +36,7 @@ final class JsonSamples {
             who: /app -s SERVER
             session: list -s SERVER
             limit: -s SERVER
+            access: -s SERVER
             ask: srvr -s SERVER
             backup-key: ~/key
             backup: ~/1.cfg --to ~/store --once

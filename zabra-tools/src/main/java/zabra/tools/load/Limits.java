@@ -21,7 +21,7 @@ import zabra.server.reports.Result;
 public record Limits(Servers servers) {
     private static final String REPORT = "/limits";
     private static final int ATTEMPTS_MAX = 20;
-    private static final List<String> SCHEMES = List.of("digest", "ip", "sasl", "x509");
+    private static final List<String> SCHEMES = List.of("digest", "ip", "san", "sasl", "x509");
 
     /** One row for each limit on each server. */
     public Result<EnsembleLoad.Limits> list() throws IOException, InterruptedException {

@@ -1,0 +1,185 @@
+package zabra.cli.access;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import zabra.cli.terminal.Report;
+import zabra.json.JsonObject;
+import zabra.json.JsonRecords;
+import zabra.peer.access.Need;
+import zabra.peer.access.RuleText;
+import zabra.peer.access.Rules;
+import zabra.protocol.Id;
+import zabra.protocol.Paths;
+import zabra.server.access.AccessReports;
+import zabra.server.access.AccessSurvey;
+import zabra.tools.access.AccessText;
+import zabra.tools.access.Suggestion;
+import zabra.tools.access.UnusedSubtrees;
+import zabra.tools.text.Table;
+
+/**
+ * Runs the actions that change nothing. Each method returns the exit code, which is 1 if a server's
+ * part is missing.
+ */
+record AccessViews(Report report) {
+    private static final List<Need> EXPLAINED =
+            List.of(
+                    Need.STAT,
+                    Need.READ,
+                    Need.WRITE,
+                    Need.CREATE,
+                    Need.DELETE,
+                    Need.SET_ACL,
+                    Need.READ_SUBTREE);
+
+    private record Decision(String action, boolean allowed, String rule) {}
+
+    private record Explanation(String path, List<Decision> decisions) {}
+
+    int show(AccessSurvey survey) throws IOException, InterruptedException {
+        AccessSurvey.Overview overview = survey.overview();
+        report.result(
+                () -> JsonRecords.write(overview),
+                () -> String.join("\n", AccessText.overview(overview, System.currentTimeMillis())));
+        return end(survey);
+    }
+
+    private int end(AccessSurvey survey) {
+        survey.problems().forEach(report::warn);
+        return survey.isComplete() ? 0 : 1;
+    }
+
+    private static AccessReports.Texts texts(AccessSurvey survey)
+            throws IOException, InterruptedException {
+        return survey.get(AccessReports.Texts.class, "/rules");
+    }
+
+    static String enforced(AccessSurvey survey) throws IOException, InterruptedException {
+        String rules = texts(survey).enforced();
+        if (rules.isEmpty()) {
+            throw new IOException("no rules are in force, so only ACLs decide");
+        }
+        return rules;
+    }
+
+    private static long watchedSince(AccessSurvey survey) throws IOException, InterruptedException {
+        long since = texts(survey).watchedSince();
+        if (since == 0) {
+            throw new IOException("nothing is recorded. Run zabra access watch first");
+        }
+        return since;
+    }
+
+    int rules(AccessSurvey survey) throws IOException, InterruptedException {
+        String rules = enforced(survey);
+        report.result(() -> new JsonObject().put("rules", rules), rules::stripTrailing);
+        return 0;
+    }
+
+    int suggest(AccessSurvey survey) throws IOException, InterruptedException {
+        long since = watchedSince(survey);
+        Suggestion suggestion = new Suggestion(survey.clients());
+        if (suggestion.blockCount() == 0) {
+            survey.problems().forEach(report::warn);
+            throw new IOException(
+                    "no client has used the tree since "
+                            + AccessText.time(since)
+                            + ", except administrators. Let the applications run, and try again");
+        }
+        List<String> warnings = new ArrayList<>();
+        warnings.add(
+                "The record covers "
+                        + AccessText.duration(System.currentTimeMillis() - since)
+                        + ". It lacks rarer work, such as a monthly job or a deployment.");
+        warnings.add("Everybody who has used the tree has a block, also an intruder.");
+        warnings.addAll(suggestion.warnings());
+        warnings.addAll(AccessText.gaps(survey.gaps()));
+        warnings.addAll(survey.problems());
+        String rules =
+                "# Suggested by zabra access, from the use since "
+                        + AccessText.time(since)
+                        + ". Check before you apply:\n"
+                        + warnings.stream()
+                                .map(line -> "# - " + line + "\n")
+                                .collect(Collectors.joining())
+                        + "\n"
+                        + suggestion.text();
+        report.result(
+                () ->
+                        new JsonObject()
+                                .put("complete", survey.isComplete())
+                                .put("warnings", warnings)
+                                .put("rules", rules),
+                rules::stripTrailing);
+        return end(survey);
+    }
+
+    int explain(String text, String path, List<Id> identities) {
+        Rules rules = RuleText.parse(text);
+        int[] blocks = rules.blocksOf(identities);
+        List<Decision> decisions =
+                EXPLAINED.stream()
+                        .map(need ->
+                                new Decision(
+                                        need.word(),
+                                        rules.allows(blocks, path, need),
+                                        rules.explain(blocks, path, need)))
+                        .toList();
+        Table table = new Table(0, List.of("ACTION", "RESULT", "RULE"));
+        decisions.forEach(one ->
+                table.add(List.of(one.action, one.allowed ? "allowed" : "refused", one.rule)));
+        report.result(
+                () -> JsonRecords.write(new Explanation(path, decisions)),
+                () ->
+                        String.join("\n", table.lines())
+                                + "\n"
+                                + "The znode's ACL must allow an action, too. No rule applies to an"
+                                + " administrator.");
+        return 0;
+    }
+
+    int unused(AccessSurvey survey, Optional<Duration> age)
+            throws IOException, InterruptedException {
+        long since = watchedSince(survey);
+        long now = System.currentTimeMillis();
+        long before = age.map(length -> now - length.toMillis()).orElse(1L);
+        if (age.isPresent() && before < since) {
+            throw new IOException(
+                    "the record covers only "
+                            + AccessText.duration(now - since)
+                            + ", which is less than --for");
+        }
+        UnusedSubtrees.Found found =
+                UnusedSubtrees.find(
+                        survey.clients(),
+                        path ->
+                                survey.get(
+                                        AccessReports.Children.class,
+                                        "/children" + (path.equals(Paths.ROOT) ? "" : path)),
+                        before);
+        List<String> lines = new ArrayList<>();
+        lines.add(
+                "The record covers "
+                        + AccessText.duration(now - since)
+                        + ". Rarer work may need these znodes.");
+        lines.addAll(AccessText.gaps(survey.gaps()));
+        lines.addAll(AccessText.unused(found, since));
+        report.result(
+                () ->
+                        JsonRecords.write(found)
+                                .put("complete", survey.isComplete())
+                                .put("watchedSince", since)
+                                .put(
+                                        "gaps",
+                                        survey.gaps().stream().map(JsonRecords::write).toList()),
+                () -> String.join("\n", lines));
+        if (found.notExamined() > 0) {
+            report.warn(found.notExamined() + " children of very large parents were not examined");
+        }
+        return end(survey);
+    }
+}

@@ -1,0 +1,5 @@
+/** The command {@code zabra access}. */
+@NullMarked
+package zabra.cli.access;
+
+import org.jspecify.annotations.NullMarked;

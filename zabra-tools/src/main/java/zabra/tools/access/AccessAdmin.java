@@ -1,0 +1,264 @@
+package zabra.tools.access;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import zabra.client.ClientException;
+import zabra.client.CreateMode;
+import zabra.client.ZabraClient;
+import zabra.client.Znode;
+import zabra.json.JsonReader;
+import zabra.peer.access.StoredAccess;
+import zabra.peer.port.AdminRequests;
+import zabra.protocol.ErrorCode;
+import zabra.protocol.Stat;
+import zabra.server.access.AccessReports;
+import zabra.server.access.AccessReports.Member;
+import zabra.server.access.AccessSurvey;
+
+/** Reads and changes the access rules of an ensemble, in a session with one of its servers. */
+public final class AccessAdmin {
+    private static final int POLLS_MAX = 50;
+    private static final Duration POLL_PAUSE = Duration.ofMillis(100);
+
+    /** Makes the next content of the znode, or refuses. */
+    private interface Edit {
+        StoredAccess apply(StoredAccess old) throws IOException, InterruptedException;
+    }
+
+    /**
+     * A change that is stored.
+     *
+     * @param survey of the members after the change
+     * @param behind the servers that have answered without the change
+     */
+    public record Change(
+            StoredAccess before, StoredAccess now, AccessSurvey survey, List<Long> behind) {}
+
+    private final ZabraClient client;
+
+    public AccessAdmin(ZabraClient client) {
+        this.client = client;
+    }
+
+    /** Asks all members, after this server has caught up with the leader. */
+    public AccessSurvey survey() throws IOException, InterruptedException {
+        catchUp();
+        return new AccessSurvey(this::report);
+    }
+
+    private void catchUp() throws IOException, InterruptedException {
+        report("/applies-rules");
+        client.sync(StoredAccess.PATH).await();
+    }
+
+    private Object report(String path) throws IOException, InterruptedException {
+        try {
+            Object json =
+                    JsonReader.read(
+                            text(
+                                    client.get(AdminRequests.PATH + AccessReports.PATH + path)
+                                            .await()));
+            if (json instanceof Map<?, ?> fields && fields.get("failure") instanceof String why) {
+                throw new IOException(why);
+            }
+            return json;
+        } catch (ClientException e) {
+            if (e.code() == ErrorCode.NOAUTH) {
+                throw new IOException(
+                        "only an administrator may do this. Give the server's zoo.cfg, as its user"
+                            + " on its machine. Or log in as the super user or as an identity in"
+                            + " load.administrators. See docs/load.md",
+                        e);
+            }
+            if (e.code() == ErrorCode.NONODE) {
+                throw new IOException(
+                        "this server is ZooKeeper or an older Zabra, which has no access rules", e);
+            }
+            throw e;
+        }
+    }
+
+    private static String text(Znode znode) {
+        byte[] data = znode.data();
+        return data == null ? "" : new String(data, StandardCharsets.UTF_8);
+    }
+
+    /** Begins the record, unless it has begun. */
+    public Change watch(long nowMillis) throws IOException, InterruptedException {
+        return change(old -> old.watchedSince() != 0 ? old : withoutTrial(old).watching(nowMillis));
+    }
+
+    public Change forget() throws IOException, InterruptedException {
+        return change(old -> withoutTrial(old).watching(0));
+    }
+
+    /** Empty rules end the rehearsal. */
+    public Change rehearse(Optional<String> rules) throws IOException, InterruptedException {
+        return change(old -> withoutTrial(old).rehearsing(rules));
+    }
+
+    /**
+     * Enforces the rules on trial.
+     *
+     * @param down members that need not answer, if they serve no clients
+     */
+    public Change apply(String rules, Duration timeout, Set<Long> down)
+            throws IOException, InterruptedException {
+        return change(old -> {
+            if (withoutTrial(old).confirmed().equals(Optional.of(rules))) {
+                return old;
+            }
+            requireAllMembers(survey(), down);
+            return old.trying(rules, timeout.toMillis());
+        });
+    }
+
+    private static void requireAllMembers(AccessSurvey survey, Set<Long> down) throws IOException {
+        for (Member member : survey.members()) {
+            long sid = member.server();
+            if (!member.hasAnswered() && survey.serves(sid)) {
+                throw new IOException(
+                        "server "
+                                + sid
+                                + " would ignore the rules, or its quorum port cannot be reached ("
+                                + member.silence()
+                                + "). Every member must run Zabra 0.4.0 or later. Nothing was"
+                                + " changed");
+            }
+            if (!member.hasAnswered() && !down.contains(sid)) {
+                throw new IOException(
+                        "server "
+                                + sid
+                                + " does not answer ("
+                                + member.silence()
+                                + "), so it may ignore the rules. Start it. If it is down and runs"
+                                + " Zabra 0.4.0 or later, add --without "
+                                + sid
+                                + ". Nothing was changed");
+            }
+        }
+    }
+
+    public Change confirm() throws IOException, InterruptedException {
+        return change(old -> withTrial(old).confirming());
+    }
+
+    public Change revert() throws IOException, InterruptedException {
+        return change(old -> withTrial(old).reverted());
+    }
+
+    /** Removes the rules in force. It also replaces a znode that cannot be read. */
+    public Change off() throws IOException, InterruptedException {
+        return change(StoredAccess::withoutRules, true);
+    }
+
+    /** Any other change would make the trial last longer. */
+    private static StoredAccess withoutTrial(StoredAccess stored) throws IOException {
+        if (stored.trial().isPresent()) {
+            throw new IOException(
+                    "rules are on trial. Run zabra access confirm or zabra access revert first");
+        }
+        return stored;
+    }
+
+    private static StoredAccess withTrial(StoredAccess stored) throws IOException {
+        if (stored.trial().isEmpty()) {
+            throw new IOException(
+                    "no rules are on trial. They were confirmed, or they have reverted. zabra"
+                            + " access shows what is in force");
+        }
+        return stored;
+    }
+
+    private Change change(Edit edit) throws IOException, InterruptedException {
+        return change(edit, false);
+    }
+
+    private Change change(Edit edit, boolean replacesAnything)
+            throws IOException, InterruptedException {
+        catchUp();
+        Znode znode =
+                client.exists(StoredAccess.PATH).await().isEmpty()
+                        ? null
+                        : client.get(StoredAccess.PATH).await();
+        Optional<StoredAccess> readable =
+                znode == null ? Optional.of(StoredAccess.NONE) : parse(znode);
+        if (readable.isEmpty() && !replacesAnything) {
+            throw new IOException(
+                    StoredAccess.PATH
+                            + " has content that this release of zabra access has not written."
+                            + " zabra access off replaces that content");
+        }
+        StoredAccess before = readable.orElse(StoredAccess.NONE);
+        StoredAccess now = edit.apply(before);
+        long zxid = znode == null ? -1 : znode.stat().mzxid();
+        if (!now.equals(before) || readable.isEmpty()) {
+            zxid = write(now, znode == null ? -1 : znode.stat().version()).mzxid();
+        }
+        return await(before, now, zxid);
+    }
+
+    private static Optional<StoredAccess> parse(Znode znode) {
+        try {
+            return Optional.of(StoredAccess.parse(text(znode)));
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+     * @param version -1 to create the znode
+     */
+    private Stat write(StoredAccess stored, int version) throws IOException, InterruptedException {
+        byte[] data = stored.text().getBytes(StandardCharsets.UTF_8);
+        try {
+            if (version >= 0) {
+                return client.set(StoredAccess.PATH, data, version).await();
+            }
+            client.create(StoredAccess.PATH, data, CreateMode.PERSISTENT, StoredAccess.ACL).await();
+            return client.get(StoredAccess.PATH).await().stat();
+        } catch (ClientException e) {
+            boolean refused = e.code() == ErrorCode.NODEEXISTS || e.code() == ErrorCode.BADVERSION;
+            throw new IOException(
+                    refused
+                            ? "the rules have just changed, perhaps because a trial has reverted."
+                                  + " This command has changed nothing. zabra access shows what is"
+                                  + " in force"
+                            : e.getMessage()
+                                    + ". The change may have been stored: zabra access shows what"
+                                    + " is in force",
+                    e);
+        }
+    }
+
+    /** Waits until each member that answers has applied the change. */
+    private Change await(StoredAccess before, StoredAccess now, long zxid)
+            throws IOException, InterruptedException {
+        for (int poll = 1; ; poll++) {
+            AccessSurvey survey;
+            try {
+                survey = new AccessSurvey(this::report);
+            } catch (ClientException e) {
+                throw new IOException(
+                        "the change is stored, but the members could not be asked: "
+                                + e.getMessage(),
+                        e);
+            }
+            List<Long> behind =
+                    survey.members().stream()
+                            .filter(member -> member.hasAnswered() && member.state().zxid() < zxid)
+                            .map(Member::server)
+                            .toList();
+            // A silent member makes each poll take seconds.
+            if (behind.isEmpty() || poll == (survey.isComplete() ? POLLS_MAX : 3)) {
+                return new Change(before, now, survey, behind);
+            }
+            Thread.sleep(POLL_PAUSE);
+        }
+    }
+}

@@ -1,0 +1,57 @@
+package zabra.tools.access;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import zabra.peer.access.RuleText;
+import zabra.tools.text.EditedLines;
+
+/** Reads a file of rules as an editor has saved it. */
+public final class RuleFile {
+    /** The widest encoding has four bytes for a character. */
+    private static final long FILE_BYTES_MAX = 4L * RuleText.BYTES_MAX;
+
+    private RuleFile() {}
+
+    /** Returns valid rules, whose lines have the numbers that they have in the file. */
+    public static String read(Path file) throws IOException {
+        if (Files.isRegularFile(file) && Files.size(file) > FILE_BYTES_MAX) {
+            throw tooLong(file);
+        }
+        StringBuilder text = new StringBuilder();
+        try (EditedLines lines = EditedLines.open(file)) {
+            int count = 0;
+            while (lines.peek() != EditedLines.END && text.length() <= RuleText.BYTES_MAX) {
+                String place = file + ": line " + lines.number() + ": ";
+                String line =
+                        lines.next()
+                                .orElseThrow(() -> new IOException(place + lines.wrongEncoding()));
+                text.append("\n".repeat(Math.max(0, lines.number() - count - 1)))
+                        .append(line)
+                        .append('\n');
+                count = lines.number();
+            }
+        }
+        String rules = text.toString();
+        // The znode has one more byte for each line.
+        if (rules.getBytes(StandardCharsets.UTF_8).length + rules.lines().count()
+                > RuleText.BYTES_MAX) {
+            throw tooLong(file);
+        }
+        try {
+            RuleText.parse(rules);
+        } catch (IllegalArgumentException e) {
+            throw new IOException(file + ": " + e.getMessage(), e);
+        }
+        return rules;
+    }
+
+    private static IOException tooLong(Path file) {
+        return new IOException(
+                file
+                        + " has more than "
+                        + RuleText.BYTES_MAX
+                        + " bytes. Remove comments, or join blocks");
+    }
+}
