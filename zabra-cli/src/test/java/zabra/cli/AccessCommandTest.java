@@ -114,7 +114,7 @@ class AccessCommandTest {
         succeed("set /app2 y -s @3");
         succeed("get /app1 --local ~/2.cfg");
         assertThat(fail("access watch --forget ~/1.cfg")).contains("on trial");
-        assertThat(succeed("access confirm ~/2.cfg")).containsPattern("read +/app1 +protect /");
+        assertThat(succeed("access confirm ~/2.cfg")).containsPattern("exists +/app1 +protect /");
         assertThat(fail("access confirm ~/2.cfg")).contains("no rules are on trial");
         assertThat(succeed("access rules ~/3.cfg")).isEqualTo(rules);
         assertThat(succeed("access explain /app3 --client ip:127.0.0.1 ~/1.cfg"))

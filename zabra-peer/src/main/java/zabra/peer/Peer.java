@@ -78,9 +78,7 @@ public final class Peer {
                         pieces,
                         lease,
                         Accounting.of(options.memory().budgetBytes(), clock.monotonicMillis()),
-                        new TenantLimits(),
-                        access,
-                        eventGate,
+                        new SharedState.Restrictions(new TenantLimits(), access, eventGate),
                         new Extensions(options.extensions(), ensemble == null));
         replica =
                 new Replica(

@@ -104,7 +104,7 @@ public final class AccessControl {
         ZnodeView znode = new ZnodeView();
         if (tree.find(StoredAccess.PATH, znode)) {
             state = read(znode, before, monotonicMillis);
-        } else if (before.version() >= 0) {
+        } else if (before.change().version() >= 0) {
             state = AccessState.none();
         } else {
             return;
@@ -144,10 +144,13 @@ public final class AccessControl {
         boolean newTrial = stored.trial().isPresent() && !stored.trial().equals(old.trial());
         return new AccessState(
                 stored,
-                znode.version(),
-                znode.mzxid(),
-                znode.mtime(),
-                znode.mzxid() == before.zxid() ? before.seenMillis() : monotonicMillis,
+                new AccessState.Change(
+                        znode.version(),
+                        znode.mzxid(),
+                        znode.mtime(),
+                        znode.mzxid() == before.change().zxid()
+                                ? before.change().seenMillis()
+                                : monotonicMillis),
                 enforced,
                 rehearsed,
                 stored.watchedSince() == old.watchedSince() ? before.record() : record,

@@ -6,10 +6,6 @@ import org.jspecify.annotations.Nullable;
  * What one version of the znode {@link StoredAccess#PATH} means on this server. Immutable, except
  * for the record and the lists.
  *
- * @param version of the znode; -1 without one
- * @param zxid of the znode's last change
- * @param changedMillis the leader's wall clock at that change
- * @param seenMillis this server's monotonic clock when it read that change
  * @param enforced null if only ACLs count
  * @param rehearsed null without a rehearsal
  * @param record null unless the server watches
@@ -19,23 +15,26 @@ import org.jspecify.annotations.Nullable;
  */
 public record AccessState(
         StoredAccess stored,
-        int version,
-        long zxid,
-        long changedMillis,
-        long seenMillis,
+        Change change,
         @Nullable Rules enforced,
         @Nullable Rules rehearsed,
         @Nullable UseRecord record,
         Refusals refused,
         Refusals wouldRefuse,
         String problem) {
+    /**
+     * The last change of the znode.
+     *
+     * @param version of the znode; -1 without one
+     * @param wallMillis the leader's clock at the change
+     * @param seenMillis this server's monotonic clock when it read the change
+     */
+    public record Change(int version, long zxid, long wallMillis, long seenMillis) {}
+
     static AccessState none() {
         return new AccessState(
                 StoredAccess.NONE,
-                -1,
-                -1,
-                0,
-                0,
+                new Change(-1, -1, 0, 0),
                 null,
                 null,
                 null,
@@ -54,7 +53,7 @@ public record AccessState(
      * restarts, and the monotonic clock covers a wall clock that is behind.
      */
     public long revertsInMillis(long wallMillis, long monotonicMillis) {
-        long passed = Math.max(wallMillis - changedMillis, monotonicMillis - seenMillis);
+        long passed = Math.max(wallMillis - change.wallMillis, monotonicMillis - change.seenMillis);
         return stored.trial()
                 .map(trial -> Math.max(0, trial.timeoutMillis() - passed))
                 .orElse(Long.MAX_VALUE);

@@ -22,7 +22,20 @@ public record SharedState(
         SharedPieces pieces,
         ClientLease lease,
         Accounting accounting,
-        TenantLimits limits,
-        AccessControl access,
-        EventGate eventGate,
-        Extensions extensions) {}
+        Restrictions restrictions,
+        Extensions extensions) {
+    /** What administrators have stored in the tree to restrict clients. */
+    public record Restrictions(TenantLimits limits, AccessControl access, EventGate eventGate) {}
+
+    public TenantLimits limits() {
+        return restrictions.limits;
+    }
+
+    public AccessControl access() {
+        return restrictions.access;
+    }
+
+    public EventGate eventGate() {
+        return restrictions.eventGate;
+    }
+}

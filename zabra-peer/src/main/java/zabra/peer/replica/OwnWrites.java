@@ -104,10 +104,10 @@ final class OwnWrites {
                 new JuteWriter()
                         .writeString(StoredAccess.PATH)
                         .writeString(state.stored().reverted().text())
-                        .writeInt(state.version());
+                        .writeInt(state.change().version());
         waiting.inOrder(() -> {
             revertWaits = false;
-            if (access.state().zxid() == state.zxid()) {
+            if (access.state().change().zxid() == state.change().zxid()) {
                 propose(0, 0, OpCode.SET_DATA, record(body));
             }
         });

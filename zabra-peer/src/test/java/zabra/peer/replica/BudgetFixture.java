@@ -85,9 +85,10 @@ final class BudgetFixture {
                                 budget.limits().replyCacheBytesMax()),
                         new ClientLease(0),
                         Accounting.of(limits.budgetBytes(), 0),
-                        new TenantLimits(),
-                        access,
-                        new EventGate(access, limits.budgetBytes()),
+                        new SharedState.Restrictions(
+                                new TenantLimits(),
+                                access,
+                                new EventGate(access, limits.budgetBytes())),
                         new Extensions(Extensions.Options.NONE, true));
         Ports all = new Ports();
         ports = new PeerPorts(all, all, all, new Random(1), all);

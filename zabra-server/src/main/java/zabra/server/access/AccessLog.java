@@ -74,7 +74,7 @@ final class AccessLog {
                             + trial.get().timeoutMillis() / 1000
                             + " s, unless zabra access confirm keeps them");
         } else if (before.trial().isPresent() && before.confirmed().equals(now.confirmed())) {
-            revertedMillis = state.changedMillis();
+            revertedMillis = state.change().wallMillis();
             tell("The access rules on trial are reverted");
         } else {
             tell(

@@ -144,7 +144,7 @@ public final class AccessZnodes implements AutoCloseable {
     private State state(AccessState state) {
         long left = state.revertsInMillis(clock.wallMillis(), clock.monotonicMillis());
         return new State(
-                state.zxid(),
+                state.change().zxid(),
                 state.problem(),
                 left == Long.MAX_VALUE ? -1 : left,
                 log.revertedMillis(),
