@@ -376,7 +376,7 @@ test("nothing stays green while two servers are frozen, also if its own is one o
     await see("Healthy");
     for (const server of frozen) server.kill("SIGSTOP");
     try {
-      await page.getByRole("heading", { name: title }).waitFor();
+      await page.getByRole("heading", { name: title, exact: true }).waitFor();
       assert.equal(await page.locator("main .good, main .confirmed").count(), 0);
     } finally {
       for (const server of frozen) server.kill("SIGCONT");

@@ -15,7 +15,7 @@ import zabra.tree.acl.DigestAuthProvider;
 /** What a real server finds by itself, and whom it tells. */
 @Timeout(120)
 final class StatusCommandTest {
-    private static final String ACCEPTED = "server-alone,tls-off,administrator-none";
+    private static final String ACCEPTED = "server-alone,tls-off,administrator-none,capacity-disk";
 
     @TempDir Path home;
     private ZabraServer server;
