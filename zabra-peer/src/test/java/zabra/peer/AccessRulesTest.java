@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import zabra.peer.PeerHarness.Client;
@@ -239,6 +240,12 @@ final class AccessRulesTest {
         assertThat(reply.readStrings()).containsExactly("/a/b/e");
     }
 
+    private static void restore(Client client, List<String> dataWatches) {
+        SetWatches restored =
+                new SetWatches(0, dataWatches, List.of(), List.of(), List.of(), List.of());
+        client.request(-8, OpCode.SET_WATCHES, out -> restored.write(out, OpCode.SET_WATCHES));
+    }
+
     private void watchAndChange(StoredAccess rules) {
         stranger.getData(1, "/a/b", true);
         stranger.request(2, OpCode.ADD_WATCH, record(OpCode.ADD_WATCH, "/a/x"));
@@ -247,9 +254,7 @@ final class AccessRulesTest {
         admin.setData(1, "/a/b", "1");
         admin.create(2, "/a/x/new", "");
         assertThat(errors(admin)).containsOnly(OK);
-        SetWatches restored =
-                new SetWatches(0, List.of("/gone"), List.of(), List.of(), List.of(), List.of());
-        stranger.request(-8, OpCode.SET_WATCHES, out -> restored.write(out, OpCode.SET_WATCHES));
+        restore(stranger, List.of("/gone"));
         assertThat(stranger.xids()).containsExactly(-8);
     }
 
@@ -268,6 +273,24 @@ final class AccessRulesTest {
         assertThat(stranger.frames()).isEmpty();
         members.pass(2_500);
         assertThat(stranger.xids()).containsExactly(-1, -1, -1);
+    }
+
+    @Test
+    void closedConnectionsLeaveTheRoomForMissedEventsToOthers() {
+        store(StoredAccess.NONE.trying(RULES, 10_000));
+        List<String> paths =
+                IntStream.range(0, 10).mapToObj(i -> "/" + i + "x".repeat(90_000)).toList();
+        for (long room = members.peerOptions.memory().budgetBytes() / 32;
+                room > 0;
+                room -= 900_000) {
+            Client flood = members.connect(members.follower());
+            restore(flood, paths);
+            flood.connection.onClosed();
+            members.settle();
+        }
+        restore(stranger, List.of("/gone"));
+        members.pass(11_500);
+        assertThat(stranger.xids()).containsExactly(-8, -1);
     }
 
     @Test
@@ -290,6 +313,27 @@ final class AccessRulesTest {
         members.settle();
         ann.getData(2, "/a/b", false);
         assertThat(errors(ann)).containsExactly(NOAUTH, OK);
+    }
+
+    @Test
+    void aRehearsalThatCannotBeReadRefusesNothing() {
+        store(confirmed().rehearsing(Optional.of("a line of a later release")));
+        ann.getData(1, "/a/b", false);
+        ann.getData(2, "/a/x", false);
+        assertThat(errors(ann)).containsExactly(OK, NOAUTH);
+        assertThat(state().problem()).startsWith("the rehearsed rules cannot be read");
+        assertThat(members.follower().harness.peer.access().hasUnreadableRules()).isFalse();
+    }
+
+    @Test
+    void rulesKeepNoStrangerOutIfEverybodyIsAnAdministrator() {
+        store(confirmed());
+        Peer peer = members.follower().harness.peer;
+        assertThat(peer.access().keepsStrangersFromRoot()).isTrue();
+        for (Id everybody : List.of(Id.ANYONE, new Id("ip", "0.0.0.0/0"))) {
+            peer.connections().administer(AdminRequests.NONE, List.of(everybody));
+            assertThat(peer.access().keepsStrangersFromRoot()).isFalse();
+        }
     }
 
     @Test

@@ -6,10 +6,12 @@ import java.lang.reflect.Modifier;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Set;
+import zabra.tree.watch.EventFilter;
 
 /**
  * Measures what an object keeps in the heap, without the garbage collector. It follows arrays and
- * the fields of Zabra's classes, but not those of the JDK's.
+ * the fields of Zabra's classes, but not those of the JDK's. It stops at the filter of the watches,
+ * which leads to the whole peer.
  */
 public final class ReachableArrays {
     private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -26,7 +28,7 @@ public final class ReachableArrays {
     }
 
     private long visit(Object object) throws IllegalAccessException {
-        if (object == null || !seen.add(object)) {
+        if (object == null || object instanceof EventFilter || !seen.add(object)) {
             return 0;
         }
         Class<?> type = object.getClass();

@@ -8,12 +8,14 @@ import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import zabra.protocol.Id;
 import zabra.protocol.txn.Txn;
 import zabra.tree.DataTree;
 import zabra.tree.ZnodeView;
 import zabra.tree.acl.Acls;
+import zabra.tree.acl.IpAuthProvider;
 
 /**
  * The rules in force on this server. They follow the znode {@link StoredAccess#PATH}. Thread-safe.
@@ -129,7 +131,6 @@ public final class AccessControl {
             if (StoredAccess.isOwn(text) && !znode.isEphemeral()) {
                 stored = StoredAccess.parse(text);
                 enforced = parse(stored.enforced());
-                rehearsed = parse(stored.rehearsed());
             } else {
                 problem = "zabra access has not written this znode, so the znode has no effect";
             }
@@ -138,6 +139,12 @@ public final class AccessControl {
             problem =
                     "the rules cannot be read, so only administrators have access: "
                             + e.getMessage();
+        }
+        try {
+            rehearsed = parse(stored.rehearsed());
+        } catch (IllegalArgumentException e) {
+            String why = "the rehearsed rules cannot be read, so they list nothing: ";
+            problem = problem.isEmpty() ? why + e.getMessage() : problem;
         }
         StoredAccess old = before.stored();
         UseRecord record = stored.watchedSince() == 0 ? null : new UseRecord(recordBytesMax);
@@ -197,6 +204,20 @@ public final class AccessControl {
     /** The servers that this one knows to serve clients, and that may ignore the enforced rules. */
     public List<Long> ignoringServers() {
         return ignoringServers;
+    }
+
+    /** Whether only administrators have access, because the rules in force cannot be read. */
+    public boolean hasUnreadableRules() {
+        return NOBODY.equals(state.enforced());
+    }
+
+    /** Whether the rules keep a client without a login from changing the root's children. */
+    public boolean keepsStrangersFromRoot() {
+        Rules rules = state.enforced();
+        return rules != null
+                && !rules.letsStrangersChangeRoot()
+                && Stream.of("0.0.0.0", "::")
+                        .allMatch(any -> restricts(List.of(new Id(IpAuthProvider.SCHEME, any))));
     }
 
     /** Whether enforced rules apply to this client. */

@@ -138,7 +138,7 @@ public final class Rules {
      * Whether a client without a login, from any address, may create or delete children of the
      * root.
      */
-    public boolean letsStrangersChangeRoot() {
+    boolean letsStrangersChangeRoot() {
         return Stream.of("0.0.0.0/0", "::/0")
                 .map(anywhere -> blocksOf(List.of(new Id(IpAuthProvider.SCHEME, anywhere))))
                 .anyMatch(own ->

@@ -20,7 +20,11 @@ public final class EventGate {
     private static final int CLIENT_EVENTS_MAX = 10_000;
     private static final int EVENT_BYTES = 200;
 
-    private record Event(EventType type, String path) {}
+    private record Event(EventType type, String path) {
+        long heapBytes() {
+            return EVENT_BYTES + HeapBytes.of(path);
+        }
+    }
 
     private final AccessControl access;
     private final long bytesMax;
@@ -56,8 +60,16 @@ public final class EventGate {
         }
         events = held.computeIfAbsent(client, _ -> new LinkedHashSet<>());
         // A repeated event moves to the end, so that the last event of a path tells its state.
-        bytes += events.remove(event) ? 0 : EVENT_BYTES + HeapBytes.of(event.path);
+        bytes += events.remove(event) ? 0 : event.heapBytes();
         events.add(event);
+    }
+
+    /** The connection is closed, and has no watches any more. */
+    public synchronized void remove(ClientHandle client) {
+        Set<Event> events = held.remove(client);
+        if (events != null) {
+            bytes -= events.stream().mapToLong(Event::heapBytes).sum();
+        }
     }
 
     /**

@@ -16,6 +16,7 @@ import zabra.peer.ensemble.Ensemble;
 import zabra.peer.ensemble.MemberOptions;
 import zabra.peer.exchange.ClientHandle;
 import zabra.peer.exchange.ClientRequest;
+import zabra.peer.exchange.EventGate;
 import zabra.peer.exchange.Mailbox;
 import zabra.peer.exchange.ReplicaInbox;
 import zabra.peer.exchange.ReplicaMessage;
@@ -79,6 +80,7 @@ public final class Replica implements ReplicaInbox {
     private final LongWork longWork;
     private final Accounting accounting;
     private final AccessControl access;
+    private final EventGate eventGate;
 
     /** Null for a single server. */
     private final ZabAdapter member;
@@ -126,6 +128,7 @@ public final class Replica implements ReplicaInbox {
         watches = shared.watches();
         accounting = shared.accounting();
         access = shared.access();
+        eventGate = shared.eventGate();
         journal = ports.journal();
         clock = ports.clock();
         events = ports.events();
@@ -482,7 +485,9 @@ public final class Replica implements ReplicaInbox {
         while (!closed.isEmpty() && !longWork.defers(closed.peek())) {
             long stamp = treeLock.readLock();
             try {
-                watches.removeAll(closed.remove());
+                ClientHandle connection = closed.remove();
+                watches.removeAll(connection);
+                eventGate.remove(connection);
             } finally {
                 treeLock.unlockRead(stamp);
             }

@@ -40,24 +40,28 @@ final class ReplicaAccess {
 
     /** Whether the request may run now. It counts a refusal. */
     boolean allows(WriteRequest request) {
-        if (control.state().isIdle()
-                || (request instanceof ClientRequest own && own.isStillAllowed())) {
+        boolean idle = control.state().isIdle();
+        if (request instanceof ClientRequest own && (idle || own.isStillAllowed())) {
             return true;
         }
-        ClientAccess access = accessOf(request.identities());
-        if (access.isAdministrator()) {
-            return true;
-        }
-        body.wrap(request.body().bytes());
+        request.body().readBy(body);
         classified.read(request.op());
-        // ZooKeeper and older releases forward anybody's change of the rules.
-        boolean allowed = !request.op().writesZnodes() || classified.partsIn(STORED) == 0;
-        if (allowed && !access.allows(classified)) {
-            access.refused(classified);
-            allowed = false;
-        }
+        // ZooKeeper and older releases forward anybody's change of the rules, also the first one.
+        boolean changesRules = request.op().writesZnodes() && classified.partsIn(STORED) > 0;
+        boolean allowed =
+                changesRules
+                        ? accessOf(request.identities()).isAdministrator()
+                        : idle || rulesAllow(accessOf(request.identities()));
         classified.shrink();
         body.wrap(NOTHING, 0, 0);
+        return allowed;
+    }
+
+    private boolean rulesAllow(ClientAccess access) {
+        boolean allowed = access.allows(classified);
+        if (!allowed) {
+            access.refused(classified);
+        }
         return allowed;
     }
 

@@ -27,7 +27,7 @@ record AuditEntry(
     private static final String IP = "ip";
     private static final String DIGEST = "digest";
     private static final String X509 = "x509";
-    private static final Set<String> WITHOUT_SECRETS = Set.of(IP, X509, "sasl");
+    private static final Set<String> WITHOUT_SECRETS = Set.of(IP, X509, "sasl", "san");
     private static final String PERMISSIONS = "cdrwa";
     private static final int[] BITS = {Acl.CREATE, Acl.DELETE, Acl.READ, Acl.WRITE, Acl.ADMIN};
 

@@ -36,7 +36,7 @@ public record SessionRecord(long session, Instant time, String address, List<Str
     private static String name(Id id) {
         String name =
                 switch (id.scheme()) {
-                    case "digest", "sasl", "x509", Acls.LOCAL_SCHEME ->
+                    case "digest", "sasl", "x509", "san", Acls.LOCAL_SCHEME ->
                             id.scheme() + ":" + AuditEntry.name(id);
                     // The id of another scheme may be a secret.
                     default -> id.scheme();

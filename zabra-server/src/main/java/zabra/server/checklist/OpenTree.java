@@ -5,8 +5,6 @@ import java.util.List;
 import java.util.Set;
 import zabra.network.tls.ClientAuth;
 import zabra.peer.access.AccessControl;
-import zabra.peer.access.AccessState;
-import zabra.peer.access.Rules;
 import zabra.protocol.Acl;
 import zabra.protocol.Id;
 import zabra.server.config.AuthConfig;
@@ -22,10 +20,9 @@ final class OpenTree {
 
     private OpenTree() {}
 
-    static Finding check(ServerConfig config, List<Acl> root, AccessState access) {
-        Rules rules = access.enforced();
-        if (rules != null && !rules.letsStrangersChangeRoot()) {
-            return Finding.ok(ID, "Access rules keep strangers from writing.");
+    static Finding check(ServerConfig config, List<Acl> root, AccessControl access) {
+        if (access.keepsStrangersFromRoot()) {
+            return Finding.ok(ID, "Access rules keep strangers from writing to /.");
         }
         if (admitsOnlyKnownClients(config)) {
             return Finding.ok(ID, "Only clients with a login or a certificate can connect.");
@@ -56,7 +53,7 @@ final class OpenTree {
                             "Server " + sid + " serves clients, and may ignore the access rules.",
                             "Update or stop that server: docs/access.md#older-servers"));
         }
-        if (access.state().enforced() != null && !access.state().problem().isEmpty()) {
+        if (access.hasUnreadableRules()) {
             found.add(
                     Finding.critical(
                             "access-unreadable",

@@ -147,7 +147,7 @@ public final class OwnFacts {
         try {
             List<Finding> found = new ArrayList<>(limits(status.capacityWarnings()));
             found.addAll(SavedCopies.check(config.dirs()));
-            found.add(OpenTree.check(config, status.rootAcl(), peer.access().state()));
+            found.add(OpenTree.check(config, status.rootAcl(), peer.access()));
             found.addAll(OpenTree.ofRules(peer.access()));
             return new Seen(lastBackup.read(), found);
         } catch (IOException e) {

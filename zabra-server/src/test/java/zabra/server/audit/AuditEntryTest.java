@@ -49,11 +49,14 @@ final class AuditEntryTest {
                                 new Id("digest", "bob:hash"),
                                 new Id("auth", "bob:password"),
                                 new Id("ip", "::1"),
+                                new Id("san", "spiffe://a/b"),
                                 new Id(null, null))
                         .map(id -> new Acl(Acl.READ, id))
                         .toList();
         assertThat(line(new AskedChange("setAcl", "/a", "", acl), "failure"))
-                .contains("\tacl=digest:bob:x:r,auth:bob:x:r,ip:::1:r,null:null:r\t");
+                .contains(
+                        "\tacl=digest:bob:x:r,auth:bob:x:r,ip:::1:r,san:spiffe://a/b:r,null:null:r"
+                                + "\t");
     }
 
     @Test

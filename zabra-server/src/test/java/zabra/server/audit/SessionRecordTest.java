@@ -13,4 +13,11 @@ final class SessionRecordTest {
         assertThat(SessionRecord.of(1, 0, "/127.0.0.1:0", ids).identities())
                 .containsExactly("local:zookeeper", "token");
     }
+
+    @Test
+    void namesTheAlternativeNameOfACertificate() {
+        List<Id> ids = List.of(new Id("san", "spiffe://example.org/solr"));
+        assertThat(SessionRecord.of(1, 0, "/127.0.0.1:0", ids).identities())
+                .containsExactly("san:spiffe://example.org/solr");
+    }
 }
