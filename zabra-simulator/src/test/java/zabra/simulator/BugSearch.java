@@ -8,10 +8,20 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import zabra.simulator.machine.Tampering;
 
-/** Looks for a planted bug in the seeds from 1 to {@code seeds} that are {@code relevant}. */
-record BugSearch(Tampering bug, int servers, int seeds, Predicate<Simulation> relevant) {
+/** Looks for a planted bug in so many seeds from {@code first} on, if they are {@code relevant}. */
+record BugSearch(
+        Tampering bug, int servers, long first, int seeds, Predicate<Simulation> relevant) {
+    BugSearch(Tampering bug, int servers, int seeds, Predicate<Simulation> relevant) {
+        this(bug, servers, 1, seeds, relevant);
+    }
+
     BugSearch(Tampering bug, int servers, int seeds) {
         this(bug, servers, seeds, _ -> true);
+    }
+
+    /** Saves time for a bug that few seeds show. */
+    BugSearch from(long seed) {
+        return new BugSearch(bug, servers, seed, seeds, relevant);
     }
 
     /**
@@ -20,7 +30,7 @@ record BugSearch(Tampering bug, int servers, int seeds, Predicate<Simulation> re
      */
     void by(String... rules) {
         Map<Long, String> others = new TreeMap<>();
-        for (long seed = 1; seed <= seeds; seed++) {
+        for (long seed = first; seed < first + seeds; seed++) {
             SimulationOptions options =
                     SimulationOptions.of(seed).withServers(servers).withTampering(bug);
             Simulation simulation = new Simulation(options);

@@ -253,8 +253,13 @@ final class FailoverScenariosTest {
                 .filter(socket -> socket.connection().contains(leader.name() + ":2888"))
                 .forEach(Socket::swallow);
         Operation write = client.set("/a");
-        ensemble.run(3_000);
-        assertThat(write.isOk()).isTrue();
+        long startMillis = ensemble.world().time().nowMillis();
+        ensemble.await("a follower leaves", () -> !first.isServing() || !second.isServing());
+        // It may still hear that the other one follows, and would then return on a new link.
+        ensemble.cut(leader, first);
+        ensemble.cut(leader, second);
+        ensemble.complete(write);
+        assertThat(ensemble.world().time().nowMillis() - startMillis).isLessThan(3_000);
         assertThat(Zxid.epoch(write.zxid())).isGreaterThan(epoch);
     }
 

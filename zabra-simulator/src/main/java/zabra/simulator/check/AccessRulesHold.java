@@ -42,11 +42,16 @@ final class AccessRulesHold implements Check {
      * the rules may change meanwhile.
      */
     boolean explainsRefusal(Operation operation) {
-        return operation.error() == ErrorCode.NOAUTH.code()
-                && model.rulesBetween(
-                                reached.getOrDefault(operation, operation.zxid()), operation.zxid())
-                        .anyMatch(rules ->
-                                !rules.allows(operation.request(), operation.identities()));
+        if (operation.error() != ErrorCode.NOAUTH.code()) {
+            return false;
+        }
+        if (operation.session().isReadOnly() && history.bytes(operation.zxid()) == null) {
+            // The server may have found rules on its disk that nobody committed.
+            return true;
+        }
+        return model.rulesBetween(
+                        reached.getOrDefault(operation, operation.zxid()), operation.zxid())
+                .anyMatch(rules -> !rules.allows(operation.request(), operation.identities()));
     }
 
     /** The operation has got an answer that depends on the znodes. */
