@@ -31,6 +31,9 @@ public final class Simulation {
     /** Within this time after the last request all servers have the same state. */
     private static final long SETTLES_WITHIN_MILLIS = 60_000;
 
+    /** A trial lasts at most two seconds, and the leader looks at it once a second. */
+    private static final long TRIAL_ENDS_WITHIN_MILLIS = 5_000;
+
     /** More events than any run has: something turns without end. */
     private static final long STEPS_MAX = 20_000_000;
 
@@ -262,6 +265,11 @@ public final class Simulation {
         clients.forEach(SimulatedClient::walkAway);
 
         settle("not all sessions end, or states differ");
+        if (checks.hasRulesOnTrial()) {
+            // A client may have begun the trial just before it left.
+            runFor(TRIAL_ENDS_WITHIN_MILLIS);
+            settle("not after a trial of access rules");
+        }
         machines.forEach(machine -> checks.settled(machine.name(), machine.tree()));
         trace.line("simulation", "is settled");
         restartAll();

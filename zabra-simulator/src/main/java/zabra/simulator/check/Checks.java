@@ -332,6 +332,11 @@ public final class Checks {
         all.forEach(check -> check.settled(server, tree));
     }
 
+    /** Whether the history ends with access rules on trial. */
+    public boolean hasRulesOnTrial() {
+        return history.model().rules(history.last()).isOnTrial();
+    }
+
     /** See {@link Check#undisturbed}. */
     public void undisturbed(long sinceMicros) {
         all.forEach(check -> check.undisturbed(sinceMicros));
