@@ -71,8 +71,12 @@ public final class ReadsAreLinearizable implements Check {
     @Override
     public void completed(Operation operation) {
         Long before = newestWhenSent.remove(operation);
+        // The access rules refuse a sync at once.
+        boolean refusedSync =
+                operation.op() == OpCode.SYNC && operation.error() == ErrorCode.NOAUTH.code();
         boolean showsState =
-                operation.error() != ErrorCode.NOTREADONLY.code()
+                !refusedSync
+                        && operation.error() != ErrorCode.NOTREADONLY.code()
                         && operation.error() != ErrorCode.SYSTEMERROR.code();
         if (before != null && showsState && operation.zxid() < before) {
             throw new Violation(
