@@ -23,7 +23,7 @@ image:
   pullPolicy: IfNotPresent
   pullSecrets: []
 
-# A parent chart may also set "enabled" and "global": docs/chart.md, "As a subchart".
+# A parent chart may also set "enabled", "global", "replicaCount" and "containerPorts": docs/chart.md, "As a subchart".
 
 # -- Replaces "zabra" in RELEASE-zabra, and in the label app.kubernetes.io/name.
 nameOverride: ""
@@ -37,13 +37,17 @@ namespaceOverride: ""
 # -- Who made the volumes: "zabra", "bitnami" or "pravega" (docs/adoption.md). Keep it as long as you keep them.
 layout: zabra
 
+adoption:
+  # -- Settings of the adopted ensemble that may be dropped, by the names in the chart's refusal.
+  accept: []
+
 # -- A server refuses a volume with another name. Empty: the name of the objects.
 clusterName: ""
 
 # -- More keys of zoo.cfg (docs/configuration.md).
 config: {}
 
-# -- The memory limit is required, and should be at least 512Mi. Change the request with it.
+# -- The memory limit is required, and should be at least 512Mi. A request above the limit is lowered to the limit.
 resources:
   requests:
     cpu: 250m
@@ -70,6 +74,17 @@ storage:
 service:
   type: ClusterIP
   annotations: {}
+  ports:
+    # -- The port of the Service for clients. The pods always listen on 2181.
+    client: 2181
+  nodePorts:
+    # -- For the types NodePort and LoadBalancer. 0: Kubernetes chooses one.
+    client: 0
+  # -- For these two types, too. "Local" keeps the addresses of clients. Empty: "Cluster".
+  externalTrafficPolicy: ""
+  loadBalancerIP: ""
+  # -- The networks that a LoadBalancer admits. Empty: every address.
+  loadBalancerSourceRanges: []
 
 tls:
   # -- A Secret with tls.crt, tls.key and ca.crt, for all ports: docs/kubernetes.md, "TLS".
@@ -114,6 +129,9 @@ initContainers: []
 
 # -- Containers that run beside each server. From Kubernetes 1.29 on, they start before it and stop after it.
 sidecars: []
+
+# -- false: sidecars and the backup are ordinary containers, for admission webhooks that remove restartPolicy.
+nativeSidecars: true
 
 # -- The number of the user and group that run the server. "auto" lets the cluster choose, as OpenShift requires.
 user: 10001
@@ -180,6 +198,8 @@ networkPolicy:
   clientsFrom: []
   # -- The same for the metrics port.
   metricsFrom: []
+  # -- Rules as in a NetworkPolicy's "egress". Empty: the policy says nothing about outgoing connections.
+  egress: []
 
 metrics:
   # -- /metrics for Prometheus on port 7000.

@@ -1,6 +1,10 @@
 {{/* What a schema cannot say. */}}
 {{- define "zabra.check" -}}
 {{- if gt (len (include "zabra.fullname" .)) 45 -}}
+{{- if lookup "apps/v1" "StatefulSet" (include "zabra.namespace" .) (include "zabra.fullname" .) -}}
+{{- fail (printf "layout: this chart cannot adopt %s, because the name has more than 45 characters. Another name would start an empty ensemble. Keep the old chart, and change only its image: docs/images.md" (include "zabra.fullname" .)) -}}
+{{- end -}}
+{{- include "zabra.checkRename" . -}}
 {{- fail (printf "fullnameOverride: the name %s is too long for the names of pods. Set one of at most 45 characters" (include "zabra.fullname" .)) -}}
 {{- end -}}
 {{- if and .Values.maintenance (not .Values.storage.persistent) -}}
@@ -71,10 +75,14 @@
 {{- end -}}
 {{- end -}}
 
-{{/* A quantity as a number: the API writes 1Gi for 1024Mi. */}}
+{{/* A quantity as a whole number: the API writes 1Gi for 1024Mi. */}}
 {{- define "zabra.bytes" -}}
+{{- include "zabra.amount" . | float64 | int64 -}}
+{{- end -}}
+
+{{- define "zabra.amount" -}}
 {{- $text := toString . -}}
 {{- $units := dict "m" 0.001 "" 1 "k" 1e3 "M" 1e6 "G" 1e9 "T" 1e12 "Ki" 1024 "Mi" 1048576 "Gi" 1073741824 "Ti" 1099511627776 -}}
 {{- $unit := regexFind "[A-Za-z]*$" $text -}}
-{{- mulf (trimSuffix $unit $text | float64) (get $units $unit) | int64 -}}
+{{- mulf (trimSuffix $unit $text | float64) (get $units $unit) -}}
 {{- end -}}

@@ -34,6 +34,14 @@
 {{- if and (ne $layout "zabra") (not .Values.storage.persistent) -}}
 {{- fail (printf "storage.persistent: must be true, because the layout %s adopts volumes" $layout) -}}
 {{- end -}}
+{{- if eq $layout "pravega" -}}
+{{- /* First, so that a dry run shows the differences while the operator still has its pods. */ -}}
+{{- range (lookup "v1" "Pod" $namespace "").items -}}
+{{- if and (regexMatch (printf "^%s-[0-9]+$" $full) .metadata.name) (not (include "zabra.runsZabra" .)) (not (and $set (include "zabra.runsZabra" $set.spec.template))) -}}
+{{- include "zabra.comparePravega" (list $ .) -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
 {{- if $set -}}
 {{- if ne (toJson $set.spec.selector.matchLabels) (toJson $selector) -}}
 {{- fail (printf "layout, nameOverride: the StatefulSet %s selects %s, but these values select %s. Set them so that both agree, or follow docs/adoption.md" $full (toJson $set.spec.selector.matchLabels) (toJson $selector)) -}}
@@ -52,14 +60,23 @@
 
 {{/* Helm would delete the StatefulSet that this release has under another name, and start an empty ensemble. */}}
 {{- define "zabra.checkRename" -}}
-{{- if and .Release.IsUpgrade (not .Values.fullnameOverride) -}}
-{{- range (lookup "apps/v1" "StatefulSet" .Release.Namespace "").items -}}
+{{- if .Release.IsUpgrade -}}
+{{- $sets := list -}}
+{{- range $namespace := uniq (list .Release.Namespace (include "zabra.namespace" .)) -}}
+{{- $sets = concat $sets ((lookup "apps/v1" "StatefulSet" $namespace "").items | default list) -}}
+{{- end -}}
+{{- range $sets -}}
 {{- $labels := .metadata.labels | default dict -}}
 {{- $chart := regexReplaceAll "-[0-9]+\\..*" (get $labels "helm.sh/chart") "" -}}
-{{- $replaced := or (has $chart (list "zabra" $.Chart.Name)) (and (eq $chart "zookeeper") (not (include "zabra.runsZabra" .spec.template))) -}}
-{{- $votes := ne (get $labels "app.kubernetes.io/component") "observer" -}}
-{{- if and $replaced $votes (eq (get $labels "app.kubernetes.io/instance") $.Release.Name) -}}
-{{- fail (printf "nameOverride: this release has the ensemble %s, but these values start an empty one, %s/%s. Keep all earlier values, also nameOverride=%s and fullnameOverride=%s, or follow docs/adoption.md. If you want an empty ensemble, name it in fullnameOverride" .metadata.name (include "zabra.namespace" $) (include "zabra.fullname" $) (get $labels "app.kubernetes.io/name") .metadata.name) -}}
+{{- $inRelease := eq (get $labels "app.kubernetes.io/instance") $.Release.Name -}}
+{{- $component := get $labels "app.kubernetes.io/component" -}}
+{{- if and $inRelease (or (eq $chart "zookeeper") (eq $component "zookeeper")) (not (include "zabra.runsZabra" .spec.template)) -}}
+{{- if not (has .metadata.name (($.Values.adoption | default dict).accept | default list)) -}}
+{{- $keep := ternary "Keep the old chart, and change only its image: docs/images.md" (printf "To adopt it, set fullnameOverride=%s and follow docs/adoption.md" .metadata.name) (gt (len .metadata.name) 45) -}}
+{{- fail (printf "nameOverride: this release has the ensemble %s, but these values start an empty one, %s/%s. %s. Only if another subchart keeps %s, add that name to adoption.accept" .metadata.name (include "zabra.namespace" $) (include "zabra.fullname" $) $keep .metadata.name) -}}
+{{- end -}}
+{{- else if and $inRelease (has $chart (list "zabra" $.Chart.Name)) (ne $component "observer") (not $.Values.fullnameOverride) -}}
+{{- fail (printf "nameOverride: this release has the ensemble %s, but these values start an empty one, %s/%s. Keep all earlier values, also nameOverride=%s and fullnameOverride=%s, or follow docs/adoption.md. A second ensemble in the same release needs its own fullnameOverride" .metadata.name (include "zabra.namespace" $) (include "zabra.fullname" $) (get $labels "app.kubernetes.io/name") .metadata.name) -}}
 {{- end -}}
 {{- end -}}
 {{- end -}}
@@ -88,11 +105,22 @@
 {{- range $spec.volumeClaimTemplates -}}
 {{- $claims = append $claims .metadata.name -}}
 {{- end -}}
+{{- $claim := first ($spec.volumeClaimTemplates | default (list dict)) -}}
+{{- $claimSpec := omit ($claim.spec | default dict) "resources" "storageClassName" -}}
+{{- $usualClaim := dict "accessModes" (list "ReadWriteOnce") "volumeMode" "Filesystem" -}}
+{{- $headless := printf "%s-headless" (include "zabra.fullname" $top) -}}
+{{- $servers := compact (regexSplit "[ ,]+" (get $env "ZOO_SERVERS") -1) -}}
+{{- $ownServers := regexFindAll (printf "%s-[0-9]+\\.%s\\.[^ ,:]*:2888:3888::" (include "zabra.fullname" $top) $headless) (get $env "ZOO_SERVERS") -1 -}}
 {{- $on := list "yes" "true" -}}
 {{- $unsupported := dict
     "its own zoo.cfg" (contains "/zoo.cfg" (toJson (first $spec.template.spec.containers).volumeMounts))
     "a dataLogDir" (get $env "ZOO_DATA_LOG_DIR")
     "another volume than the claim template \"data\"" (ne (join "," $claims) "data")
+    "labels on its claims" (dig "metadata" "labels" dict $claim)
+    "an empty storage class" (eq (dig "spec" "storageClassName" "none" $claim) "")
+    "a selector, a data source or other access modes in its claims" (ne (toJson (merge $claimSpec $usualClaim)) (toJson $usualClaim))
+    "another name for its headless Service" (ne $spec.serviceName $headless)
+    "its own list of servers, or other ports between them" (or (ne (len $servers) (len $ownServers)) (gt (len $servers) (int $spec.replicas)))
     "another minServerId than 1" (not (has (regexFind "::[0-9]+" (get $env "ZOO_SERVERS")) (list "" "::1")))
     "another client port than 2181" (not (has (get $env "ZOO_PORT_NUMBER") (list "" "2181")))
     "another podManagementPolicy than Parallel" (ne $spec.podManagementPolicy "Parallel")
@@ -114,6 +142,8 @@
 {{- fail (printf "replicas: the ensemble that you adopt has %d servers. Set this number, and scale afterwards" (int $spec.replicas)) -}}
 {{- end -}}
 {{- include "zabra.checkJoin" (list $top (has (get $env "ZOO_RECONFIG_ENABLED") $on)) -}}
+{{- include "zabra.checkStorage" (list $top (include "zabra.fullname" $top)) -}}
+{{- include "zabra.compareBitnami" . -}}
 {{- end -}}
 
 {{/* The new StatefulSet takes the operator's pods only if they have its labels. List of the root and the selector. */}}

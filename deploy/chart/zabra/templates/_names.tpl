@@ -25,7 +25,10 @@ a new name would give an existing ensemble new, empty volumes.
 {{- end -}}
 
 {{- define "zabra.defaultFullname" -}}
-{{- if contains "zabra" .Release.Name -}}
+{{- if regexMatch "^[0-9]" .Release.Name -}}
+{{- /* The name of a Service must begin with a letter. */ -}}
+{{- printf "zabra-%s" (.Release.Name | trunc 39 | trimSuffix "-") -}}
+{{- else if contains "zabra" .Release.Name -}}
 {{- .Release.Name | trunc 45 | trimSuffix "-" -}}
 {{- else -}}
 {{- printf "%s-zabra" (.Release.Name | trunc 39 | trimSuffix "-") -}}
@@ -67,4 +70,18 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
 {{- define "zabra.since" -}}
 {{- $top := index . 0 -}}
 {{- if semverCompare (printf ">=%s.0-0" (index . 1)) $top.Capabilities.KubeVersion.Version -}}true{{- end -}}
+{{- end -}}
+
+{{/*
+A parent that was written for Bitnami's chart builds its connect string from these values. Helm renders a subchart before its
+parent, and both see the same values.
+*/}}
+{{- define "zabra.valuesForParents" -}}
+{{- $replicas := int .Values.replicas -}}
+{{- if and (not (kindIs "invalid" .Values.replicaCount)) (ne (int .Values.replicaCount) $replicas) -}}
+{{- fail (printf "replicaCount: a parent chart reads this value, so it must equal replicas, which is %d. Set both" $replicas) -}}
+{{- end -}}
+{{- $_ := set .Values "replicaCount" $replicas -}}
+{{- $_ := set .Values "containerPorts" (dict "client" 2181) -}}
+{{- $_ := set .Values.service "ports" (dict "client" (include "zabra.servicePort" . | int)) -}}
 {{- end -}}

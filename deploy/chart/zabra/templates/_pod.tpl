@@ -20,6 +20,21 @@ capabilities:
     - ALL
 {{- end -}}
 
+{{- define "zabra.voters" -}}
+{{- $voters := dict "replicas" .Values.replicas "resources" .Values.resources "nodeSelector" .Values.nodeSelector "tolerations" .Values.tolerations -}}
+{{- include "zabra.statefulset" (list . "server" $voters) -}}
+{{- end -}}
+
+{{/* Kubernetes refuses a request above the limit, and a user may have lowered only the limit. */}}
+{{- define "zabra.resources" -}}
+{{- $resources := deepCopy . -}}
+{{- $limit := dig "limits" "memory" "" $resources -}}
+{{- if and $limit (gt (include "zabra.bytes" (dig "requests" "memory" 0 $resources) | int64) (include "zabra.bytes" $limit | int64)) -}}
+{{- $_ := set $resources.requests "memory" $limit -}}
+{{- end -}}
+{{- toYaml $resources -}}
+{{- end -}}
+
 {{/* What pods of voters and observers have in common: list of the root, the component, its values. */}}
 {{- define "zabra.statefulset" -}}
 {{- $top := index . 0 -}}
@@ -39,7 +54,7 @@ capabilities:
 {{- $sidecars = append $sidecars (include "zabra.backupContainer" $top | fromYamlArray | first) -}}
 {{- end -}}
 {{- /* A native sidecar stops after the server, which may serve for minutes after it is asked to stop. */ -}}
-{{- $native := include "zabra.since" (list $top "1.29") -}}
+{{- $native := and (include "zabra.since" (list $top "1.29")) (ne (toString $values.nativeSidecars) "false") -}}
 {{- $init := $values.initContainers | default list -}}
 {{- if $native -}}
 {{- range $sidecars -}}
@@ -271,7 +286,7 @@ spec:
             timeoutSeconds: 3
             failureThreshold: 2
           resources:
-            {{- toYaml $own.resources | nindent 12 }}
+            {{- include "zabra.resources" $own.resources | nindent 12 }}
           securityContext:
             {{- include "zabra.containerSecurity" . | nindent 12 }}
           volumeMounts:

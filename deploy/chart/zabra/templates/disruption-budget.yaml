@@ -1,3 +1,4 @@
+{{- define "zabra.disruptionBudget" -}}
 {{- if and .Values.disruptionBudget.enabled (gt (int .Values.replicas) 1) -}}
 apiVersion: {{ if include "zabra.since" (list . "1.21") }}policy/v1{{ else }}policy/v1beta1{{ end }}
 kind: PodDisruptionBudget
@@ -17,3 +18,5 @@ spec:
       {{- include "zabra.selector" . | nindent 6 }}
       app.kubernetes.io/component: {{ include "zabra.voterComponent" . }}
 {{- end }}
+{{- end -}}
+{{ include "zabra.disruptionBudget" . }}

@@ -12,6 +12,11 @@ spec:
       {{- include "zabra.selector" . | nindent 6 }}
   policyTypes:
     - Ingress
+  {{- with .Values.networkPolicy.egress }}
+    - Egress
+  egress:
+    {{- toYaml . | nindent 4 }}
+  {{- end }}
   ingress:
     - from:
         - podSelector:

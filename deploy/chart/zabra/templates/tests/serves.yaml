@@ -32,12 +32,12 @@ spec:
         # This pod has no login, and srvr needs none. The service has only servers with a quorum.
         - ask
         - --server
-        - {{ include "zabra.fullname" . }}:2181
+        - {{ include "zabra.fullname" . }}:{{ include "zabra.servicePort" . }}
         - srvr
         {{- else }}
         - ls
         - --server
-        - {{ include "zabra.fullname" . }}:2181
+        - {{ include "zabra.fullname" . }}:{{ include "zabra.servicePort" . }}
         - /zookeeper
         {{- end }}
       {{- if include "zabra.tlsSecret" . }}

@@ -11,7 +11,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The chart refuses values with which the servers would miss their data or their ensemble. */
 final class AdoptionTest {
-    private static final String VALUES = "{layout: bitnami, scaling: false}";
+    private static final String VALUES =
+            "{layout: bitnami, scaling: false, user: 1001, networkPolicy: {enabled: true}}";
+
+    /** The objects of a usual release, with the defaults that the API server adds. */
     private static final String BITNAMI =
             """
             apps/v1:
@@ -20,6 +23,7 @@ final class AdoptionTest {
                   zabra-zookeeper:
                     spec:
                       replicas: 3
+                      serviceName: zabra-zookeeper-headless
                       podManagementPolicy: Parallel
                       selector:
                         matchLabels:
@@ -30,13 +34,69 @@ final class AdoptionTest {
                         - {metadata: {name: data}, spec: {resources: {requests: {storage: 20Gi}}}}
                       template:
                         spec:
+                          dnsPolicy: ClusterFirst
                           containers:
                             - name: zookeeper
-                              volumeMounts: [{mountPath: /scripts}]
+                              securityContext: {runAsUser: 1001}
+                              volumeMounts: [{mountPath: /scripts/setup.sh}]
                               env:
-                                - {name: ZOO_SERVERS, value: 'a:2888:3888::1 b:2888:3888::2'}
-                                - {name: OTHER, value: 'yes'}
+                                - name: ZOO_SERVERS
+                                  value: zabra-zookeeper-0.zabra-zookeeper-headless.default:2888:3888::1
+                                - {name: ZOO_TICK_TIME, value: '2000'}
+                                - {name: BITNAMI_DEBUG, value: 'yes'}
+            v1:
+              Service:
+                default:
+                  zabra-zookeeper:
+                    spec:
+                      type: ClusterIP
+                      sessionAffinity: None
+                      ports: [{name: tcp-client, port: 2181, targetPort: client}]
+            networking.k8s.io/v1:
+              NetworkPolicy: {default: {zabra-zookeeper: {spec: {ingress: [{ports: [a]}]}}}}
             """;
+
+    /** A pod of Pravega's operator that has got the chart's labels, and its configuration. */
+    private static final String PRAVEGA =
+            """
+            v1:
+              PersistentVolumeClaim: {default: {data-zabra-0: {kind: x}, data-zabra-2: {kind: x}}}
+              ConfigMap: {default: {zabra-configmap: {data: {zoo.cfg: "%s"}}}}
+              Pod: {default: {'': {items: [{
+                metadata: {name: zabra-2, labels: {
+                  app: zabra,
+                  release: zabra,
+                  kind: ZookeeperMember,
+                  app.kubernetes.io/name: zabra,
+                  app.kubernetes.io/instance: zabra,
+                  app.kubernetes.io/component: server}},
+                spec: {
+                  containers: [{
+                    name: zookeeper,
+                    command: [/usr/local/bin/zookeeperStart.sh],
+                    ports: [{name: admin-server, containerPort: 8080, protocol: TCP}],
+                    env: [{name: ENVOY_SIDECAR_STATUS, value: x}]}],
+                  volumes: [{name: data, persistentVolumeClaim: {claimName: data-zabra-2}}]}}]}}}
+            """
+                    .formatted(
+                            String.join(
+                                    "\\n",
+                                    "4lw.commands.whitelist=cons, envi, conf, crst, srvr, stat,"
+                                            + " mntr, ruok",
+                                    "dataDir=/data",
+                                    "standaloneEnabled=false",
+                                    "reconfigEnabled=true",
+                                    "skipACL=yes",
+                                    "metricsProvider.httpPort=7000",
+                                    "metricsProvider.className=org.apache.zookeeper.metrics"
+                                            + ".prometheus.PrometheusMetricsProvider",
+                                    "syncLimit=2",
+                                    "snapCount=10000",
+                                    "minSessionTimeout=4000",
+                                    "maxSessionTimeout=40000",
+                                    "autopurge.snapRetainCount=3",
+                                    "autopurge.purgeInterval=1",
+                                    "dynamicConfigFile=/data/zoo.cfg.dynamic"));
 
     @TempDir Path copy;
 
@@ -56,16 +116,58 @@ final class AdoptionTest {
         "20Gi, 8Gi, storage.size: must be as in the claims",
         "name: data, name: data-log, another volume",
         "::1, ::11, another minServerId",
-        "/scripts, /conf/zoo.cfg, its own zoo.cfg",
+        "/scripts/setup.sh, /conf/zoo.cfg, its own zoo.cfg",
+        "':2888:', ':2999:', other ports",
+        "'{name: data}', '{name: data, labels: {a: b}}', labels on its claims",
+        "'spec: {resources', 'spec: {selector: {a: b}, resources', a selector",
+        "'dnsPolicy: ClusterFirst', 'unheardOf: 1', pod.unheardOf is 1",
+        "'{ports: [a]}', '{from: [{podSelector: {}}]}', networkPolicy.clientsFrom is",
         "component: zookeeper, component: server, but these values select",
-        "OTHER, ZOO_DATA_LOG_DIR, a dataLogDir",
-        "OTHER, ZOO_TLS_CLIENT_ENABLE, with TLS",
-        "OTHER, ZOO_ENABLE_AUTH, auth.usersSecret:",
-        "OTHER, ZOO_ENABLE_QUORUM_AUTH, auth.jaasSecret:",
-        "OTHER, ZOO_RECONFIG_ENABLED, scaling: set it to true"
+        "BITNAMI_DEBUG, ZOO_DATA_LOG_DIR, a dataLogDir",
+        "BITNAMI_DEBUG, ZOO_TLS_CLIENT_ENABLE, with TLS",
+        "BITNAMI_DEBUG, ZOO_ENABLE_AUTH, auth.usersSecret:",
+        "BITNAMI_DEBUG, ZOO_ENABLE_QUORUM_AUTH, auth.jaasSecret:",
+        "BITNAMI_DEBUG, ZOO_RECONFIG_ENABLED, scaling: set it to true"
     })
     void aReleaseThatDoesNotFitIsRefused(String usual, String other, String message) {
         refused(BITNAMI.replace(usual, other), VALUES, message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    sessionAffinity: None | loadBalancerSourceRanges: [10.0.0.0/8] | Service.loadBalancerSourceRanges | service: {loadBalancerSourceRanges: [10.0.0.0/8], type: LoadBalancer}, adoption: {accept: [Service.type, networkPolicy]}
+                    port: 2181 | port: 2182 | Service.ports.client.port | service: {ports: {client: 2182}}
+                    BITNAMI_DEBUG, value: 'yes' | JVMFLAGS, value: -Djute.maxbuffer=8000000 | jvmFlags.-Djute.maxbuffer | jvmFlags: [-Djute.maxbuffer=8000000]
+                    BITNAMI_DEBUG, value: 'yes' | ZOO_HEAP_SIZE, value: '2048' | heap | resources: {limits: {memory: 4Gi}}
+                    value: '2000' | value: '3000' | config.tickTime | config: {tickTime: 3000}
+                    BITNAMI_DEBUG | OWN | env.OWN.value | adoption: {accept: [env.OWN]}
+                    """)
+    void aDifferenceIsRefusedByNameUntilTheValuesCoverIt(
+            String usual, String other, String name, String cure) {
+        String cluster = BITNAMI.replace(usual, other);
+        refused(cluster, VALUES, "  " + name + " is ");
+        String cured = "{" + cure + ", " + VALUES.substring(1);
+        assertThat(Chart.upgradedIn(copy, cluster, cured)).isNotEmpty();
+    }
+
+    @Test
+    void aShorterNameDoesNotReplaceBitnamisEnsemble() {
+        String cluster =
+                """
+                apps/v1: {StatefulSet: {default: {'': {items: [{
+                  metadata: {name: long-zookeeper, labels: {
+                    app.kubernetes.io/instance: zabra, app.kubernetes.io/component: zookeeper}},
+                  spec: {template: {spec: {containers: [{name: zookeeper}]}}}}]}}}}
+                """;
+        refused(cluster, "{layout: bitnami, fullnameOverride: short}", "start an empty one");
+    }
+
+    @Test
+    void theOperatorsSettingsMustBeKept() {
+        refused(PRAVEGA, "layout: pravega", "config.skipACL is");
     }
 
     @Test
@@ -94,22 +196,12 @@ final class AdoptionTest {
     @ParameterizedTest
     @CsvSource({"1, false", "3, true", "5, false"})
     void lostPodsOfTheOperatorDoNotShrinkTheEnsemble(int replicas, boolean accepted) {
-        String cluster =
-                """
-                v1:
-                  PersistentVolumeClaim: {default: {data-zabra-0: {kind: x}, data-zabra-2: {kind: x}}}
-                  Pod: {default: {'': {items: [{
-                    metadata: {name: zabra-2, labels: {
-                      app.kubernetes.io/name: zabra,
-                      app.kubernetes.io/instance: zabra,
-                      app.kubernetes.io/component: server}},
-                    spec: {containers: [], volumes: [{claimName: data-zabra-2}]}}]}}}
-                """;
-        String values = "{layout: pravega, replicas: %d}".formatted(replicas);
+        String values =
+                "{layout: pravega, replicas: %d, config: {skipACL: 'yes'}}".formatted(replicas);
         if (accepted) {
-            assertThat(Chart.upgradedIn(copy, cluster, values)).isNotEmpty();
+            assertThat(Chart.upgradedIn(copy, PRAVEGA, values)).isNotEmpty();
         } else {
-            refused(cluster, values, "replicas: does not fit");
+            refused(PRAVEGA, values, "replicas: does not fit");
         }
     }
 }

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -140,7 +141,7 @@ final class Chart {
 
     /** Helm in this process would ask the developer's cluster, so lookup reads the given one. */
     private static Helm copyTo(Path copy, UnaryOperator<String> edit, String cluster) {
-        String fake = "dig$1 dict (fromYaml `" + cluster + "`)";
+        String fake = "dig$1 dict (fromYaml `" + Matcher.quoteReplacement(cluster) + "`)";
         Path chart = Deploy.path("chart/zabra");
         try (Stream<Path> files = Files.walk(chart)) {
             for (Path file : (Iterable<Path>) files::iterator) {

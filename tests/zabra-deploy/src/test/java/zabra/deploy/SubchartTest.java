@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -32,6 +33,22 @@ final class SubchartTest {
             JsonNode selector = Deploy.find(objects, "Service", service).at("/spec/selector");
             assertThat(selector.path("app.kubernetes.io/name").asText()).isEqualTo(label);
         }
+    }
+
+    @Test
+    void aParentThatWasWrittenForBitnamiReadsTheNumberOfServersAndThePort() throws IOException {
+        Files.writeString(
+                Files.createDirectory(parent.resolve("templates")).resolve("hosts.yaml"),
+                """
+                apiVersion: v1
+                kind: ConfigMap
+                metadata: {name: hosts}
+                data:
+                  read: "{{ .Values.zookeeper.replicaCount }}:{{ .Values.zookeeper.containerPorts.client }}"
+                """);
+        List<JsonNode> objects = Chart.asSubchart(parent, "zookeeper: {replicas: 5}");
+        assertThat(Deploy.find(objects, "ConfigMap", "hosts").at("/data/read").asText())
+                .isEqualTo("5:2181");
     }
 
     @Test
