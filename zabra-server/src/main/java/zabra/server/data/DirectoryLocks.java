@@ -36,6 +36,7 @@ public final class DirectoryLocks implements Closeable {
                             + " uses this directory. Stop it first: two servers would spoil each"
                             + " other's log");
         }
+        MissingLog.check(dirs, warnings);
         DirectoryLocks taken = new DirectoryLocks();
         boolean done = false;
         try {
