@@ -16,6 +16,27 @@ make_directories() {
     for directory in /var/lib/zookeeper /var/log/zookeeper; do
         [ -d "$directory" ] || install -d -o zookeeper -g zookeeper -m 0750 "$directory"
     done
+    [ ! -d /run/systemd/system ] || systemd-tmpfiles --create zabra.conf || true
+}
+
+# People who installed ZooKeeper from an archive may have written files at these paths of the package.
+shared_paths="/usr/lib/systemd/system/zookeeper.service /usr/lib/systemd/system/zookeeper-server.service /usr/share/zookeeper/bin/zk*.sh"
+
+# save_own_files COMMAND...: copies those files before the installation. COMMAND succeeds for a file of a package.
+save_own_files() {
+    for file in $shared_paths; do
+        if [ -f "$file" ] && ! "$@" "$file" >/dev/null 2>&1 && ! "$@" "${file#/usr}" >/dev/null 2>&1; then
+            cp -a --backup=numbered "$file" "$file.before-zabra"
+            echo "zabra: saved $file as $file.before-zabra"
+        fi
+    done
+}
+
+# restore_own_files: after the removal.
+restore_own_files() {
+    for file in /usr/lib/systemd/system/zookeeper*.before-zabra /usr/share/zookeeper/bin/*.before-zabra; do
+        [ ! -e "$file" ] || [ -e "${file%.before-zabra}" ] || mv "$file" "${file%.before-zabra}"
+    done
 }
 
 # make_configuration: none is ever replaced. It belongs to no package, because people and servers change it.

@@ -159,6 +159,11 @@
                                     </collect>
                                 </entry>
                                 <entry>
+                                    <name>/usr/lib/tmpfiles.d/zabra.conf</name>
+                                    <ruleset>files</ruleset>
+                                    <file>${work}/files/usr/lib/tmpfiles.d/zabra.conf</file>
+                                </entry>
+                                <entry>
                                     <name>/usr/bin</name>
                                     <ruleset>files</ruleset>
                                     <collect>
