@@ -11,6 +11,10 @@ updates:
       # The tests need old releases of ZooKeeper, too.
       - dependency-name: "org.apache.zookeeper:*"
   - package-ecosystem: github-actions
-    directory: /
+    directories: [/, /.github/actions/release-tools]
+    schedule:
+      interval: monthly
+  - package-ecosystem: npm
+    directory: /zabra-console
     schedule:
       interval: monthly

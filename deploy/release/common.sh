@@ -1,4 +1,4 @@
-# What both steps of a release do first: they check their argument, the owner's settings and the tag.
+# What all steps of a release do first: they check their argument, the owner's settings and the tag.
 # shellcheck shell=bash
 
 die() {

@@ -32,6 +32,41 @@ lean_system() {
     printf 'hosts: files dns\n' >"$1/etc/nsswitch.conf"
 }
 
+# note_packages ROOT: tells scanners which packages of this machine the libraries in ROOT come from, if it has Debian's tools.
+note_packages() {
+    local library package
+    if ! command -v dpkg-query >/dev/null; then
+        echo "image: this machine has no dpkg, so the image and its SBOM do not name the C libraries" >&2
+        return
+    fi
+    mkdir -p "$1/var/lib/dpkg/status.d"
+    while read -r library; do
+        library=$(readlink -f "/$library")
+        package=$(dpkg-query --search "*${library#/usr}") || die "no package of this machine has $library"
+        package=${package%%: *}
+        dpkg-query --status "$package" >"$1/var/lib/dpkg/status.d/${package%:*}"
+    done < <(find "$1" -type f -name '*.so*' -printf '%P\n')
+    cp -L /etc/os-release "$1/etc/"
+}
+
+# complete_sbom FILE ROOT RUNTIME: prints the SBOM of the jars, with the Java runtime and the packages in ROOT added.
+complete_sbom() {
+    local status name version system
+    system=$(sed -n 's/^ID=//p' /etc/os-release | tr -d '"')
+    {
+        sed -n 's/^JAVA_VERSION=\(.*\)/    { "type" : "platform", "name" : "openjdk", "version" : \1 },/p' "$3/release"
+        for status in "$2"/var/lib/dpkg/status.d/*; do
+            [ -f "$status" ] || continue
+            name=${status##*/}
+            version=$(sed -n 's/^Version: //p' "$status")
+            printf '    { "type" : "library", "name" : "%s", "version" : "%s", "purl" : "pkg:deb/%s/%s@%s?arch=%s" },\n' \
+                "$name" "$version" "$system" "${name//+/%2B}" "${version//+/%2B}" "$(sed -n 's/^Architecture: //p' "$status")"
+        done
+    } >"$work/components"
+    grep -qx '  "components" : \[' "$1" || die "$1 is not the SBOM that Maven writes"
+    sed "/^  \"components\" : \[\$/r $work/components" "$1"
+}
+
 # utf8_locale ROOT: the JVM takes the encoding of its arguments and output from the locale.
 utf8_locale() {
     [ -d /usr/lib/locale/C.utf8 ] || die "this machine has no /usr/lib/locale/C.utf8, which the image needs"
