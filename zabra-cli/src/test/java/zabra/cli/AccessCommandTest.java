@@ -122,6 +122,8 @@ class AccessCommandTest {
                 .containsPattern("write +refused");
         assertThat(run("status -s @1").out()).contains("Access rules keep strangers from writing");
 
+        assertThat(fail("delete /zookeeper/access --local ~/1.cfg")).contains("children");
+
         succeed("access off ~/1.cfg");
         succeed("get /app1 -s @3");
     }

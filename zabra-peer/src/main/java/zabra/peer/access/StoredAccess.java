@@ -22,6 +22,9 @@ public record StoredAccess(
         Optional<String> rehearsed) {
     public static final String PATH = "/zookeeper/access";
 
+    /** Under an older leader, anybody could delete the znode if it had no child. */
+    public static final String CHILD = PATH + "/keep";
+
     /** For servers that do not protect the znode: rules may have the hashes of passwords. */
     public static final List<Acl> ACL = List.of(new Acl(0, Id.ANYONE));
 

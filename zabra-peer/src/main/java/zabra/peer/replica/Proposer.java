@@ -91,7 +91,11 @@ final class Proposer {
     /** An administrator must be able to limit or refuse the client that has filled the memory. */
     private static boolean changesSettings(WriteRequest request) {
         RequestClass write = RequestClass.of(request.op(), request.body().bytes());
-        String path = write.parts() == 1 ? write.path(0, Accounting.TEXT_MAX) : "";
+        boolean single =
+                write.parts() == 1
+                        || (write.parts() == 2
+                                && write.path(1, Accounting.TEXT_MAX).equals(StoredAccess.CHILD));
+        String path = single ? write.path(0, Accounting.TEXT_MAX) : "";
         return path.equals(LimitText.PATH) || path.equals(StoredAccess.PATH);
     }
 

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import zabra.client.ClientException;
 import zabra.client.CreateMode;
+import zabra.client.Operation;
 import zabra.client.ZabraClient;
 import zabra.client.Znode;
 import zabra.json.JsonReader;
@@ -220,7 +221,11 @@ public final class AccessAdmin {
             if (version >= 0) {
                 return client.set(StoredAccess.PATH, data, version).await();
             }
-            client.create(StoredAccess.PATH, data, CreateMode.PERSISTENT, StoredAccess.ACL).await();
+            client.multi(
+                            List.of(
+                                    create(StoredAccess.PATH, data),
+                                    create(StoredAccess.CHILD, new byte[0])))
+                    .await();
             return client.get(StoredAccess.PATH).await().stat();
         } catch (ClientException e) {
             boolean refused = e.code() == ErrorCode.NODEEXISTS || e.code() == ErrorCode.BADVERSION;
@@ -234,6 +239,10 @@ public final class AccessAdmin {
                                     + " is in force",
                     e);
         }
+    }
+
+    private static Operation create(String path, byte[] data) {
+        return new Operation.Create(path, data, CreateMode.PERSISTENT, StoredAccess.ACL);
     }
 
     /** Waits until each member that answers has applied the change. */
