@@ -37,7 +37,7 @@ final class CommandLineTest {
 
     static {
         for (String name :
-                "create get set delete ls shell export import undo ensemble top who session limit"
+                "create get set delete ls shell export import undo ensemble top who session limit access"
                         .split(" ", -1)) {
             LEFT_OUT.put(name, "");
         }

@@ -27,7 +27,7 @@ import zabra.tools.ensemble.RemoteEnsemble;
 @Command(
         name = "ensemble",
         description = {
-            "Shows the members, adds, removes or replaces one, or moves the leader.",
+            "Shows or changes the members, or moves the leader.",
             "",
             "Clients go on meanwhile. A change ends when the ensemble serves with its new members."
                 + " Until then you may press Ctrl-C at any time: the change is made as a whole or"

@@ -57,7 +57,7 @@ public final class WordServer implements AutoCloseable {
                         new String(
                                 client.getInputStream().readNBytes(WORD),
                                 StandardCharsets.ISO_8859_1);
-                if (word.charAt(0) > ' ') {
+                if (!word.isEmpty() && word.charAt(0) > ' ') {
                     String refused = word + " is not executed because it is not in the whitelist.";
                     client.getOutputStream()
                             .write(
