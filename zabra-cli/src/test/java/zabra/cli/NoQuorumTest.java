@@ -40,6 +40,8 @@ final class NoQuorumTest {
             assertThat(Run.of("ensemble", "-s", "127.0.0.1:" + ports.get(6)).err())
                     .contains("1 of 3 voters answer")
                     .doesNotContain("TLS");
+            assertThat(Run.of("ensemble", "lead", "1", "-s", "127.0.0.1:" + ports.get(6)).err())
+                    .contains("No server has taken the request", "1 of 3 voters answer");
             // Process.destroy would close what it says.
             server.toHandle().destroy();
             ServerJvm.awaitLine(out, "Asked to stop: ");

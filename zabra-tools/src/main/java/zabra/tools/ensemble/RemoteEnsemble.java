@@ -319,6 +319,7 @@ public final class RemoteEnsemble implements EnsembleAdmin, AutoCloseable {
                         + (dryRun ? LeaderMove.CHECK : LeaderMove.MOVE)
                         + "/"
                         + sid;
+        requireService();
         try {
             String json = new String(client().get(path).await().data(), StandardCharsets.UTF_8);
             return JsonRecords.read(LeaderMove.class, JsonReader.read(json));
@@ -338,6 +339,18 @@ public final class RemoteEnsemble implements EnsembleAdmin, AutoCloseable {
                                         + e.getMessage();
                     };
             throw new IOException(problem, e);
+        }
+    }
+
+    /** A request that has reached no server must not look like a move with an unknown result. */
+    private void requireService() throws IOException, InterruptedException {
+        try {
+            client().sync("/").await();
+        } catch (ClientException e) {
+            if (e.code() != ErrorCode.NOAUTH) {
+                throw new IOException(
+                        "No server has taken the request: " + whyIdle().orElse(e.getMessage()), e);
+            }
         }
     }
 
