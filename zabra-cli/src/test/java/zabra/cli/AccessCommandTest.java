@@ -40,7 +40,8 @@ class AccessCommandTest {
             Path data = Files.createDirectory(home.resolve("data" + id));
             Files.writeString(data.resolve("myid"), Integer.toString(id));
             String settings =
-                    "initLimit=20\nsyncLimit=20\npreAllocSize=64\nadmin.enableServer=false\n";
+                    "initLimit=20\nsyncLimit=20\npreAllocSize=64\nadmin.enableServer=false\n"
+                            + (id == 3 ? "tls.identityPattern=DNS:solr\n" : "");
             Path file =
                     Files.writeString(
                             home.resolve(id + ".cfg"), settings + members + "dataDir=" + data);
@@ -120,12 +121,32 @@ class AccessCommandTest {
         assertThat(succeed("access explain /app3 --client ip:127.0.0.1 ~/1.cfg"))
                 .containsPattern("read +allowed")
                 .containsPattern("write +refused");
-        assertThat(run("status -s @1").out()).contains("Access rules keep strangers from writing");
+        assertThat(run("status ~/1.cfg").out())
+                .contains("Access rules keep strangers from writing");
+
+        Files.writeString(home.resolve("rules"), "protect /");
+        succeed("access apply ~/rules ~/1.cfg");
+        assertThat(run("status -s @1").out())
+                .contains("[server-details-unknown]", "ask as an administrator")
+                .doesNotContain("[purge-off]");
+        assertThat(run("status ~/1.cfg").out())
+                .contains("Access rules keep strangers from writing", "[purge-off]")
+                .doesNotContain("[server-details-unknown]", "[tree-open]");
+        succeed("ensemble ~/1.cfg");
+        assertThat(fail("ensemble lead 1 -s @2")).contains("Only an administrator");
+        succeed("access revert ~/1.cfg");
 
         assertThat(fail("delete /zookeeper/access --local ~/1.cfg")).contains("children");
 
         succeed("access off ~/1.cfg");
         succeed("get /app1 -s @3");
+    }
+
+    @Test
+    void theStatusNoticesThatCertificatesGetDifferentIdentities() {
+        assertThat(run("status ~/1.cfg").out())
+                .containsPattern("tls.identityPattern.*ensemble-settings")
+                .doesNotContain("solr");
     }
 
     @Test

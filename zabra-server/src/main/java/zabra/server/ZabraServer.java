@@ -2,6 +2,7 @@ package zabra.server;
 
 import java.io.IOException;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
@@ -69,6 +70,8 @@ public final class ZabraServer implements AutoCloseable {
     /** Session ids of a standalone server carry this server id. */
     private static final int STANDALONE_ID = 1;
 
+    private static final int FACTS_TIMEOUT_MILLIS = 2_000;
+
     /** Without the stored members. */
     private final ServerConfig configured;
 
@@ -94,6 +97,7 @@ public final class ZabraServer implements AutoCloseable {
     private final OwnFacts facts;
     private final ChartSamples samples;
     private final AdminPages admin;
+    private final MemberRequests members;
     private final AccessZnodes access;
     private final Optional<Console> console;
     private boolean closed;
@@ -162,9 +166,9 @@ public final class ZabraServer implements AutoCloseable {
         rebalancer = config.ensemble().map(this::newRebalancer);
         admin = newAdmin(words, acls, x509);
         samples = new ChartSamples(status, peer.replica().stats().writes(), clock);
-        MemberRequests members = newMemberRequests();
-        access = newAccess(members);
-        console = newConsole(browser, certificates, members);
+        members = newMemberRequests();
+        access = newAccess();
+        console = newConsole(browser, certificates);
     }
 
     /**
@@ -318,7 +322,7 @@ public final class ZabraServer implements AutoCloseable {
                 member == null ? null : member.calls());
     }
 
-    private AccessZnodes newAccess(MemberRequests members) {
+    private AccessZnodes newAccess() {
         AccessService service = new AccessService(members);
         AccessZnodes znodes =
                 new AccessZnodes(
@@ -333,8 +337,7 @@ public final class ZabraServer implements AutoCloseable {
         return znodes;
     }
 
-    private Optional<Console> newConsole(
-            TreeBrowser browser, Certificates certificates, MemberRequests members) {
+    private Optional<Console> newConsole(TreeBrowser browser, Certificates certificates) {
         // The consoles of other members show this server, also if it has none.
         new ReportService(
                         config.auth(),
@@ -446,9 +449,15 @@ public final class ZabraServer implements AutoCloseable {
                 environment.clock(),
                 events,
                 capacity,
-                facts,
+                this::factsOf,
                 access,
                 config.monitor().administrators());
+    }
+
+    private Optional<ServerFacts> factsOf(OptionalLong sid) {
+        return sid.isEmpty()
+                ? Optional.of(facts.get())
+                : ReportService.factsOf(members, sid.getAsLong(), FACTS_TIMEOUT_MILLIS);
     }
 
     private void openLocalAccess() {

@@ -65,7 +65,7 @@ public final class StatusCommand extends Subcommand {
                             + " the same for everybody.")
     private final Set<String> accepted = new TreeSet<>();
 
-    /** The server of a zoo.cfg may be stopped or frozen, so there is no local access. */
+    /** The server of a zoo.cfg may be stopped or frozen, so the command must work without it. */
     @Mixin
     private final ConnectionOptions connection =
             ConnectionOptions.without("--local", ConnectionOptions.LOCAL_ARGUMENT);
@@ -93,7 +93,8 @@ public final class StatusCommand extends Subcommand {
             }
             connection.takeServers(subject);
         }
-        return new StatusSurvey(settings.connector().with(connection.credentials()))
+        return new StatusSurvey(
+                        settings.connector().with(connection.credentials()), Optional.empty())
                 .run(given(), Optional.empty(), accepted);
     }
 
@@ -111,7 +112,9 @@ public final class StatusCommand extends Subcommand {
         if (targets.isEmpty()) {
             throw new IOException(subject + " names no client port. Add --server");
         }
-        return new StatusSurvey(settings.connector(config).with(connection.credentials()))
+        // --server may name another ensemble.
+        Optional<DataLocation> local = Optional.of(location).filter(_ -> !connection.hasServers());
+        return new StatusSurvey(settings.connector(config).with(connection.credentials()), local)
                 .run(targets, config.ensemble().map(EnsembleConfig::membership), accepted);
     }
 

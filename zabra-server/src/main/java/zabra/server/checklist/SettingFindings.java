@@ -102,11 +102,19 @@ final class SettingFindings {
                 setting("enforceQuota", config.tree().prepare().enforceQuota()),
                 setting("skipACL", config.auth().skipAcl() ? "yes" : "no"),
                 setting("enforce.auth.enabled", config.auth().enforceEnabled()),
+                setting("tls.identityPattern", checksum(config.auth().altNamePattern())),
                 setting("reconfigEnabled", ensemble.reconfiguration()),
                 setting("localSessionsEnabled", ensemble.clients().localSessions()),
                 setting("failover.timeoutMs", ensemble.ports().failoverTimeoutMillis()),
                 setting("keeper.extensions", config.requests().extensions().keeper()),
                 setting("cluster.name", config.identity().cluster()));
+    }
+
+    /** The facts must name no client. */
+    private static String checksum(String text) {
+        return text.isEmpty()
+                ? ""
+                : "a value with the checksum " + Integer.toHexString(text.hashCode());
     }
 
     private static Setting setting(String key, Object value) {

@@ -11,7 +11,8 @@ import zabra.server.reports.ReportSource;
 
 /** Carries the access reports between members. Each member checks the user itself. Thread-safe. */
 public record AccessService(MemberRequests members) implements OtherMembers {
-    private static final String NAME = "access";
+    /** An older Zabra answers "it has no" and this name, and users see that answer. */
+    private static final String NAME = "access rules";
 
     /** Lets all members ask this server. */
     public void serve(AccessZnodes znodes, Predicate<List<Id>> isAdministrator) {

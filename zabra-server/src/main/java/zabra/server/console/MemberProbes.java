@@ -9,7 +9,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import zabra.consensus.quorum.Member;
-import zabra.json.JsonObject;
 import zabra.network.client.SrvrClient;
 import zabra.network.tls.Certificates;
 import zabra.peer.port.Clock;
@@ -142,15 +141,9 @@ final class MemberProbes {
     }
 
     private Optional<ServerFacts> facts(long sid) {
-        try {
-            Optional<ServerFacts> facts =
-                    ServerFacts.of(
-                            requests.ask(sid, ReportService.FACTS, new JsonObject(), CALL_MILLIS));
-            facts.ifPresent(_ -> withFacts.add(sid));
-            return facts;
-        } catch (ApiException e) {
-            return Optional.empty();
-        }
+        Optional<ServerFacts> facts = ReportService.factsOf(requests, sid, CALL_MILLIS);
+        facts.ifPresent(_ -> withFacts.add(sid));
+        return facts;
     }
 
     private MemberStatus parse(Member member, String text) {

@@ -31,7 +31,7 @@ public final class ReportService {
     /**
      * The {@link ServerFacts}. They hold no secret, so the asking console decides who sees them.
      */
-    static final String FACTS = "facts";
+    private static final String FACTS = "facts";
 
     /** Less than a console waits for the facts. */
     private static final long FACTS_MILLIS = 700;
@@ -76,9 +76,19 @@ public final class ReportService {
         members.serve(FACTS, _ -> JsonRecords.write(facts.get(FACTS_MILLIS)));
     }
 
+    /** Asks a member for its facts. They are empty if it does not answer, or is too old. */
+    public static Optional<ServerFacts> factsOf(
+            MemberRequests members, long sid, int timeoutMillis) {
+        try {
+            return ServerFacts.of(members.ask(sid, FACTS, new JsonObject(), timeoutMillis));
+        } catch (ApiException e) {
+            return Optional.empty();
+        }
+    }
+
     /** Whether a console would show the members to a user without any identity. */
     public static boolean showsMembersToAnybody(AuthConfig auth, TreeBrowser browser) {
-        return LoginApi.isAdmitted(auth, List.of()) && browser.isConfigOpen();
+        return LoginApi.isAdmitted(auth, List.of()) && browser.showsMembers(List.of());
     }
 
     static JsonObject request(UserSession user, boolean delete, String path) {

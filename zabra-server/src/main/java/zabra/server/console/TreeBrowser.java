@@ -114,15 +114,6 @@ public final class TreeBrowser {
         return isReadable("/zookeeper/config", identities);
     }
 
-    /** Whether the ACL lets everybody read the members. Access rules do not apply to monitoring. */
-    boolean isConfigOpen() {
-        ZnodeView view = new ZnodeView();
-        return lock.read(() ->
-                !tree.isUnloaded()
-                        && tree.find("/zookeeper/config", view)
-                        && acls.allows(view.acl(), Acl.READ, List.of()));
-    }
-
     boolean isReadable(String path, List<Id> identities) {
         return read(path, Need.READ, new ZnodeView(), identities, () -> true).isPresent();
     }

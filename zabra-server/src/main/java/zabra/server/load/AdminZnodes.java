@@ -2,6 +2,8 @@ package zabra.server.load;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -27,9 +29,9 @@ import zabra.server.access.AccessReports;
 import zabra.server.access.AccessZnodes;
 import zabra.server.capacity.CapacityMonitor;
 import zabra.server.capacity.ChildPages;
-import zabra.server.checklist.OwnFacts;
 import zabra.server.events.ServerEvents;
 import zabra.server.reports.Reports;
+import zabra.server.reports.ServerFacts;
 import zabra.server.reports.SessionQuery;
 import zabra.tree.prepare.AskedChange;
 
@@ -43,8 +45,13 @@ public final class AdminZnodes implements AdminRequests {
     private final SessionControl sessions;
     private final TreeReports tree;
     private final CapacityMonitor capacity;
-    private final OwnFacts facts;
+    private final FactSource facts;
     private final AccessZnodes access;
+
+    /** Gives the facts of a member, or of this server if the id is empty. */
+    public interface FactSource {
+        Optional<ServerFacts> of(OptionalLong sid);
+    }
 
     private AdminZnodes(
             Peer peer,
@@ -52,7 +59,7 @@ public final class AdminZnodes implements AdminRequests {
             Clock clock,
             ServerEvents events,
             CapacityMonitor capacity,
-            OwnFacts facts,
+            FactSource facts,
             AccessZnodes access) {
         this.facts = facts;
         this.access = access;
@@ -71,7 +78,7 @@ public final class AdminZnodes implements AdminRequests {
             Clock clock,
             ServerEvents events,
             CapacityMonitor capacity,
-            OwnFacts facts,
+            FactSource facts,
             AccessZnodes access,
             List<Id> administrators) {
         AdminZnodes znodes =
@@ -135,11 +142,22 @@ public final class AdminZnodes implements AdminRequests {
         return new AdminRequests.Answer(ErrorCode.OK, json);
     }
 
+    /** This report may wait for another member, too. */
+    private AdminRequests.Answer answerFacts(String sid) {
+        return facts.of(sid.isEmpty() ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(sid)))
+                .map(found ->
+                        new AdminRequests.Answer(ErrorCode.OK, JsonRecords.write(found).toString()))
+                .orElseGet(() -> AdminRequests.Answer.of(ErrorCode.NONODE));
+    }
+
     private AdminRequests.Answer answer(AdminRequests.Request request) {
         if (Paths.isIn(request.path(), AccessReports.PATH)) {
             return answerAccess(request);
         }
         Step step = Step.of(request.path());
+        if (request.op() == OpCode.GET_DATA && step.name().equals("facts")) {
+            return answerFacts(step.next().name());
+        }
         boolean dryRun = step.name().equals(LeaderMove.CHECK);
         return request.op() == OpCode.GET_DATA && (dryRun || step.name().equals(LeaderMove.MOVE))
                 ? moveLeader(
@@ -161,7 +179,6 @@ public final class AdminZnodes implements AdminRequests {
                     case "load" -> load(step.next());
                     case "subtrees" -> tree.subtrees();
                     case "capacity" -> capacity.report().table();
-                    case "facts" -> facts.get();
                     case "events" -> ReportJson.events(peer.accounting(), events.timeline());
                     case "limits" -> ReportJson.limits(peer.limits().current());
                     case "znode" -> tree.znode(step.rest());

@@ -199,7 +199,9 @@ record FactFindings(Optional<Membership> members, List<MemberStatus> servers) {
                 "Limits, disks, certificates, ACLs and saved copies could not be seen.",
                 server.version().startsWith("ZooKeeper")
                         ? "ZooKeeper does not tell them. Run zabra check zoo.cfg on its machine."
-                        : "Update a release before 0.4.0. Otherwise see docs/status.md#who-may-ask,"
-                                + " and look at the server's disk.");
+                        : "With access rules or a required login, ask as an administrator, or add"
+                              + " safe to 4lw.commands.whitelist: docs/status.md#who-may-ask."
+                              + " Otherwise update a release before 0.4.0, or look at the server's"
+                              + " disk.");
     }
 }

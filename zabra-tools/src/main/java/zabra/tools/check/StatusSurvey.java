@@ -21,12 +21,18 @@ import zabra.tools.connect.Endpoints;
 import zabra.tools.connect.Members;
 import zabra.tools.connect.ServerAddress;
 import zabra.tools.connect.ServerProbe;
+import zabra.tools.data.DataLocation;
 
 /** Finds and asks all members for {@code zabra status}. It needs no quorum. */
 public final class StatusSurvey {
     private final Connector connector;
+    private final Optional<DataLocation> local;
 
-    public StatusSurvey(Connector connector) {
+    /**
+     * @param local a member on this machine, which asks the servers that refuse this command
+     */
+    public StatusSurvey(Connector connector, Optional<DataLocation> local) {
+        this.local = local;
         this.connector = connector;
     }
 
@@ -50,7 +56,7 @@ public final class StatusSurvey {
     }
 
     private List<ServerProbe> ask(List<ServerAddress> targets) {
-        return Survey.askAll(targets, target -> ServerProbe.forStatus(target, connector));
+        return Survey.askAll(targets, target -> ServerProbe.forStatus(target, connector, local));
     }
 
     /** The leader's members, or else the newest. */

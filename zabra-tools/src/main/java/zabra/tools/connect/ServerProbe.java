@@ -33,6 +33,8 @@ import zabra.server.reports.MemberStatus.Mode;
 import zabra.server.reports.ServerFacts;
 import zabra.server.reports.ServerFacts.OwnFinding;
 import zabra.server.reports.ServerFacts.Setting;
+import zabra.server.reports.Survey;
+import zabra.tools.data.DataLocation;
 
 /**
  * The status that a running Zabra or ZooKeeper server reports, by four-letter words and in a
@@ -47,6 +49,8 @@ public final class ServerProbe {
     /** What {@code conf} tells of the settings that must be equal. */
     private static final List<String> SHARED_KEYS =
             List.of("tickTime", "initLimit", "syncLimit", "minSessionTimeout", "maxSessionTimeout");
+
+    private static final String FACTS = AdminRequests.PATH + "/facts";
 
     private static final String ZABRA = "-zabra-";
 
@@ -100,8 +104,23 @@ public final class ServerProbe {
      * only if the words do not tell enough.
      */
     public static ServerProbe forStatus(ServerAddress target, Connector connector) {
+        return forStatus(target, connector, Optional.empty());
+    }
+
+    /**
+     * The same with local access, for a server that does not tell its facts to strangers.
+     *
+     * @param local a server on this machine that is the target, or a member of the same ensemble
+     */
+    public static ServerProbe forStatus(
+            ServerAddress target, Connector connector, Optional<DataLocation> local) {
         ServerProbe probe = new ServerProbe(target, connector.sockets(), STATUS_TIMEOUT_MILLIS);
         probe.askWords(true);
+        if (probe.serves() && probe.refusesFacts && local.isPresent()) {
+            // The local server may be frozen.
+            probe.take(
+                    Survey.within(TIMEOUT_MILLIS, "", () -> askLocal(local.get(), target.sid())));
+        }
         boolean unnamed =
                 !probe.mode().equals("standalone")
                         && (probe.membership.isEmpty() || probe.id().isEmpty());
@@ -161,6 +180,23 @@ public final class ServerProbe {
             // The facts stay empty.
         }
         return facts.isPresent();
+    }
+
+    /** The text of a member's facts; empty if this user has no local access. */
+    private static String askLocal(DataLocation local, OptionalLong sid) {
+        String path = FACTS + (sid.isPresent() ? "/" + sid.getAsLong() : "");
+        try (ZabraClient client =
+                LocalTarget.of(local)
+                        .connector()
+                        .client(LocalTarget.ADDRESS, Duration.ofMillis(TIMEOUT_MILLIS))
+                        .connect()) {
+            return new String(client.get(path).await().data(), StandardCharsets.UTF_8);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return "";
+        } catch (IOException | ClientException e) {
+            return "";
+        }
     }
 
     private void take(String factsText) {
@@ -224,7 +260,7 @@ public final class ServerProbe {
         long before = System.currentTimeMillis();
         try (ZabraClient client = builder.connect()) {
             connector.credentials().forEach(each -> each.addTo(client));
-            client.exists("/").await();
+            awaitLogin(client);
             long middle = (before + System.currentTimeMillis()) / 2;
             creator = OptionalLong.of(Members.creator(client.sessionId()));
             if (membership.isEmpty()) {
@@ -242,7 +278,7 @@ public final class ServerProbe {
             }
             hasLimits = exists(client, LimitText.PATH);
             if (refusesFacts) {
-                byte[] text = client.get(AdminRequests.PATH + "/facts").await().data();
+                byte[] text = client.get(FACTS).await().data();
                 take(new String(text, StandardCharsets.UTF_8));
             }
         } catch (InterruptedException e) {
@@ -251,6 +287,17 @@ public final class ServerProbe {
             // The server may require a login, or lack the znode. The values stay empty.
             if (e instanceof ClientException refusal && Connector.isLoginFailure(refusal)) {
                 loginError = refusal.getMessage();
+            }
+        }
+    }
+
+    private static void awaitLogin(ZabraClient client) throws InterruptedException {
+        try {
+            client.exists("/").await();
+        } catch (ClientException e) {
+            // A session that access rules refuse still tells which server this is.
+            if (e.code() != ErrorCode.NOAUTH) {
+                throw e;
             }
         }
     }

@@ -341,7 +341,7 @@ server.3=c:1:2
                                         ConnectString.parse(server.address()).servers().getFirst()))
                         .toList();
         return StatusText.of(
-                new StatusSurvey(ClientSettings.read(null, null).connector())
+                new StatusSurvey(ClientSettings.read(null, null).connector(), Optional.empty())
                         .run(given, Optional.empty(), Set.of()));
     }
 }

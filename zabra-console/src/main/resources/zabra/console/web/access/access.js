@@ -17,10 +17,10 @@ export function Access() {
       report.problems.map((problem) => notice("warn", capitalize(visible(problem)))),
       card("Rules", rulesState(report), report.enforced ? rulesText(report.enforced) : noRules()),
       (report.enforced || report.refused.rows.length > 0) &&
-        refusals("Refused", "since the last apply", report.refused),
+        refusals("Refused", "since the last apply or restart", report.refused),
       report.rehearsed && [
         card("Rehearsed rules", "they refuse nothing", rulesText(report.rehearsed)),
-        refusals("Would be refused", "since the rehearsal began", report.wouldRefuse),
+        refusals("Would be refused", "since the rehearsal or a restart", report.wouldRefuse),
       ],
       uses(report),
     ]),
