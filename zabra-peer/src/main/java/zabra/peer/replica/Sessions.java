@@ -195,7 +195,12 @@ public final class Sessions implements SessionCheck {
                 gone.add(session.id());
             }
         });
-        gone.forEach(global::remove);
+        for (long sessionId : gone) {
+            // The next leader may still create the session. The connection would not renew that
+            // one.
+            disconnect(sessionId);
+            global.remove(sessionId);
+        }
     }
 
     // ---- connections

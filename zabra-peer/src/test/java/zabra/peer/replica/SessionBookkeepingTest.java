@@ -148,6 +148,15 @@ final class SessionBookkeepingTest {
     }
 
     @Test
+    void aForgottenSessionLosesItsConnection() {
+        ClientHandle stored = attach(STORED);
+        ClientHandle uncreated = attach(STORED + 1);
+        sessions.forgetUncreated();
+        assertThat(uncreated.isAborted()).isTrue();
+        assertThat(stored.isAborted()).isFalse();
+    }
+
+    @Test
     void withLocalSessionsTheGlobalOnesThatEndedLastAreRefused() {
         Sessions mixed = start(new MemberOptions(true, true, false)).replica().sessions();
         LongStream.rangeClosed(1, 10_001).forEach(id -> close(mixed, id));
