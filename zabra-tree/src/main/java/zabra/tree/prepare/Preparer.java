@@ -161,6 +161,13 @@ public final class Preparer {
         if (extended && !request.mayHaveKeeperWrites()) {
             throw new MarshallingException("a request of ClickHouse Keeper");
         }
+        if (ops.isEmpty()) {
+            // Otherwise the first part checks the session.
+            ErrorCode refusal = sessions.check(request.sessionId(), request.attachment());
+            if (refusal != ErrorCode.OK) {
+                return Failures.of(refusal);
+            }
+        }
         writes.begin(request, nowMillis);
         List<Txn> parts = new ArrayList<>(ops.size());
         tree.mark();

@@ -232,6 +232,13 @@ class PreparerMultiTest {
     }
 
     @Test
+    void anEndedSessionFailsAMultiWithoutParts() {
+        leader.sessionId = 77;
+        assertThat(leader.ask(OpCode.MULTI, Bodies.multi(List.of())))
+                .isEqualTo(ErrorCode.SESSIONEXPIRED);
+    }
+
+    @Test
     void aMovedSessionClosesTheConnection() {
         leader.sessions.attach(Leader.SESSION, "elsewhere");
         Prepared prepared =
