@@ -24,6 +24,10 @@ import zabra.server.access.AccessSurvey;
 /** Reads and changes the access rules of an ensemble, in a session with one of its servers. */
 public final class AccessAdmin {
     private static final int POLLS_MAX = 50;
+
+    /** A silent member makes each poll take seconds. */
+    private static final int SLOW_POLLS_MAX = 3;
+
     private static final Duration POLL_PAUSE = Duration.ofMillis(100);
 
     /** Makes the next content of the znode, or refuses. */
@@ -263,8 +267,7 @@ public final class AccessAdmin {
                             .filter(member -> member.hasAnswered() && member.state().zxid() < zxid)
                             .map(Member::server)
                             .toList();
-            // A silent member makes each poll take seconds.
-            if (behind.isEmpty() || poll == (survey.isComplete() ? POLLS_MAX : 3)) {
+            if (behind.isEmpty() || poll >= (survey.isComplete() ? POLLS_MAX : SLOW_POLLS_MAX)) {
                 return new Change(before, now, survey, behind);
             }
             Thread.sleep(POLL_PAUSE);
