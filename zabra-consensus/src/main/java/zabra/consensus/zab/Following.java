@@ -49,7 +49,7 @@ final class Following implements Phase {
     private final LeaderWatch watch;
     private final DiskLag diskLag;
 
-    /** Those who wait for the leader's answer to a request to move it, the oldest first. */
+    /** The callbacks of forwarded requests to move the leader, the oldest first. */
     private final ArrayDeque<Consumer<MoveAnswer>> movers = new ArrayDeque<>();
 
     private boolean movable;

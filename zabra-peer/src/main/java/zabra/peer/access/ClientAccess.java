@@ -39,7 +39,7 @@ public final class ClientAccess {
         rules = administrator ? null : state.rehearsed();
         rehearsed = rules == null ? null : new Judge(rules, rules.blocksOf(identities), true);
         UseRecord record = state.record();
-        // An operator who looks at the tree does not make it used.
+        // Local access is not recorded, so that an operator's reads hide no unused subtree.
         boolean local = identities.stream().anyMatch(id -> id.scheme().equals(Acls.LOCAL_SCHEME));
         recorder = record == null || local ? null : new Recorder(record);
     }

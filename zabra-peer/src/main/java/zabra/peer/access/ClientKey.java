@@ -67,7 +67,7 @@ public record ClientKey(Optional<Network> network, List<String> logins) {
         return 500 + logins.stream().mapToLong(login -> 60 + 6L * login.length()).sum();
     }
 
-    /** For people. It may have control characters. */
+    /** The name to display. The caller must escape control characters. */
     public String name() {
         String name =
                 Stream.concat(network.map(Network::identity).stream(), logins.stream())

@@ -51,7 +51,7 @@ public enum Need {
         return word;
     }
 
-    /** The permission that a rule would name for it. */
+    /** The permission that a rule must give for this need. */
     public int permission() {
         return permission;
     }

@@ -44,7 +44,7 @@ public record Network(boolean v6, long high, long low, int bits) {
         return bits == (v6 ? 128 : 32);
     }
 
-    /** As a rule or an ACL names it. */
+    /** This network as an identity of a rule or an ACL. */
     public String identity() {
         return IpAuthProvider.SCHEME + ":" + this;
     }

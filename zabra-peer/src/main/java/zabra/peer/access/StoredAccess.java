@@ -12,7 +12,7 @@ import zabra.protocol.Id;
  *
  * @param watchedSince milliseconds since 1970; 0 if the servers record nothing
  * @param confirmed the text of the rules that stay
- * @param trial rules that replace those until they are confirmed or reverted
+ * @param trial rules that apply instead of the confirmed rules, until the trial ends
  * @param rehearsed rules that refuse nothing
  */
 public record StoredAccess(

@@ -51,7 +51,7 @@ public final class UseRecord {
                     new Merge(8, 32, true, 2),
                     new Merge(0, 0, true, 2));
 
-    /** The place of one key in the record. A connection keeps it until it is merged. */
+    /** The place of one key in the record. A connection caches the entry until a merge. */
     static final class Entry {
         private final UsedPaths paths = new UsedPaths();
         private volatile boolean merged;

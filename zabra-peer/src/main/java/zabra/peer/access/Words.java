@@ -59,7 +59,7 @@ public final class Words {
         throw new IllegalArgumentException("a double quote is not closed");
     }
 
-    /** The word as a line must have it. No text can add a word, a line or a comment. */
+    /** Quotes a word for a rules file, so that the word cannot add a line, word or comment. */
     public static String quote(String word) {
         if (word.matches("[^#\"].*") && word.chars().noneMatch(c -> isSpace(c) || isHidden(c))) {
             return word;

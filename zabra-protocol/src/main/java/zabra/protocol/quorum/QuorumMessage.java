@@ -239,7 +239,8 @@ public sealed interface QuorumMessage {
 
     /**
      * From a leader that is about to hand over, and still leads: that server will be its successor.
-     * Keep the epoch for it, and connect to it; answer with {@link Prepared}.
+     * Tells a follower to reserve the epoch for the successor, connect, and answer with {@link
+     * Prepared}.
      *
      * @param epoch of the successor, a signed 32-bit number
      */

@@ -13,7 +13,7 @@ public interface AccessReports {
 
     /** A time in which a server has recorded nothing. */
     record Gap(long from, long to, String reason) {
-        /** The server had saved its record. It served nobody, unless ZooKeeper ran there. */
+        /** The server stopped cleanly, so the gap hides uses only if ZooKeeper ran meanwhile. */
         public static final String STOPPED = "stopped";
 
         public static final String CRASHED = "crashed";

@@ -24,7 +24,8 @@ public final class AccessSurvey {
     }
 
     /**
-     * What one client does in one child of the root. The path is the deepest that has all of it.
+     * What one client does in one child of the root. The path is the deepest common ancestor of the
+     * uses.
      */
     public record Summary(String client, String path, String permissions, long last) {}
 

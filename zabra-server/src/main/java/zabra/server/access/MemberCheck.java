@@ -28,7 +28,7 @@ final class MemberCheck {
     private static final long RETRY_MILLIS = 30_000;
     private static final int RETRIES_PER_LINE = 20;
 
-    /** One connection to another server. The name tells it from a later one. */
+    /** One connection to another server. A later connection has another name. */
     record Link(long sid, String name) {}
 
     private static final class Attempts {

@@ -17,7 +17,7 @@ final class FailoverWarmUp {
 
     private FailoverWarmUp() {}
 
-    /** Starts it only once. Any thread. */
+    /** Starts the warm-up at the first call. Any thread. */
     static void begin() {
         if (!BEGUN.get() && BEGUN.compareAndSet(false, true)) {
             Thread.ofPlatform().name("zabra-rehearsal").daemon().start(FailoverWarmUp::play);

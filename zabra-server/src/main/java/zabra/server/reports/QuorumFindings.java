@@ -172,7 +172,10 @@ record QuorumFindings(Optional<Membership> members, List<MemberStatus> servers) 
         return members.map(known -> known.quorums().containsQuorum(sids)).orElse(true);
     }
 
-    /** A server knows why it does not reach the others, also where we reach them. */
+    /**
+     * A server's own reason for having no quorum. The command may reach servers that cannot reach
+     * each other.
+     */
     private String ownReason() {
         return servers.stream()
                 .flatMap(server -> server.whyIdle().stream())

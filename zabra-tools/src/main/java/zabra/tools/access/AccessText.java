@@ -160,7 +160,7 @@ public final class AccessText {
                                 row.parentRead() ? "a client reads or lists its parent" : ""));
     }
 
-    /** With an empty line and a title before it. */
+    /** Returns an empty line, the title and the table. */
     private static <T> List<String> table(
             String title,
             int numberColumns,

@@ -30,11 +30,11 @@ public interface Leader {
         /** Empty for ZooKeeper and older releases. */
         Optional<LeaderPreference> preference();
 
-        /** When it was sent UPTODATE. */
+        /** When the leader sent UPTODATE to this learner. */
         long servingSince();
 
         /**
-         * Since when it owes an acknowledgement or a ping's reply; {@link Long#MAX_VALUE} for none.
+         * Since when the leader waits for an ACK or a ping's reply; else {@link Long#MAX_VALUE}.
          */
         long owesSince();
 

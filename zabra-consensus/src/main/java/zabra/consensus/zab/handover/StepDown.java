@@ -39,7 +39,7 @@ public final class StepDown {
     /** Whether the disk was syncLimit behind then. Clients need not wait for it. */
     private boolean diskGivenUp;
 
-    /** Why this leader hands over. Unless that is a need, it leads again if the handover fails. */
+    /** Why this leader hands over. After a failed voluntary handover, the leader leads again. */
     private Cause cause = Cause.NEED;
 
     /** Whether an administrator has chosen this leader. It then ignores the preferences. */
