@@ -53,4 +53,25 @@ final class LimitScenariosTest {
         assertThat(refused.error()).isEqualTo(ErrorCode.SYSTEMERROR.code());
         assertThat(refused.zxid()).isEqualTo(follower.tree().lastZxid());
     }
+
+    @Test
+    void theWaitingRequestsOfAClosedSocketDoNotKeepItsSession() {
+        ensemble.complete(admin.create("/a"));
+        ensemble.complete(admin.createLimits("slow path=/a requests=1"));
+        // The socket of some clients is reset at once, so one client would not be enough.
+        for (int i = 0; i < 5; i++) {
+            ScriptedClient client = ensemble.connect(follower, SESSION_MILLIS);
+            ensemble.complete(client.createEphemeral("/lock" + i));
+            for (int write = 0; write < 100; write++) {
+                client.set("/a");
+            }
+            ensemble.run(100);
+            client.walkAway();
+        }
+        ensemble.run(2 * SESSION_MILLIS);
+
+        for (int i = 0; i < 5; i++) {
+            ensemble.complete(admin.createEphemeral("/lock" + i));
+        }
+    }
 }

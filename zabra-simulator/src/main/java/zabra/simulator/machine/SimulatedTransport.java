@@ -14,6 +14,9 @@ final class SimulatedTransport implements Transport, Network.Receiver {
     private static final int BUFFER_BYTES = 64 << 10;
     private static final long LINGER_MICROS = 10_000_000;
 
+    /** The time until a closed socket has answered new output with a reset. */
+    private static final long RESET_MICROS = 1_000_000;
+
     private final Socket socket;
     private final SimulatedLane lane;
     private final SimulatedThread thread;
@@ -35,6 +38,8 @@ final class SimulatedTransport implements Transport, Network.Receiver {
 
     private boolean reading = true;
     private boolean inputEnded;
+    private boolean wroteAfterClose;
+    private boolean wasReset;
     private boolean closing;
     private boolean closed;
 
@@ -185,6 +190,19 @@ final class SimulatedTransport implements Transport, Network.Receiver {
         queued.clear();
         queued.writeBytes(bytes, taken, bytes.length - taken);
         socket.send(taken == bytes.length ? bytes : Arrays.copyOf(bytes, taken));
+        if (inputEnded && taken > 0) {
+            writeToClosedSocket();
+        }
+    }
+
+    /** As in TCP, the first write causes a reset, and the next write after that reset fails. */
+    private void writeToClosedSocket() {
+        if (wasReset) {
+            thread.after(0, this::gone);
+        } else if (!wroteAfterClose) {
+            wroteAfterClose = true;
+            thread.after(RESET_MICROS, () -> wasReset = true);
+        }
     }
 
     private void writeRest() {
