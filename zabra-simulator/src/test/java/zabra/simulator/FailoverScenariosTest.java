@@ -17,7 +17,6 @@ import zabra.simulator.check.Operation;
 import zabra.simulator.check.Session;
 import zabra.simulator.client.ScriptedClient;
 import zabra.simulator.machine.Machine;
-import zabra.simulator.world.Socket;
 
 /**
  * Scripted failures of a leader. A request that succeeds proves that its client stayed connected.
@@ -249,15 +248,9 @@ final class FailoverScenariosTest {
 
     @Test
     void aLeaderWhoseLinksFallSilentIsReplacedAlthoughItsElectionPortWorks() {
-        ensemble.network().sockets().stream()
-                .filter(socket -> socket.connection().contains(leader.name() + ":2888"))
-                .forEach(Socket::swallow);
+        ensemble.network().blockPort(leader.name() + ":2888");
         Operation write = client.set("/a");
         long startMillis = ensemble.world().time().nowMillis();
-        ensemble.await("a follower leaves", () -> !first.isServing() || !second.isServing());
-        // It may still hear that the other one follows, and would then return on a new link.
-        ensemble.cut(leader, first);
-        ensemble.cut(leader, second);
         ensemble.complete(write);
         assertThat(ensemble.world().time().nowMillis() - startMillis).isLessThan(3_000);
         assertThat(Zxid.epoch(write.zxid())).isGreaterThan(epoch);

@@ -22,12 +22,15 @@ final class Candidacy {
     /** Elections that this server has won in vain although it had withdrawn. */
     private long lateFailures;
 
+    /** Whether the last vote has led to an established epoch. */
+    private boolean lastVoteSucceeded;
+
     /** This server was elected, and no quorum connected. Returns whether it now withdraws. */
     boolean failed() {
         return ++failures >= FAILURES_MAX;
     }
 
-    /** Others have elected this server, but it does not hear enough of them. */
+    /** Others have elected or followed this server, but it does not hear enough of them. */
     void withdraw() {
         failures = FAILURES_MAX;
     }
@@ -37,6 +40,7 @@ final class Candidacy {
         failures = 0;
         timeouts = 0;
         lateFailures = 0;
+        lastVoteSucceeded = true;
     }
 
     /**
@@ -55,17 +59,18 @@ final class Candidacy {
     /**
      * The zxid with which this server votes for itself.
      *
-     * @param previous its last vote, which has not led to an established epoch
+     * @param previous its last vote
      */
     long zxid(long sid, long lastLogged, long epoch, Election.Vote previous) {
         boolean shorter =
                 previous.peerEpoch() == epoch
                         ? previous.zxid() > WITHDRAWN_ZXID && previous.zxid() < lastLogged
                         : previous.peerEpoch() < epoch;
-        if (failures >= FAILURES_MAX && shorter) {
+        if (failures >= FAILURES_MAX && shorter && !lastVoteSucceeded) {
             // The others may be unable to begin without the history of this server.
             failures = 0;
         }
+        lastVoteSucceeded = false;
         if (failures < FAILURES_MAX) {
             return lastLogged;
         }

@@ -1,6 +1,8 @@
 package zabra.consensus.zab;
 
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.PeerState;
@@ -10,7 +12,8 @@ import zabra.protocol.quorum.PeerState;
  *
  * <p>They may have adopted a better vote after this server decided. It then gives up at once. Or
  * they could not reach it, and vote in a later round. They then get a short time in which they may
- * still come.
+ * still come. A leader whose epoch is established can also lose its voters without seeing a link
+ * close, if a firewall blocks its quorum port.
  */
 final class Desertion {
     private final PhaseContext member;
@@ -23,6 +26,9 @@ final class Desertion {
 
     /** Voters in a later round. */
     private final Set<Long> voters = new TreeSet<>();
+
+    /** For each voter that began an election while its link was silent: the link's last message. */
+    private final Map<Long, Long> silentSince = new TreeMap<>();
 
     private final boolean appointed;
     private final long graceEnd;
@@ -57,6 +63,28 @@ final class Desertion {
         } else {
             elsewhere.remove(voter);
         }
+    }
+
+    /** A voter has voted although the epoch is established. */
+    void votedInEpoch(long voter, Notification vote) {
+        LearnerState learner = learners.introducedAs(voter);
+        if (learner != null
+                && vote.state() == PeerState.LOOKING
+                && vote.electionEpoch() > member.voting().round()
+                && member.now() - learner.heardAt() >= member.failover().timeoutMillis()) {
+            silentSince.put(voter, learner.heardAt());
+        }
+    }
+
+    /** Whether a quorum of other voters has begun an election, and their links are still silent. */
+    boolean hasQuorumLeftSilently() {
+        silentSince
+                .entrySet()
+                .removeIf(entry -> {
+                    LearnerState learner = learners.introducedAs(entry.getKey());
+                    return learner == null || learner.heardAt() != entry.getValue();
+                });
+        return member.roster().quorums().containsQuorum(silentSince.keySet());
     }
 
     boolean hasLeft(long voter) {

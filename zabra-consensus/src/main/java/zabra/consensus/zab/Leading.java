@@ -447,7 +447,19 @@ final class Leading implements Phase, Leader {
 
     @Override
     public void voted(long from, Notification notification) {
-        if (stage != LeadingStage.ESTABLISHED && member.roster().isVoter(from)) {
+        if (!member.roster().isVoter(from)) {
+            return;
+        }
+        if (stage == LeadingStage.ESTABLISHED) {
+            desertion.votedInEpoch(from, notification);
+            if (member.failover().isOn() && desertion.hasQuorumLeftSilently()) {
+                // Otherwise this server would win the election with its longer history.
+                member.voting().candidacy().withdraw();
+                member.look(
+                        "a quorum of voters has begun an election, and nothing comes from them at"
+                                + " the quorum port, so this server lets another one lead");
+            }
+        } else {
             desertion.voted(from, notification);
             if (desertion.isOutvoted()) {
                 member.look("the other voters have chosen another leader");

@@ -62,6 +62,7 @@ public final class Network {
     private final long mostMicros;
     private final Map<String, Listening> listeners = new TreeMap<>();
     private final Set<Path> cut = new LinkedHashSet<>();
+    private final Set<String> blockedPorts = new LinkedHashSet<>();
     private final Map<Path, Long> bytesPerSecond = new LinkedHashMap<>();
     private final Map<Path, Long> mendedMicros = new LinkedHashMap<>();
 
@@ -130,7 +131,10 @@ public final class Network {
         String address = literal ? dialed.substring(LITERAL.length()) : dialed;
         String host = address.substring(0, address.indexOf(':'));
         boolean stale = time.nowMicros() < staleUntilMicros.getOrDefault(host, 0L);
-        if ((stale && !literal) || isCut(from.host(), host) || isCut(host, from.host())) {
+        if ((stale && !literal)
+                || isCut(from.host(), host)
+                || isCut(host, from.host())
+                || blockedPorts.contains(address)) {
             from.after(DIAL_TIMEOUT_MICROS, failed);
             return;
         }
@@ -202,6 +206,17 @@ public final class Network {
         if (!open.isEmpty()) {
             dice.pick(sockets()).swallow();
         }
+    }
+
+    /**
+     * From now on, a firewall drops all packets of this port, which is a host's name, a colon and a
+     * number.
+     */
+    public void blockPort(String address) {
+        blockedPorts.add(address);
+        sockets().stream()
+                .filter(socket -> socket.connection().contains(">" + address + "/"))
+                .forEach(Socket::swallow);
     }
 
     /** Nothing goes from one host to the other until {@link #mend}. */
