@@ -177,23 +177,29 @@ final class ConfigCheck {
         changedDefault(
                 loaded,
                 "admin.enableServer",
-                "Zabra runs the admin server, on 127.0.0.1 by default. ZooKeeper 3.10 does not.");
+                "Zabra runs the admin server, on 127.0.0.1 by default. ZooKeeper 3.10 does not.",
+                "To run no admin server, set the key to false.");
         changedDefault(
                 loaded,
                 "znode.container.maxNeverUsedIntervalMs",
                 "Zabra keeps a container that never had a child. ZooKeeper 3.10 deletes it after"
-                        + " 300000 ms.");
+                        + " 300000 ms.",
+                "To have such containers deleted, set the key to 300000.");
         if (loaded.config().http().metrics().isListening()) {
             changedDefault(
                     loaded,
                     "metricsProvider.httpPort",
-                    "Zabra uses port 7000. ZooKeeper 3.10 has no default.");
+                    "Zabra uses port 7000. ZooKeeper 3.10 has no default.",
+                    "To use another port, set the key.");
         }
     }
 
-    private void changedDefault(LoadedConfig loaded, String key, String difference) {
+    private void changedDefault(LoadedConfig loaded, String key, String difference, String change) {
         if (loaded.applied().stream().noneMatch(setting -> setting.key().equals(key))) {
-            report.warning("config-default", key + " is not set. " + difference, "");
+            report.warning(
+                    "config-default",
+                    key + " is not set. " + difference,
+                    "You can migrate without a change. " + change);
         }
     }
 

@@ -34,6 +34,9 @@ final class EnsembleCheck {
     /** Whether the quorum is lost while some server is stopped. */
     private boolean fragile;
 
+    /** The number of members; 0 if the last check could not tell. */
+    private int size;
+
     private CheckReport report = new CheckReport();
 
     /**
@@ -57,6 +60,7 @@ final class EnsembleCheck {
     void check(Connector connector, CheckReport found) {
         report = found.about("the ensemble");
         servers = Survey.askAll(targets, target -> ServerProbe.withFacts(target, connector));
+        size = 0;
         servers.forEach(this::describe);
         List<ServerProbe> serving = servingServers();
         if (serving.isEmpty()) {
@@ -73,6 +77,8 @@ final class EnsembleCheck {
                 && servers.size() == 1
                 && serving.getFirst().mode().equals("standalone")) {
             reportStandalone(serving.getFirst());
+            // Without its zoo.cfg, the server may be a trial on a copy of the data.
+            size = serving.getFirst().target().isOwn() ? 1 : 0;
             return;
         }
         identities(serving);
@@ -149,11 +155,12 @@ final class EnsembleCheck {
         if (!probe.refused().isEmpty()) {
             own.warning(
                     "server-words",
-                    "It may not be asked "
+                    "The server does not allow the words "
                             + String.join(", ", probe.refused())
-                            + ": what these words tell was not looked at.",
-                    "To have it checked, too, set"
-                            + " 4lw.commands.whitelist=srvr,mntr,conf,cons.");
+                            + ". The check sees digest mismatches only with mntr, and wrong clocks"
+                            + " only with cons.",
+                    "You need not restart the server for this. Add the words to"
+                            + " 4lw.commands.whitelist for its next start.");
         }
         if (probe.number("digest_mismatches_count").orElse(0) > 0) {
             own.add(Findings.digestMismatches(probe.number("digest_mismatches_count").getAsLong()));
@@ -231,6 +238,7 @@ final class EnsembleCheck {
 
     /** Checks that the servers agree on the members, and keep a quorum when one stops. */
     private void members(Membership members, List<ServerProbe> serving) {
+        size = members.members().size();
         weakPoints(members);
         for (ServerProbe server : serving) {
             Optional<Membership> theirs = server.membership();
@@ -370,15 +378,23 @@ final class EnsembleCheck {
                         .filter(one -> !one.leads())
                         .map(one -> name(one).replaceFirst("^S", "s"))
                         .collect(Collectors.joining(", "));
+        boolean migrated = servingServers().stream().allMatch(ServerProbe::isZabra);
         whole.ok(
                 "ensemble-plan",
                 (fragile
-                                ? "Replace the servers in this order"
-                                : "Each server can be replaced while clients go on")
+                                ? (migrated ? "Restart" : "Replace") + " the servers in this order"
+                                : "Each server can be "
+                                        + (migrated ? "restarted" : "replaced")
+                                        + " while clients go on")
                         + ": first "
                         + others
                         + ", and last "
                         + name(leader).replaceFirst("^S", "s")
                         + ", which leads now.");
+    }
+
+    /** Adds how far a migration has come. Call it after all other checks. */
+    void progress(CheckReport whole) {
+        MigrationProgress.report(servingServers(), size, whole);
     }
 }

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
-import zabra.consensus.quorum.Membership;
 import zabra.protocol.Zxid;
 import zabra.server.config.DataDirs;
 import zabra.server.config.EnsembleConfig;
@@ -73,33 +72,27 @@ public final class Preflight {
                             report.about(file));
             PortCheck.check(config, occupant, wait.isPositive(), report.about(file));
             new DirectoryCheck(dirs, Optional.of(config), occupant, report).check();
-            List<String> versions =
-                    offline
-                            ? List.of()
-                            : ask(
-                                    ServerAddress.of(config),
-                                    Optional.of(config),
-                                    occupant.isPresent());
+            EnsembleCheck servers =
+                    new EnsembleCheck(
+                            ServerAddress.of(config),
+                            config.ensemble().map(EnsembleConfig::membership),
+                            wait.isPositive(),
+                            occupant.isPresent());
             if (offline) {
                 config.ensemble()
                         .flatMap(own -> Tolerance.of(own.membership()).singleServer())
                         .ifPresent(report.about("the ensemble")::add);
+            } else {
+                ask(servers, Optional.of(config));
             }
-            HostNameCheck.check(loaded.get(), versions, report.about(file));
+            HostNameCheck.check(loaded.get(), servers.zooKeeperVersions(), report.about(file));
+            servers.progress(report);
         }
         return report;
     }
 
-    /**
-     * Checks the servers until they pass or the wait ends, and reports the last result.
-     *
-     * @return the versions of the ZooKeeper servers among them
-     */
-    private List<String> ask(
-            List<ServerAddress> targets, Optional<ServerConfig> config, boolean running) {
-        Optional<Membership> members =
-                config.flatMap(ServerConfig::ensemble).map(EnsembleConfig::membership);
-        EnsembleCheck servers = new EnsembleCheck(targets, members, wait.isPositive(), running);
+    /** Checks the servers until they pass or the wait ends, and reports the last result. */
+    private void ask(EnsembleCheck servers, Optional<ServerConfig> config) {
         Connector connector;
         try {
             connector =
@@ -107,7 +100,7 @@ public final class Preflight {
         } catch (IOException e) {
             report.about("the ensemble")
                     .unknown("ensemble-no-client", "No server was asked: " + e.getMessage(), "");
-            return List.of();
+            return;
         }
         long deadline = System.nanoTime() + wait.toNanos();
         while (true) {
@@ -120,7 +113,7 @@ public final class Preflight {
                                 QuorumTlsCheck.check(
                                         own, servers.serving(), report.about("the ensemble")));
                 servers.plan(report.about("the ensemble"));
-                return servers.zooKeeperVersions();
+                return;
             }
             LockSupport.parkNanos(PAUSE_NANOS);
         }
@@ -135,7 +128,10 @@ public final class Preflight {
 
     /** Checks running servers. */
     public CheckReport checkServers(List<ServerAddress> targets) {
-        ask(targets, Optional.empty(), false);
+        EnsembleCheck servers =
+                new EnsembleCheck(targets, Optional.empty(), wait.isPositive(), false);
+        ask(servers, Optional.empty());
+        servers.progress(report);
         return report;
     }
 

@@ -165,7 +165,8 @@ public final class ServerProbe {
         }
     }
 
-    private boolean isZabra() {
+    /** Whether the server has said that it is Zabra. */
+    public boolean isZabra() {
         return summary.build().contains(ZABRA);
     }
 

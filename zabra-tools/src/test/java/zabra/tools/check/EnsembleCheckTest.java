@@ -31,6 +31,7 @@ import zabra.tools.dev.FreePorts;
 class EnsembleCheckTest {
     private static final String OLD = "3.8.4-9316c2a7a97e1666d8f4593f34dd6fc36ecc436c";
     private static final String NEW = "3.9.5-293c895a8d966a3ecb92872be4a1daf87d725da2";
+    private static final String ZABRA = "3.9.5-zabra-1";
 
     private final Map<Integer, WordServer> servers = new TreeMap<>();
     private final StringWriter out = new StringWriter();
@@ -82,8 +83,57 @@ class EnsembleCheckTest {
         assertThat(check()).isZero();
         assertThat(out.toString())
                 .contains("ZooKeeper 3.9.5, leader, myid 2.")
-                .contains("It may not be asked mntr")
+                .contains("does not allow the words mntr", "You need not restart the server")
                 .contains("first server 1, server 3, and last server 2, which leads now");
+    }
+
+    private void migrate(int... sids) {
+        for (int sid : sids) {
+            servers.get(sid).is(sid, ZABRA, sid == 2 ? "leader" : "follower", 0x100000005L);
+        }
+    }
+
+    @Test
+    void namesTheNextServerUntilTheMigrationIsDone() throws IOException {
+        int migrated = 0;
+        for (int sid : List.of(1, 3, 2)) {
+            assertThat(check()).isZero();
+            assertThat(out.toString())
+                    .contains(
+                            "on %d of 3 servers. Migrate %s next."
+                                    .formatted(migrated++, servers.get(sid).address()))
+                    .doesNotContain("is done");
+            migrate(sid);
+        }
+        assertThat(check()).isZero();
+        assertThat(out.toString())
+                .contains("All 3 servers run Zabra, so the migration is done.")
+                .endsWith("No blocking problems.\n");
+    }
+
+    @Test
+    void aBlockedMigrationHasNoNextServer() throws IOException {
+        servers.get(3).says("srvr", "not currently serving requests");
+        assertThat(check()).isOne();
+        assertThat(out.toString()).doesNotContain("the migration");
+    }
+
+    @Test
+    void aMigrationIsNotDoneWhileAnObserverIsDown() throws IOException {
+        migrate(1, 2, 3);
+        String lines = "server.1=a:1:2\nserver.2=b:1:2\nserver.3=c:1:2\nserver.4=d:1:2:observer";
+        servers.forEach((sid, server) ->
+                server.says("conf", "serverId=" + sid + "\nmembership: \n" + lines));
+        servers.put(4, new WordServer());
+        servers.get(4).close();
+        check();
+        assertThat(out.toString()).contains("It does not answer").doesNotContain("the migration");
+    }
+
+    @Test
+    void aTrialOnACopyIsNoMigration() throws IOException {
+        assertThat(check(servers.get(1).is(1, ZABRA, "standalone", 5).address())).isZero();
+        assertThat(out.toString()).doesNotContain("the migration");
     }
 
     @Test

@@ -1,0 +1,41 @@
+package zabra.tools.check;
+
+import java.util.Comparator;
+import java.util.List;
+import zabra.tools.connect.ServerProbe;
+
+/** Says which server a migration replaces next, or that the migration is done. */
+final class MigrationProgress {
+    private MigrationProgress() {}
+
+    /**
+     * Adds nothing if the report has a problem, because no server may be stopped then.
+     *
+     * @param serving the servers that serve clients
+     * @param members how many servers the ensemble has, including those that are down
+     */
+    static void report(List<ServerProbe> serving, int members, CheckReport whole) {
+        if (!whole.passed() || members == 0) {
+            return;
+        }
+        CheckReport report = whole.about("the migration");
+        long migrated = serving.stream().filter(ServerProbe::isZabra).count();
+        if (migrated == members) {
+            report.ok(
+                    "migration-done",
+                    (members == 1 ? "The server runs" : "All " + members + " servers run")
+                            + " Zabra, so the migration is done.");
+            return;
+        }
+        serving.stream()
+                .filter(one -> !one.isZabra() && !one.version().isEmpty())
+                .min(Comparator.comparing(one -> one.status().leads()))
+                .ifPresent(next ->
+                        report.ok(
+                                "migration-next",
+                                members == 1
+                                        ? "The server runs ZooKeeper."
+                                        : "Zabra runs on %d of %d servers. Migrate %s next."
+                                                .formatted(migrated, members, next.target())));
+    }
+}
