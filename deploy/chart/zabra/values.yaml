@@ -198,7 +198,7 @@ networkPolicy:
   clientsFrom: []
   # -- The same for the metrics port.
   metricsFrom: []
-  # -- Rules as in a NetworkPolicy's "egress". Empty: the policy says nothing about outgoing connections.
+  # -- Rules as in a NetworkPolicy's "egress". Allow DNS, the store of a backup, and with scaling the API server. Empty: no limit.
   egress: []
 
 metrics:

@@ -8,7 +8,7 @@ A running value that the chart lacks or changes is refused, unless files/harmles
 {{- $out := index . 0 -}}
 {{- $path := index . 1 -}}
 {{- $value := index . 2 -}}
-{{- if kindIs "map" $value -}}
+{{- if and (kindIs "map" $value) (or $value (not (hasSuffix ".emptyDir" $path))) -}}
 {{- range $key, $item := $value -}}
 {{- include "zabra.flatten" (list $out (printf "%s.%s" $path $key) $item) -}}
 {{- end -}}
@@ -77,6 +77,16 @@ A running value that the chart lacks or changes is refused, unless files/harmles
 {{- $_ := set (unset $server "env") "name" "zabra" -}}
 {{- end -}}
 {{- end -}}
+{{- /* A sidecar is the same whether it is native or not. */ -}}
+{{- $init := list -}}
+{{- range $pod.spec.initContainers -}}
+{{- if eq (toString .restartPolicy) "Always" -}}
+{{- $_ := set $pod.spec "containers" (append $pod.spec.containers (omit . "restartPolicy")) -}}
+{{- else -}}
+{{- $init = append $init . -}}
+{{- end -}}
+{{- end -}}
+{{- $_ := set $pod.spec "initContainers" $init -}}
 {{- $tolerations := list -}}
 {{- range $pod.spec.tolerations -}}
 {{- if not (and (hasPrefix "node.kubernetes.io/" (.key | default "")) (eq (toString .tolerationSeconds) "300")) -}}
@@ -131,13 +141,22 @@ A running value that the chart lacks or changes is refused, unless files/harmles
 {{- $ours := index . 2 -}}
 {{- $own := $top.Values.networkPolicy -}}
 {{- with lookup "networking.k8s.io/v1" "NetworkPolicy" (include "zabra.namespace" $top) (include "zabra.fullname" $top) -}}
-{{- $ingress := .spec.ingress | default (list dict) -}}
-{{- $clients := first $ingress -}}
-{{- $policy := dict "enabled" true "clientsFrom" ($clients.from | default "everybody") "egress" .spec.egress -}}
-{{- if and $clients.from (gt (len ($clients.ports | default list)) 1) -}}
-{{- $_ := set $policy "metricsFrom" $clients.from -}}
+{{- $policy := dict "enabled" true "clientsFrom" "nobody" "egress" .spec.egress "extraIngress" list -}}
+{{- range .spec.ingress -}}
+{{- $ports := list -}}
+{{- range .ports -}}
+{{- $ports = append $ports (toString .port) -}}
 {{- end -}}
-{{- $_ := set $policy "extraIngress" (slice $ingress (min 2 (len $ingress) | int)) -}}
+{{- if and (eq (toString $policy.clientsFrom) "nobody") (or (not $ports) (has "2181" $ports)) -}}
+{{- $_ := set $policy "clientsFrom" (.from | default "everybody") -}}
+{{- /* Without metricsFrom, the chart would open a port of these pods to all pods. */ -}}
+{{- if or (gt (len $ports) 1) (and $top.Values.metrics.enabled (not $own.metricsFrom)) -}}
+{{- $_ := set $policy "metricsFrom" .from -}}
+{{- end -}}
+{{- else if not (and (eq (join "," $ports) "2888,3888") (eq (len (.from | default list)) 1)) -}}
+{{- $_ := set $policy "extraIngress" (append $policy.extraIngress .) -}}
+{{- end -}}
+{{- end -}}
 {{- include "zabra.flatten" (list $running "networkPolicy" $policy) -}}
 {{- end -}}
 {{- include "zabra.flatten" (list $ours "networkPolicy" $own) -}}
@@ -203,7 +222,7 @@ A running value that the chart lacks or changes is refused, unless files/harmles
 {{- range $path, $value := $running -}}
 {{- if and (ne $value (get $ours $path)) (not (regexMatch $harmless (printf "%s=%s" $path $value))) -}}
 {{- $secret := or (hasPrefix "env." $path) (regexMatch "(?i)pass|secret|digest|token|\\.env\\." $path) -}}
-{{- $_ := set $found $path (ternary "set" (abbrev 400 $value) $secret) -}}
+{{- $_ := set $found $path (ternary "set" (abbrev 2000 $value) $secret) -}}
 {{- end -}}
 {{- end -}}
 {{- include "zabra.compareAmounts" (list $top $running $found) -}}
@@ -214,7 +233,8 @@ A running value that the chart lacks or changes is refused, unless files/harmles
 {{- $accepted = or $accepted (eq $path .) (hasPrefix (printf "%s." .) $path) -}}
 {{- end -}}
 {{- if not $accepted -}}
-{{- $lines = append $lines (printf "  %s is %s. %s" $path $value (include "zabra.valueFor" $path)) -}}
+{{- $everybody := ternary " For everybody, write [{namespaceSelector: {}}, {ipBlock: {cidr: 0.0.0.0/0}}]." "" (eq (toString $value) "\"everybody\"") -}}
+{{- $lines = append $lines (printf "  %s is %s. %s%s" $path $value (include "zabra.valueFor" $path) $everybody) -}}
 {{- end -}}
 {{- end -}}
 {{- if $lines -}}
@@ -255,12 +275,12 @@ A running value that the chart lacks or changes is refused, unless files/harmles
     "^Service\\.(type|annotations|loadBalancerIP|loadBalancerSourceRanges|externalTrafficPolicy)\\b.*" "service.${1}"
     "^Service\\.ports\\.client\\.port$" "service.ports.client"
     "^Service\\.ports\\.client\\.nodePort$" "service.nodePorts.client"
-    "^networkPolicy\\.(enabled|metricsFrom|egress)$" "networkPolicy.${1}"
-    "^networkPolicy\\.clientsFrom$" "networkPolicy.clientsFrom. For everybody, write [{namespaceSelector: {}}, {ipBlock: {cidr: 0.0.0.0/0}}]"
+    "^networkPolicy\\.(enabled|clientsFrom|metricsFrom|egress)$" "networkPolicy.${1}"
     "^PodDisruptionBudget\\.maxUnavailable$" "disruptionBudget.enabled, which allows 1"
     "^ServiceAccount\\.annotations\\..*" "serviceAccount.annotations"
     "^metricsService$" "metrics.podMonitor.enabled"
     "^config\\..*" "config"
+    "^config\\..*(?i:password|superDigest)$" "this key from a Secret, as in docs/chart.md, \"Passwords\", and accept it"
     "^jvmFlags\\..*" "jvmFlags"
     "^env\\.(ZOO_|ZK_).*" "config, with the key that this variable stands for, and accept the variable"
     "^heap$" "resources.limits.memory"

@@ -51,6 +51,7 @@
 {{- end -}}
 {{- else -}}
 {{- include "zabra.checkRename" . -}}
+{{- include "zabra.checkDeletedSet" . -}}
 {{- include "zabra.checkClaim" . -}}
 {{- if eq $layout "pravega" -}}
 {{- include "zabra.checkPravega" (list . $selector) -}}
@@ -65,18 +66,38 @@
 {{- range $namespace := uniq (list .Release.Namespace (include "zabra.namespace" .)) -}}
 {{- $sets = concat $sets ((lookup "apps/v1" "StatefulSet" $namespace "").items | default list) -}}
 {{- end -}}
+{{- $subchart := contains "/charts/" .Template.BasePath -}}
 {{- range $sets -}}
+{{- $namespace := .metadata.namespace | default $.Release.Namespace -}}
+{{- $place := ternary "" (printf ",namespaceOverride=%s" $namespace) (eq $namespace (include "zabra.namespace" $)) -}}
 {{- $labels := .metadata.labels | default dict -}}
 {{- $chart := regexReplaceAll "-[0-9]+\\..*" (get $labels "helm.sh/chart") "" -}}
 {{- $inRelease := eq (get $labels "app.kubernetes.io/instance") $.Release.Name -}}
 {{- $component := get $labels "app.kubernetes.io/component" -}}
 {{- if and $inRelease (or (eq $chart "zookeeper") (eq $component "zookeeper")) (not (include "zabra.runsZabra" .spec.template)) -}}
 {{- if not (has .metadata.name (($.Values.adoption | default dict).accept | default list)) -}}
-{{- $keep := ternary "Keep the old chart, and change only its image: docs/images.md" (printf "To adopt it, set fullnameOverride=%s and follow docs/adoption.md" .metadata.name) (gt (len .metadata.name) 45) -}}
-{{- fail (printf "nameOverride: this release has the ensemble %s, but these values start an empty one, %s/%s. %s. Only if another subchart keeps %s, add that name to adoption.accept" .metadata.name (include "zabra.namespace" $) (include "zabra.fullname" $) $keep .metadata.name) -}}
+{{- $keep := ternary "Keep the old chart, and change only its image: docs/images.md" (printf "To adopt it, set fullnameOverride=%s%s and follow docs/adoption.md" .metadata.name $place) (gt (len .metadata.name) 45) -}}
+{{- $other := ternary (printf ". Only if another subchart keeps %s, add that name to adoption.accept. Otherwise Helm would delete it" .metadata.name) "" $subchart -}}
+{{- fail (printf "nameOverride: this release has the ensemble %s, but these values start an empty one, %s/%s. %s%s" .metadata.name (include "zabra.namespace" $) (include "zabra.fullname" $) $keep $other) -}}
 {{- end -}}
-{{- else if and $inRelease (has $chart (list "zabra" $.Chart.Name)) (ne $component "observer") (not $.Values.fullnameOverride) -}}
-{{- fail (printf "nameOverride: this release has the ensemble %s, but these values start an empty one, %s/%s. Keep all earlier values, also nameOverride=%s and fullnameOverride=%s, or follow docs/adoption.md. A second ensemble in the same release needs its own fullnameOverride" .metadata.name (include "zabra.namespace" $) (include "zabra.fullname" $) (get $labels "app.kubernetes.io/name") .metadata.name) -}}
+{{- else if and $inRelease (has $chart (list "zabra" $.Chart.Name)) (ne $component "observer") (not (and $subchart $.Values.fullnameOverride)) -}}
+{{- $other := ternary ". A second subchart in the same release needs its own fullnameOverride" "" $subchart -}}
+{{- fail (printf "nameOverride: this release has the ensemble %s, but these values start an empty one, %s/%s. Keep all earlier values, also nameOverride=%s and fullnameOverride=%s%s, or follow docs/adoption.md%s" .metadata.name (include "zabra.namespace" $) (include "zabra.fullname" $) (get $labels "app.kubernetes.io/name") .metadata.name $place $other) -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+
+{{/* All comparisons begin at Bitnami's StatefulSet. Without it, Helm would replace the Services and the policy unchecked. */}}
+{{- define "zabra.checkDeletedSet" -}}
+{{- if .Release.IsUpgrade -}}
+{{- $namespace := include "zabra.namespace" . -}}
+{{- range (lookup "v1" "Service" $namespace "").items -}}
+{{- $inRelease := eq (dig "metadata" "annotations" "meta.helm.sh/release-name" "" .) $.Release.Name -}}
+{{- $bitnami := eq (dig "metadata" "labels" "app.kubernetes.io/component" "" .) "zookeeper" -}}
+{{- $name := .metadata.name -}}
+{{- if and $inRelease $bitnami (hasSuffix "-headless" $name) (not (lookup "apps/v1" "StatefulSet" $namespace (trimSuffix "-headless" $name))) -}}
+{{- fail (printf "adoption: this release has the Service %s of Bitnami's chart, but not its StatefulSet, so the chart cannot compare their settings. Create the StatefulSet again with \"helm rollback %s REVISION\", with the last revision of Bitnami's chart, and then repeat this upgrade" $name $.Release.Name) -}}
 {{- end -}}
 {{- end -}}
 {{- end -}}

@@ -16,6 +16,11 @@ spec:
     - Egress
   egress:
     {{- toYaml . | nindent 4 }}
+    # The servers need more ports of each other than ZooKeeper's rules allow.
+    - to:
+        - podSelector:
+            matchLabels:
+              {{- include "zabra.selector" $ | nindent 14 }}
   {{- end }}
   ingress:
     - from:

@@ -3,6 +3,7 @@ package zabra.deploy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,7 +54,13 @@ final class AdoptionTest {
                       sessionAffinity: None
                       ports: [{name: tcp-client, port: 2181, targetPort: client}]
             networking.k8s.io/v1:
-              NetworkPolicy: {default: {zabra-zookeeper: {spec: {ingress: [{ports: [a]}]}}}}
+              NetworkPolicy:
+                default:
+                  zabra-zookeeper:
+                    spec:
+                      ingress:
+                        - {ports: [{port: 2181}]}
+                        - {ports: [{port: 2888}, {port: 3888}], from: [{podSelector: {}}]}
             """;
 
     /** A pod of Pravega's operator that has got the chart's labels, and its configuration. */
@@ -121,7 +128,11 @@ final class AdoptionTest {
         "'{name: data}', '{name: data, labels: {a: b}}', labels on its claims",
         "'spec: {resources', 'spec: {selector: {a: b}, resources', a selector",
         "'dnsPolicy: ClusterFirst', 'unheardOf: 1', pod.unheardOf is 1",
-        "'{ports: [a]}', '{from: [{podSelector: {}}]}', networkPolicy.clientsFrom is",
+        "'ports: [{port: 2181}]', 'from: [{podSelector: {}}]', networkPolicy.clientsFrom is",
+        "'ports: [{port: 2181}]', 'from: [{podSelector: {}}]', networkPolicy.metricsFrom is",
+        "'ingress:', 'removed:', networkPolicy.clientsFrom is \"nobody\"",
+        "'port: 3888', 'port: 8080', networkPolicy.extraIngress is",
+        "'BITNAMI_DEBUG, value: ''yes', 'JVMFLAGS, value: ''-Dzookeeper.a.password=b', a Secret",
         "component: zookeeper, component: server, but these values select",
         "BITNAMI_DEBUG, ZOO_DATA_LOG_DIR, a dataLogDir",
         "BITNAMI_DEBUG, ZOO_TLS_CLIENT_ENABLE, with TLS",
@@ -139,10 +150,11 @@ final class AdoptionTest {
             textBlock =
                     """
                     sessionAffinity: None | loadBalancerSourceRanges: [10.0.0.0/8] | Service.loadBalancerSourceRanges | service: {loadBalancerSourceRanges: [10.0.0.0/8], type: LoadBalancer}, adoption: {accept: [Service.type, networkPolicy]}
-                    port: 2181 | port: 2182 | Service.ports.client.port | service: {ports: {client: 2182}}
+                    client, port: 2181 | client, port: 2182 | Service.ports.client.port | service: {ports: {client: 2182}}
                     BITNAMI_DEBUG, value: 'yes' | JVMFLAGS, value: -Djute.maxbuffer=8000000 | jvmFlags.-Djute.maxbuffer | jvmFlags: [-Djute.maxbuffer=8000000]
                     BITNAMI_DEBUG, value: 'yes' | ZOO_HEAP_SIZE, value: '2048' | heap | resources: {limits: {memory: 4Gi}}
                     value: '2000' | value: '3000' | config.tickTime | config: {tickTime: 3000}
+                    dnsPolicy: ClusterFirst | volumes: [{name: own, emptyDir: {}}] | pod.volumes.own.emptyDir | extraVolumes: [{name: own, emptyDir: {}}]
                     BITNAMI_DEBUG | OWN | env.OWN.value | adoption: {accept: [env.OWN]}
                     """)
     void aDifferenceIsRefusedByNameUntilTheValuesCoverIt(
@@ -162,7 +174,47 @@ final class AdoptionTest {
                     app.kubernetes.io/instance: zabra, app.kubernetes.io/component: zookeeper}},
                   spec: {template: {spec: {containers: [{name: zookeeper}]}}}}]}}}}
                 """;
-        refused(cluster, "{layout: bitnami, fullnameOverride: short}", "start an empty one");
+        assertThatThrownBy(() ->
+                        Chart.upgradedIn(
+                                copy, cluster, "{layout: bitnami, fullnameOverride: short}"))
+                .hasMessageContaining("start an empty one")
+                .hasMessageNotContaining("adoption.accept");
+        refused(
+                cluster,
+                "{layout: bitnami, namespaceOverride: other}",
+                "namespaceOverride=default");
+    }
+
+    @Test
+    void aReleaseWhoseStatefulSetWasDeletedIsRefused() {
+        String cluster =
+                """
+                v1: {Service: {default: {'': {items: [{metadata: {
+                  name: zabra-zookeeper-headless,
+                  labels: {app.kubernetes.io/component: zookeeper},
+                  annotations: {meta.helm.sh/release-name: zabra}}}]}}}}
+                """;
+        refused(cluster, VALUES, "but not its StatefulSet");
+        String ofAnotherRelease = cluster.replace("release-name: zabra", "release-name: other");
+        assertThat(Chart.upgradedIn(copy, ofAnotherRelease, VALUES)).isNotEmpty();
+    }
+
+    @Test
+    void aSidecarIsKeptAsANativeOne() {
+        String last = "value: 'yes'}\n";
+        String cluster = BITNAMI.replace(last, last + "- {name: own, image: a}".indent(16));
+        refused(cluster, VALUES, "Set sidecars.");
+        String cured = "{sidecars: [{name: own, image: a}], " + VALUES.substring(1);
+        assertThat(Chart.upgradedIn(copy, cluster, cured)).isNotEmpty();
+    }
+
+    @Test
+    void limitedEgressStillLetsTheServersReachEachOther() {
+        String values = "networkPolicy: {enabled: true, egress: [{ports: [{port: 53}]}]}";
+        JsonNode policy =
+                Deploy.find(Chart.render(Chart.NEW_CLUSTER, values), "NetworkPolicy", "zabra");
+        assertThat(policy.at("/spec/egress/1/to/0/podSelector"))
+                .isEqualTo(policy.at("/spec/podSelector"));
     }
 
     @Test
@@ -190,6 +242,7 @@ final class AdoptionTest {
                   app.kubernetes.io/component: server}}}]}}}}
                 """;
         refused(cluster, "nameOverride: zk", "has the ensemble old");
+        refused(cluster, "fullnameOverride: zk", "has the ensemble old");
         assertThat(Chart.upgradedIn(copy, cluster.replace("server", "observer"), "")).isNotEmpty();
     }
 
