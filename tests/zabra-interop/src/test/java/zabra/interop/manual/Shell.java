@@ -7,8 +7,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import zabra.interop.server.JavaCommand;
 import zabra.interop.server.ServerKind;
@@ -92,23 +90,9 @@ public final class Shell {
 
     /** The commands of a page behind each mark {@code <!-- test: LABEL -->}, joined. */
     public static Map<String, String> commands(String page) throws IOException {
-        String text = Files.readString(Path.of("../..", "docs", page));
-        Pattern marked =
-                Pattern.compile(
-                        "^( *)<!-- test: ([a-z]+) -->\\n *```sh\\n(.*?)^ *```$",
-                        Pattern.DOTALL | Pattern.MULTILINE);
-        Map<String, String> commands =
-                marked.matcher(text)
-                        .results()
-                        .collect(
-                                Collectors.toMap(
-                                        (MatchResult found) -> found.group(2),
-                                        (MatchResult found) ->
-                                                found.group(3)
-                                                        .replaceAll("(?m)^" + found.group(1), ""),
-                                        String::concat));
-        long blocks = Pattern.compile("(?m)^ *```sh$").matcher(text).results().count();
-        assertThat(marked.matcher(text).results().count()).as("marked commands").isEqualTo(blocks);
-        return commands;
+        return MarkedBlock.of(page, "sh").stream()
+                .collect(
+                        Collectors.toMap(
+                                MarkedBlock::label, MarkedBlock::commands, String::concat));
     }
 }
