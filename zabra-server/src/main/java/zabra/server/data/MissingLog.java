@@ -3,9 +3,11 @@ package zabra.server.data;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
 import zabra.protocol.Zxid;
+import zabra.server.audit.SessionFile;
 import zabra.server.config.DataDirs;
 import zabra.storage.DirectoryLock;
 import zabra.storage.FileSystemDisk;
@@ -31,18 +33,35 @@ final class MissingLog {
         }
         StoredHistory.DataFile newest = snapshots.getFirst();
         boolean emptied = wasLocked(data) && !wasLocked(logs);
-        boolean wrote = snapshots.size() > 1 && Zxid.counter(newest.zxid()) > 0;
-        if (emptied || wrote) {
+        Path snapshot = data.resolve(newest.name());
+        Instant written = Files.getLastModifiedTime(snapshot).toInstant();
+        if (emptied || showWrites(snapshots) || clientWroteAfter(written, data)) {
             warnings.accept(
                     ("The transaction log is missing: %s has no log file. The server has only the"
                          + " data of %s, written at %s, and lacks all later writes. If dataLogDir"
                          + " is wrong or not mounted, stop the server and correct that. Otherwise a"
                          + " member of an ensemble gets these writes from the leader, and a single"
                          + " server needs a backup")
-                            .formatted(
-                                    logs,
-                                    data.resolve(newest.name()),
-                                    Files.getLastModifiedTime(data.resolve(newest.name()))));
+                            .formatted(logs, snapshot, written));
+        }
+    }
+
+    /** A snapshot at the beginning of an epoch needs no write. */
+    private static boolean showWrites(List<StoredHistory.DataFile> snapshots) {
+        long oldest = snapshots.getLast().zxid();
+        return snapshots.stream()
+                .anyMatch(
+                        snapshot -> snapshot.zxid() > oldest && Zxid.counter(snapshot.zxid()) > 0);
+    }
+
+    private static boolean clientWroteAfter(Instant time, Path data) {
+        try {
+            return SessionFile.read(data).values().stream()
+                    .flatMap(List::stream)
+                    .anyMatch(session -> session.time().isAfter(time));
+        } catch (IOException e) {
+            // A server runs without that file, and warns when it cannot write there.
+            return false;
         }
     }
 
