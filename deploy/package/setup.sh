@@ -19,14 +19,21 @@ make_directories() {
     [ ! -d /run/systemd/system ] || systemd-tmpfiles --create zabra.conf || true
 }
 
-# People who installed ZooKeeper from an archive may have written files at these paths of the package.
-shared_paths="/usr/lib/systemd/system/zookeeper.service /usr/lib/systemd/system/zookeeper-server.service /usr/share/zookeeper/bin/zk*.sh"
+# People who installed ZooKeeper from an archive may have files or links at these paths of the package. Directories come first.
+shared_paths="/usr/share/zookeeper /usr/share/zookeeper/bin /usr/lib/systemd/system/zookeeper.service /usr/lib/systemd/system/zookeeper-server.service"
+for name in Cleanup Cli Env Server Server-initialize SnapShotToolkit SnapshotComparer SnapshotRecursiveSummaryToolkit TxnLogToolkit; do
+    shared_paths="$shared_paths /usr/share/zookeeper/bin/zk$name.sh"
+done
+
+is_file_or_link() { [ -f "$1" ] || [ -L "$1" ]; }
 
 # save_own_files COMMAND...: copies those files before the installation. COMMAND succeeds for a file of a package.
 save_own_files() {
     for file in $shared_paths; do
-        if [ -f "$file" ] && ! "$@" "$file" >/dev/null 2>&1 && ! "$@" "${file#/usr}" >/dev/null 2>&1; then
-            cp -a --backup=numbered "$file" "$file.before-zabra"
+        # An interrupted installation leaves our links, but the package manager does not know them.
+        case $(readlink "$file") in zabra.service | ../../../lib/zabra/bin/*) continue ;; esac
+        if is_file_or_link "$file" && ! "$@" "$file" >/dev/null 2>&1 && ! "$@" "${file#/usr}" >/dev/null 2>&1; then
+            cp -aT --backup=numbered "$file" "$file.before-zabra"
             echo "zabra: saved $file as $file.before-zabra"
         fi
     done
@@ -34,17 +41,23 @@ save_own_files() {
 
 # restore_own_files: after the removal.
 restore_own_files() {
-    for file in /usr/lib/systemd/system/zookeeper*.before-zabra /usr/share/zookeeper/bin/*.before-zabra; do
-        [ ! -e "$file" ] || [ -e "${file%.before-zabra}" ] || mv "$file" "${file%.before-zabra}"
+    for file in $shared_paths; do
+        is_file_or_link "$file.before-zabra" || continue
+        if [ ! -e "$file" ]; then
+            mv -T "$file.before-zabra" "$file"
+        elif [ -L "$file" ] && [ "$(readlink "$file")" = "$(readlink "$file.before-zabra")" ]; then
+            rm "$file.before-zabra"
+        fi
     done
 }
 
 # make_configuration: none is ever replaced. It belongs to no package, because people and servers change it.
 make_configuration() {
     mkdir -p "$conf"
-    [ -e "$conf/zoo.cfg" ] ||
-        sed 's|^dataDir=.*|dataDir=/var/lib/zookeeper|; s|^# Where snapshots.*|# Where snapshots and the transaction log are kept.|' \
-            /usr/lib/zabra/zoo_sample.cfg >"$conf/zoo.cfg"
+    [ ! -e "$conf/zoo.cfg" ] || return 0
+    sed 's|^dataDir=.*|dataDir=/var/lib/zookeeper|; s|^# Where snapshots.*|# Where snapshots and the transaction log are kept.|' \
+        /usr/lib/zabra/zoo_sample.cfg >"$conf/zoo.cfg.zabra-new"
+    mv "$conf/zoo.cfg.zabra-new" "$conf/zoo.cfg"
 }
 
 # detach_configuration: replaces a link to the directory of ZooKeeper's package with a copy. Removing that package would
@@ -54,10 +67,13 @@ detach_configuration() {
         /etc/zookeeper/conf_example | /etc/zookeeper/conf.dist)
             cp -aT "$conf/" "$conf.zabra-new"
             rm "$conf"
-            mv "$conf.zabra-new" "$conf"
+            finish_detaching
             ;;
     esac
 }
+
+# finish_detaching: the copy is complete if the link is gone. An interrupted script may have stopped there.
+finish_detaching() { [ -e "$conf" ] || [ -L "$conf" ] || [ ! -d "$conf.zabra-new" ] || mv "$conf.zabra-new" "$conf"; }
 
 # copy_defaults: ZooKeeper's init scripts read JVM settings from this file. The server reads only files in $conf.
 copy_defaults() {
