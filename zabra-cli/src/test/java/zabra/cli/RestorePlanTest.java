@@ -15,6 +15,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import zabra.protocol.Acl;
 import zabra.protocol.JuteWriter;
@@ -342,11 +343,7 @@ final class RestorePlanTest {
         byte[] bytes = Files.readAllBytes(log);
         bytes[new String(bytes, ISO_8859_1).indexOf("/a4")] ^= 1;
         Files.write(log, bytes);
-        Files.writeString(one.resolve("myid"), "1");
-        String lines =
-                "initLimit=5\nsyncLimit=5\nstandaloneEnabled=false\nserver.1=127.0.0.1:1:2;3";
-        String config =
-                Files.writeString(home.resolve("zoo.cfg"), lines + "\ndataDir=" + one).toString();
+        String config = configOf(one);
         assertThatThrownBy(() ->
                         BackupTool.write(
                                 new DataLocation(one, null),
@@ -364,6 +361,73 @@ final class RestorePlanTest {
         assertThat(succeeded(Run.of("rescue", config, "--yes", "--at", "0x100000003")))
                 .contains("zabra server " + config);
         assertThat(znodes(one)).isEqualTo(7);
+    }
+
+    private String configOf(Path data) throws IOException {
+        Files.writeString(data.resolve("myid"), "1");
+        String lines =
+                "initLimit=5\nsyncLimit=5\nstandaloneEnabled=false\nserver.1=127.0.0.1:1:2;3";
+        return Files.writeString(home.resolve("zoo.cfg"), lines + "\ndataDir=" + data).toString();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"empty", "empty/version-2"})
+    void aServerWithAnEmptyDiskIsCalledThat(String directory) throws IOException {
+        Files.createDirectories(home.resolve(directory));
+        String config = configOf(home.resolve("empty"));
+
+        for (Run run :
+                List.of(
+                        Run.of("rescue", config, "--dry-run"),
+                        Run.of("restore", config, "--plan", "--at", "10m"),
+                        Run.of("export", "/", "--from", config))) {
+            assertThat(refused(run))
+                    .contains(
+                            "empty/version-2", "this server has no data", "a server that has data")
+                    .doesNotContain("moment", "'end'");
+        }
+    }
+
+    @Test
+    void aServerThatHasStartedEmptyIsNoSurvivor() throws IOException {
+        String config = configOf(member("new", "/a", 0));
+
+        assertThat(refused(Run.of("rescue", config, "--dry-run")))
+                .contains("holds an empty database", "a server that has data");
+    }
+
+    @Test
+    void aLogWithoutASnapshotIsCalledThat() throws IOException {
+        Files.delete(one.resolve("version-2/snapshot.0"));
+
+        assertThat(refused(restore(one, "--plan", "--at", "10m")))
+                .contains("has no snapshot, and the log alone gives no tree")
+                .doesNotContain("'end'");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0x100000003, Using the tree after transaction 0x100000003 (",
+        "before:0x100000003, Using the data from before 0x100000003: the tree after transaction"
+                + " 0x100000002 (",
+        "6h30m, Using the data as of 2",
+        "end, Using the newest data: the tree after transaction 0x100000005 ("
+    })
+    void aCommandSaysWhichTreeItUses(String moment, String note) {
+        String file = home.resolve("export").toString();
+
+        assertThat(
+                        Run.of(
+                                        "export",
+                                        "/a1",
+                                        "--from",
+                                        one.toString(),
+                                        "--at",
+                                        moment,
+                                        "-o",
+                                        file)
+                                .err())
+                .contains(note);
     }
 
     private Path archiveOf(Path data) throws IOException {

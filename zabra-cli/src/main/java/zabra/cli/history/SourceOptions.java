@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
 import zabra.cli.terminal.Report;
+import zabra.protocol.Zxid;
 import zabra.tools.history.Moment;
 import zabra.tools.history.PastTree;
 import zabra.tools.history.Replay;
@@ -76,8 +77,18 @@ public final class SourceOptions extends KeyOptions implements Closeable {
                         new Replay(unverified, report::progress, report::warn),
                         room(source));
         trees.add(past.tree());
-        report.note("The moment " + moment + " is " + past + ".");
+        report.note("Using " + meaning(moment) + past + ".");
         return past;
+    }
+
+    /** A zxid needs no explanation, because the text of the tree names it. */
+    private static String meaning(Moment moment) {
+        return switch (moment.kind()) {
+            case ZXID -> "";
+            case END -> "the newest data: ";
+            case BEFORE_ZXID -> "the data from before " + Zxid.toString(moment.value()) + ": ";
+            case TIME, TIME_AGO -> "the data as of " + moment + ": ";
+        };
     }
 
     /** In a container, the dataDir may be the only place to write. */

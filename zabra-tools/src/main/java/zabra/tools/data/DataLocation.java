@@ -26,6 +26,11 @@ import zabra.tools.text.EditedLines;
  * @param log the dataLogDir; null if it was not given
  */
 public record DataLocation(Path place, Path log) {
+    /** What to do if a command needs the data of a server that has none. */
+    public static final String NO_DATA_ADVICE =
+            "Check that the right disk is mounted. If this server has lost its data, use a server"
+                    + " that has data, or a backup: docs/recovery.md";
+
     private static final List<String> WITHOUT_QUORUM_LOGIN =
             List.of(
                     "quorum.auth.enableSasl=false",
@@ -225,6 +230,12 @@ public record DataLocation(Path place, Path log) {
         }
         if (!holds(dirs.logFiles(), "log.")) {
             checkNothingLogged(dirs);
+        }
+        if (!Files.exists(dirs.snapshotFiles())) {
+            throw new NoSuchFileException(
+                    dirs.snapshotFiles().toAbsolutePath().toString(),
+                    null,
+                    "no such directory, so this server has no data. " + NO_DATA_ADVICE);
         }
         return new StoredHistory(
                 FileSystemDisk.forReading(dirs.snapshotFiles()),

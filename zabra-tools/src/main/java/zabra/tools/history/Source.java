@@ -352,6 +352,7 @@ public final class Source implements Closeable {
     private <T> PastTree<T> build(Moment moment, Replay replay, Supplier<ReplayTarget<T>> targets)
             throws IOException {
         requireOneHistory();
+        requireSnapshot();
         List<String> reasons = new ArrayList<>();
         for (History history : moment.equals(Moment.END) ? furthest() : histories) {
             try {
@@ -369,6 +370,19 @@ public final class Source implements Closeable {
                         ? "the files give no tree: "
                         : "the files do not have the moment " + moment + ": ";
         throw new MissingMomentException(problem + String.join("; ", reasons), advice(moment));
+    }
+
+    /** No other moment would help on an empty disk. */
+    private void requireSnapshot() throws IOException {
+        StoredHistory files = histories.getFirst().files();
+        if (directory != null && files.snapshots().isEmpty()) {
+            throw new MissingMomentException(
+                    directory
+                            + (files.logs().isEmpty()
+                                    ? " has no snapshot and no log, so this server has no data"
+                                    : " has no snapshot, and the log alone gives no tree"),
+                    ". " + DataLocation.NO_DATA_ADVICE);
+        }
     }
 
     private String advice(Moment moment) throws IOException {

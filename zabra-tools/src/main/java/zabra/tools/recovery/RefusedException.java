@@ -33,7 +33,9 @@ final class RefusedException extends IOException {
     private static String text(Refusal refusal, DataLocation server, String source) {
         return switch (refusal) {
             case Refusal.EmptySource() ->
-                    source + " holds an empty database at that moment. Nothing was changed";
+                    source
+                            + " holds an empty database at that moment. Nothing was changed. Name a"
+                            + " later moment, or use a server that has data, or a backup";
             case Refusal.EpochTooHigh(long max) -> "the epoch must be at most " + max;
             case Refusal.EpochTooLow(long epoch, long used, long enough) ->
                     ("epoch %s is too low, because epoch %s was already used. Restore every server"
