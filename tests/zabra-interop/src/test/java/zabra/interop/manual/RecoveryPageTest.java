@@ -8,13 +8,16 @@ import java.net.URI;
 import java.net.URLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import zabra.client.Operation;
+import zabra.client.CreateMode;
+import zabra.client.Created;
+import zabra.client.Reply;
 import zabra.client.SessionState;
 import zabra.client.ZabraClient;
 import zabra.interop.server.Await;
@@ -23,6 +26,7 @@ import zabra.interop.server.OwnPorts;
 import zabra.interop.server.ServerKind;
 import zabra.interop.server.ServerOptions;
 import zabra.network.http.HttpClient;
+import zabra.protocol.Acl;
 import zabra.protocol.Zxid;
 
 /** Types the commands of recovery.md and backup.md. */
@@ -101,19 +105,44 @@ final class RecoveryPageTest extends ThreeServers {
                 variables + "exec <<<yes\n" + block + (zooKeeper ? " --server $SERVER" : ""));
     }
 
+    private static List<String> fillQueue(ZabraClient client) throws InterruptedException {
+        client.create("/app/queue", null).await();
+        List<Reply<Created>> replies = new ArrayList<>();
+        for (int i = 0; i < 200; i++) {
+            replies.add(
+                    client.create(
+                            "/app/queue/job-", null, CreateMode.PERSISTENT_SEQUENTIAL, Acl.OPEN));
+        }
+        List<String> jobs = new ArrayList<>();
+        for (Reply<Created> reply : replies) {
+            jobs.add(reply.await().path());
+        }
+        return jobs;
+    }
+
     private void undoAndCopy() throws Exception {
         begin();
-        try (ZabraClient client = client(1)) {
-            client.multi(
-                            List.of(
-                                    new Operation.Delete("/app/config", -1),
-                                    new Operation.Delete("/app", -1)))
+        try (ZabraClient client = client(1);
+                ZabraClient consumer = client(1)) {
+            List<String> jobs = fillQueue(client);
+            jobs.subList(0, 120).stream()
+                    .map(job -> consumer.delete(job, -1))
+                    .toList()
+                    .getLast()
                     .await();
+            try (ZabraClient careless = client(1)) {
+                careless.deleteAll("/app").await();
+            }
             String refused = variables + "! " + Shell.commands("recovery.md").get("undo");
             assertThat(shell.type(place(1), refused))
                     .contains(zooKeeper ? "ZooKeeper, or is stopped, add" : "nothing was changed");
             assertThat(client.exists("/app").await()).isEmpty();
-            assertThat(undo("undo")).contains("deleted 2 znodes");
+            String undone = undo("undo");
+            assertThat(undone).contains("deleted 83 znodes");
+            if (!zooKeeper) {
+                ShownOutput.of("recovery.md", "undo").varying("\\S+(?=/version-2)").check(undone);
+            }
+            assertThat(client.children("/app/queue").await().names()).hasSize(80);
             try (ZabraClient script = client(1)) {
                 script.set("/app/config", "bad".getBytes(UTF_8), -1).await();
             }
