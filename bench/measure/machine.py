@@ -2,7 +2,6 @@
 
 import contextlib
 import os
-import platform
 import re
 import resource
 import shutil
@@ -45,7 +44,7 @@ def machine():
             cpu = line.split(":", 1)[1].strip()
             break
     memory = int(re.search(r"MemTotal:\s+(\d+)", Path("/proc/meminfo").read_text()).group(1))
-    return f"{os.cpu_count()} x {cpu}, {memory / 1048576:.0f} GiB, Linux {platform.release()}"
+    return f"{os.cpu_count()} x {cpu}, {memory / 1048576:.0f} GiB, Linux"
 
 
 def cpu_probe():
