@@ -7,6 +7,7 @@ import static zabra.interop.server.ServerKind.ZABRA;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -42,6 +43,19 @@ final class MigrationPageTest {
     @BeforeEach
     void read() throws IOException {
         commands = Shell.commands("migration.md");
+        // Zabra's real script starts the server with the command zabra that lies beside it.
+        Path scripts = Files.createDirectories(directory.resolve("zabra/bin"));
+        for (String name : List.of("zkServer.sh", "zkEnv.sh")) {
+            Files.copy(
+                    Path.of("../../bin", name),
+                    scripts.resolve(name),
+                    StandardCopyOption.COPY_ATTRIBUTES);
+        }
+        Files.createSymbolicLink(scripts.resolve("zabra"), directory.resolve("bin/zabra"));
+        commands.replaceAll((_, typed) ->
+                typed.replaceAll("/opt/zookeeper/bin/(zkServer.sh \\w+)", "$1 ./zoo.cfg")
+                        .replace("/opt/zookeeper/conf", "\"$PWD\"")
+                        .replace("/opt/zabra/bin", scripts.toString()));
         // A busy machine takes longer than a reader's.
         commands.replaceAll((_, typed) -> typed.replace("--wait=60", "--wait=240"));
     }
@@ -74,7 +88,11 @@ final class MigrationPageTest {
                 while (!ensemble.isAll(next)) {
                     Member member = next(ensemble, next);
                     if (untyped.remove(next)) {
-                        shell.type(member.directory(), commands.get(LABELS.get(next)));
+                        assertThat(shell.type(member.directory(), commands.get(LABELS.get(next))))
+                                .contains(
+                                        "Zabra runs on "
+                                                + (next == ZABRA ? 1 : 2)
+                                                + " of 3 servers.");
                         member.adopt(next, pid(member, next));
                     } else {
                         member.stop();
@@ -194,7 +212,8 @@ final class MigrationPageTest {
                 .contains("uses this directory. Stop it first");
         assertThat(shell.type(place, commands.get("copy").replace("2191", trial)))
                 .contains("\nhello\n");
-        assertThat(shell.type(place, commands.get("single"))).contains("Zabra, standalone.");
+        assertThat(shell.type(place, commands.get("single")))
+                .contains("Zabra, standalone.", "so the migration is done.");
         assertThat(shell.type(place, "zabra get /hello --server localhost:" + port))
                 .isEqualTo("world\n");
         assertThat(shell.type(place, commands.get("back")))
