@@ -18,8 +18,15 @@ import zabra.protocol.Acl;
 import zabra.protocol.ErrorCode;
 
 /**
- * A shared 64-bit number, which starts at 0 and wraps like a {@code long}. It can share its znode
- * with Curator's {@code DistributedAtomicLong}.
+ * A shared 64-bit number, which starts at 0 and wraps like a {@code long}.
+ *
+ * <pre>{@code
+ * Counter orders = new Counter(client, "/counters/orders");
+ * long number = orders.add(1).await();
+ * System.out.println("This is order " + number);
+ * }</pre>
+ *
+ * <p>A counter can share its znode with Curator's {@code DistributedAtomicLong}.
  */
 public final class Counter {
     private static final int PENDING_MAX = 100_000;

@@ -12,8 +12,19 @@ import zabra.protocol.Acl;
 import zabra.protocol.Paths;
 
 /**
- * A set of running processes. Each member has an ephemeral znode with its id as the name. It can
- * share its path with Curator's {@code GroupMember}.
+ * A set of running processes.
+ *
+ * <pre>{@code
+ * try (Group workers = Group.start(client, "/workers")) {
+ *     workers.join("worker-1", "10.0.0.7:8080".getBytes(StandardCharsets.UTF_8)).await();
+ *     workers.loaded().await();
+ *     // This process is a member until the group is closed. The list may not show it yet.
+ *     System.out.println("Members: " + workers.members().keySet());
+ * }
+ * }</pre>
+ *
+ * <p>Each member has an ephemeral znode with its id as the name. A group can share its path with
+ * Curator's {@code GroupMember}.
  */
 public final class Group implements AutoCloseable {
     private final Location location;

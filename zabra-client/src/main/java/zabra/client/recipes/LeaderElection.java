@@ -16,10 +16,22 @@ import zabra.protocol.Acl;
 import zabra.protocol.Paths;
 
 /**
- * Elects one leader among processes: the candidate that has waited longest. A leader that has lost
- * its {@link Grant} must campaign again, which {@link #runAsLeader} does.
+ * Elects one leader among processes: the candidate that has waited longest.
  *
- * <p>It can share its path with Curator's {@code LeaderLatch}.
+ * <pre>{@code
+ * LeaderElection election = new LeaderElection(client, "/jobs/report");
+ * election.runAsLeader("worker-1", term -> {
+ *     while (term.isHeld()) {
+ *         System.out.println("Leading in term " + term.fencingNumber());
+ *         Thread.sleep(1000);
+ *     }
+ *     return null;
+ * });
+ * }</pre>
+ *
+ * <p>A leader that has lost its {@link Grant} must campaign again, which {@link #runAsLeader} does.
+ *
+ * <p>An election can share its path with Curator's {@code LeaderLatch}.
  */
 public final class LeaderElection {
     private final Location location;

@@ -14,10 +14,22 @@ import zabra.protocol.Acl;
 import zabra.protocol.ErrorCode;
 
 /**
- * A lock between processes, which clients get in the order of their requests. It is not reentrant
- * and belongs to no thread: each call waits for a {@link Grant} of its own.
+ * A lock between processes, which clients get in the order of their requests.
  *
- * <p>It can share its path with Curator's {@code InterProcessMutex} and {@code LeaderSelector}.
+ * <pre>{@code
+ * client.createOrSet("/stock", new byte[0]).await();
+ * Lock lock = new Lock(client, "/locks/stock");
+ * lock.withLock(Duration.ofSeconds(10), grant -> {
+ *     Operation write = new Operation.SetData("/stock", new byte[] {7}, -1);
+ *     // The guard makes the write fail if another client has got the lock.
+ *     return client.multi(List.of(grant.guard(), write)).await();
+ * });
+ * }</pre>
+ *
+ * <p>The lock is not reentrant and belongs to no thread: each call waits for a {@link Grant} of its
+ * own.
+ *
+ * <p>A lock can share its path with Curator's {@code InterProcessMutex} and {@code LeaderSelector}.
  */
 public final class Lock {
     /** How much longer than its timeout an attempt waits to learn whether the lock is free. */

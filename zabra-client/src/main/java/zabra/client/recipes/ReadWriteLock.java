@@ -5,10 +5,18 @@ import zabra.client.ZabraClient;
 import zabra.protocol.Acl;
 
 /**
- * A lock for many readers or one writer, in the order of their requests. A holder that asks for the
- * other side waits for itself.
+ * A lock for many readers or one writer, in the order of their requests.
  *
- * <p>It can share its path with Curator's {@code InterProcessReadWriteLock}.
+ * <pre>{@code
+ * ReadWriteLock lock = new ReadWriteLock(client, "/locks/prices");
+ * Duration timeout = Duration.ofSeconds(10);
+ * lock.writeLock().withLock(timeout, grant -> client.createOrSet("/prices", new byte[8]).await());
+ * Znode prices = lock.readLock().withLock(timeout, grant -> client.get("/prices").await());
+ * }</pre>
+ *
+ * <p>A holder that asks for the other side waits for itself.
+ *
+ * <p>The lock can share its path with Curator's {@code InterProcessReadWriteLock}.
  */
 public final class ReadWriteLock {
     private final Location location;

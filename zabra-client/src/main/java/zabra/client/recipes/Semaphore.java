@@ -10,10 +10,20 @@ import zabra.protocol.Acl;
 import zabra.protocol.ErrorCode;
 
 /**
- * A lock for several holders. All clients of a path must use the same number of permits.
+ * A lock for several holders.
  *
- * <p>It can share its path with Curator's {@code InterProcessSemaphoreV2}, and with one permit also
- * with {@code InterProcessSemaphoreMutex}.
+ * <pre>{@code
+ * Semaphore exports = new Semaphore(client, "/semaphores/exports", 3);
+ * exports.permit().withLock(Duration.ofMinutes(1), grant -> {
+ *     System.out.println("At most three exports hold a permit now");
+ *     return null;
+ * });
+ * }</pre>
+ *
+ * <p>All clients of a path must use the same number of permits.
+ *
+ * <p>A semaphore can share its path with Curator's {@code InterProcessSemaphoreV2}, and with one
+ * permit also with {@code InterProcessSemaphoreMutex}.
  */
 public final class Semaphore {
     private final Location location;

@@ -13,9 +13,19 @@ import zabra.client.Znode;
 import zabra.protocol.Acl;
 
 /**
- * A copy of a znode and everything below it, which follows the changes. The znode need not exist.
- * If the client may not read it, the cache stops with {@code NOAUTH}. Znodes below it that the
- * client may not read are left out.
+ * A copy of a znode and everything below it, which follows the changes.
+ *
+ * <pre>{@code
+ * TreeCache.Listener listener = (path, before, after) -> System.out.println(path + " changed");
+ * try (TreeCache config = TreeCache.start(client, "/config", listener)) {
+ *     config.loaded().await();
+ *     // This reads the copy, and asks no server.
+ *     Optional<Znode> colour = config.get("/config/colour");
+ * }
+ * }</pre>
+ *
+ * <p>The znode need not exist. If the client may not read it, the cache stops with {@code NOAUTH}.
+ * Znodes below it that the client may not read are left out.
  *
  * <p>The copy may skip values, and may show a part of a multi. Without a connection it keeps the
  * last values. It stops for good when the client ends. Do not change the arrays that it returns.
