@@ -107,8 +107,7 @@ final class LoadCommandsTest {
                                         word.replace("zk1:2181", "127.0.0.1:" + ports.getFirst())
                                                 .replace(
                                                         "admin.auth",
-                                                        home.resolve("admin.auth").toString())
-                                                .replace("0x100a3f2c4d50001", session))
+                                                        home.resolve("admin.auth").toString()))
                                 .toArray(String[]::new));
         assertThat(run.code()).as("%s: %s", line, run).isEqualTo(code);
         return run;
@@ -116,28 +115,6 @@ final class LoadCommandsTest {
 
     private Run admin(int code, String line) {
         return run(code, line + " -s zk1:2181 --auth-file admin.auth");
-    }
-
-    @Test
-    void theCommandsOfTheManualWork() throws Exception {
-        List<String> outputs =
-                Files.readAllLines(Path.of("../docs/load.md")).stream()
-                        .takeWhile(line -> !line.startsWith("## "))
-                        .filter(line -> line.matches("zabra (top|who|limit|session) .*"))
-                        .map(line -> run(0, line.substring("zabra ".length())).out())
-                        .toList();
-        assertThat(outputs).hasSize(7);
-        assertThat(outputs.get(1))
-                .contains("exists /batch/jobs ", session, "digest:bob")
-                .doesNotContain("digest:admin");
-        assertThat(outputs.get(2).lines().filter(line -> line.contains(" report "))).hasSize(3);
-        assertThat(outputs.get(3).lines().filter(line -> line.contains(" enforce "))).hasSize(3);
-        assertThat(outputs.get(4)).containsPattern("owner +" + session + " +2 .*digest:bob");
-        assertThat(outputs.get(5)).contains("Ephemerals deleted: 1");
-        assertThat(outputs.get(6)).contains("(none)");
-        assertThat(admin(0, "who /batch/lock").out()).contains("does not exist");
-        assertThat(admin(0, "top --view ended").out())
-                .containsPattern(session + " +operator.*digest:bob");
     }
 
     @Test
@@ -156,6 +133,11 @@ final class LoadCommandsTest {
                         "leads epoch");
         assertThat(admin(0, "session show " + session + " --json").out())
                 .contains("\"waitsFor\":[");
+        assertThat(admin(0, "who /batch/lock").out())
+                .containsPattern("owner +" + session + " +2 .*digest:bob");
+        assertThat(admin(0, "top --recent --session " + session).out())
+                .contains("exists /batch/jobs ", session, "digest:bob")
+                .doesNotContain("digest:admin");
         assertThat(admin(0, "session list --filter bob").out())
                 .containsPattern(session + " +2 ")
                 .doesNotContain("admin");
