@@ -113,11 +113,13 @@ public final class ConnectionStats {
     }
 
     public long minLatency() {
-        return resetWanted || minLatency == Long.MAX_VALUE ? 0 : minLatency;
+        long least = minLatency;
+        return resetWanted || least == Long.MAX_VALUE ? 0 : least;
     }
 
     public long averageLatency() {
-        return resetWanted || sent == 0 ? 0 : totalLatency / sent;
+        long replies = sent();
+        return replies == 0 ? 0 : totalLatency / replies;
     }
 
     public long maxLatency() {

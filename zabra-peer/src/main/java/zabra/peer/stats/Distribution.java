@@ -79,7 +79,8 @@ public final class Distribution {
 
     /** 0 if there are no values. */
     public long min() {
-        return resetWanted || count == 0 ? 0 : min;
+        long least = min;
+        return resetWanted || least == Long.MAX_VALUE ? 0 : least;
     }
 
     public long max() {
@@ -88,7 +89,8 @@ public final class Distribution {
 
     /** 0 if there are no values. */
     public double average() {
-        return count() == 0 ? 0 : (double) total() / count();
+        long values = count();
+        return values == 0 ? 0 : (double) total() / values;
     }
 
     /** The percentile for a share from 0 to 1; 0 if there are no values. */

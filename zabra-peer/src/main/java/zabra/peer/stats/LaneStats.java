@@ -155,7 +155,8 @@ public final class LaneStats {
 
     /** The smallest reply's size in bytes; -1 before the first. */
     public int replyBytesMin() {
-        return replyBytesMax() < 0 ? -1 : replyBytesMin;
+        int least = replyBytesMin;
+        return sizesResetWanted || least == Integer.MAX_VALUE ? -1 : least;
     }
 
     /** The largest reply's size in bytes; -1 before the first. */
