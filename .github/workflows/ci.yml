@@ -68,6 +68,33 @@ jobs:
             target/ci/*.txt
             target/coverage
 
+  # This processor has its own native libraries, and reorders more reads and writes than x86_64.
+  arm64:
+    runs-on: ubuntu-24.04-arm
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+        with:
+          distribution: temurin
+          java-version: |
+            17
+            25
+          cache: maven
+      - run: mvn -B --no-transfer-progress --fail-at-end verify
+      - run: mvn -B --no-transfer-progress verify -Psoak '-Dtest=LongRacesTest#holdsOnThisProcessor' -pl :zabra-threads -am
+      - run: mvn -B --no-transfer-progress verify -Pinterop -pl :zabra-interop -am
+      - run: .ci/tutorial
+      - if: always()
+        uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
+        with:
+          name: reports-arm64
+          path: |
+            */target/surefire-reports
+            tests/*/target/surefire-reports
+
   install:
     if: github.event_name == 'schedule' || inputs.soak
     strategy:
