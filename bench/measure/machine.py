@@ -92,6 +92,11 @@ def resident_bytes(pid):
     return int(fields[21]) * os.sysconf("SC_PAGE_SIZE")
 
 
+def proportional_bytes(pid):
+    """Resident memory, of which each page is divided among the processes that share it."""
+    return int(Path(f"/proc/{pid}/smaps_rollup").read_text().split("\nPss:", 1)[1].split()[0]) * 1024
+
+
 def resident_at_rest(pid, patience=10):
     """The same, once it falls no more: a JVM gives memory back bit by bit, after the collection."""
     least, since = resident_bytes(pid), time.monotonic()

@@ -4,9 +4,9 @@ import contextlib
 from dataclasses import dataclass
 from typing import Any, Callable
 
-from . import applications, cloud, crowds, failover, linearizable, rates, snapshots, start, tls, tree, ycsb
+from . import applications, cloud, cold, crowds, failover, linearizable, rates, snapshots, start, tls, tree, ycsb
 
-ALL = [f"W{i}" for i in range(1, 24)]
+ALL = [f"W{i}" for i in range(1, 26)]
 
 
 @dataclass(frozen=True)
@@ -46,6 +46,8 @@ GROUPS = (
     Group(("W22",), cloud.cloud, 40, keeps_servers=True),
     Group(("W18",), linearizable.beside_etcd, 40),
     Group(("W14",), start.start, 100),
+    Group(("W24",), cold.idle_then_burst, 150),
+    Group(("W25",), cold.deployment, 200),
     Group(("W12",), snapshots.snapshots, 100),
     Group(("W13",), failover.failover, 30),
     Group(("W10", "W11", "W13"), tree.tree, 180),

@@ -38,13 +38,19 @@ final class Sessions {
     /** The first sessions. Each has seen all earlier writes. */
     List<ZooKeeper> first(int count) throws IOException, KeeperException, InterruptedException {
         while (open.size() < count) {
-            open.add(new ZooKeeper(server(open.size()), TIMEOUT_MILLIS, _ -> {}));
+            another();
         }
         List<ZooKeeper> first = List.copyOf(open.subList(0, count));
         for (ZooKeeper session : first) {
             session.sync("/");
         }
         return first;
+    }
+
+    /** Opens one more session, and does not wait for its connection. */
+    ZooKeeper another() throws IOException {
+        open.add(new ZooKeeper(server(open.size()), TIMEOUT_MILLIS, _ -> {}));
+        return open.getLast();
     }
 
     CuratorFramework curator(int index) throws InterruptedException {

@@ -40,6 +40,9 @@ final class WorkloadRunner {
             case "large-writes" -> new LargeWrites(sessions, root, size);
             case "large-reads" -> new LargeReads(sessions, root, size);
             case "bystander" -> new Bystander(sessions, size);
+            case "quiet" -> new QuietSessions(sessions, root, size);
+            case "deployment" -> new Deployment(sessions, root, size);
+            case "return" -> new ReturningSessions(sessions, size);
             case "queue" -> new QueueListing(sessions, root, size);
             case "watches" -> new ManyWatches(sessions, root, size);
             case "lock" -> new CuratorLock(sessions, root, size);
