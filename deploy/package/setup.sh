@@ -126,7 +126,7 @@ stop_server() {
 }
 
 # forget_training: what `zabra aot` made is of the jars that were there, and belongs to no package.
-forget_training() { rm -f /usr/lib/zabra/lib/zabra-*.aot; }
+forget_training() { rm -f /usr/lib/zabra/lib/zabra-*.aot /usr/lib/zabra/lib/zabra-*.aot.log; }
 
 # train: makes the AOT cache for the installed jars, unless ZABRA_NO_AOT is set. A server also starts without one.
 train() {

@@ -225,6 +225,26 @@ final class LauncherTest {
     }
 
     @Test
+    void aServerTrainsOnlyIfItCouldUseTheCacheAndNobodyObjects() throws Exception {
+        assertThat(server()).anyMatch(line -> line.startsWith("-Dzabra.aot.output="));
+        for (Map.Entry<String, String> objection :
+                Map.of(
+                                "ZABRA_NO_AOT",
+                                "1",
+                                "JVMFLAGS",
+                                "-Xshare:auto",
+                                "SERVER_JVMFLAGS",
+                                "-Dcom.sun.management.jmxremote")
+                        .entrySet()) {
+            environment.clear();
+            environment.put(objection.getKey(), objection.getValue());
+            assertThat(server())
+                    .as("%s", objection)
+                    .noneMatch(line -> line.startsWith("-Dzabra.aot.output="));
+        }
+    }
+
+    @Test
     void aChangedCheckoutThatCannotBeBuiltSaysHowToRunWhatWasBuilt() throws Exception {
         Files.createFile(home.resolve("pom.xml"));
         Path target = home.resolve("zabra-cli/target");

@@ -22,6 +22,9 @@ final class RunningServer {
     private final Thread hook = new Thread(this::stop, "shutdown");
     private boolean started;
 
+    /** Null if no AOT cache is to be made. */
+    private final BackgroundTraining training = BackgroundTraining.ifRequested();
+
     /** Null until there is something to close. Guarded by this. */
     private ZabraServer server;
 
@@ -47,6 +50,9 @@ final class RunningServer {
         String members = System.getProperty(TrainedMembers.FILES);
         if (members != null) {
             TrainedMembers.start(members);
+        }
+        if (training != null) {
+            training.startLater();
         }
         StartGarbage.releaseLater(running.exitCode());
         int ended = running.exitCode().join();
@@ -75,6 +81,9 @@ final class RunningServer {
         int ended = code.get();
         if (ended != ServerExit.STOPPED.number()) {
             ShutdownWatchdog.after(ShutdownWatchdog.TIMEOUT, ended, Runtime.getRuntime()::halt);
+        }
+        if (training != null) {
+            training.cancel();
         }
         try {
             if (server == null) {

@@ -375,6 +375,7 @@ final class LifeTest {
         environment.clear();
         environment.put("PATH", installed.resolve("bin") + ":/usr/bin:/bin");
         environment.put("LANG", "C.UTF-8");
+        environment.put("ZABRA_NO_AOT", "1");
         environment.put("ZOOCFGDIR", site.home(id).toString());
         String cache = Files.exists(aotCache()) ? " -XX:AOTCache=" + aotCache() : "";
         environment.put("JVMFLAGS", "-XX:TieredStopAtLevel=1" + cache + flags(site.properties(id)));
