@@ -142,6 +142,9 @@ A running value that the chart lacks or changes is refused, unless files/harmles
 {{- $own := $top.Values.networkPolicy -}}
 {{- with lookup "networking.k8s.io/v1" "NetworkPolicy" (include "zabra.namespace" $top) (include "zabra.fullname" $top) -}}
 {{- $policy := dict "enabled" true "clientsFrom" "nobody" "egress" .spec.egress "extraIngress" list -}}
+{{- if and (has "Egress" (.spec.policyTypes | default list)) (not .spec.egress) -}}
+{{- $_ := set $policy "egress" "nothing" -}}
+{{- end -}}
 {{- range .spec.ingress -}}
 {{- $ports := list -}}
 {{- range .ports -}}
@@ -158,6 +161,10 @@ A running value that the chart lacks or changes is refused, unless files/harmles
 {{- end -}}
 {{- end -}}
 {{- include "zabra.flatten" (list $running "networkPolicy" $policy) -}}
+{{- else -}}
+{{- if $own.enabled -}}
+{{- $_ := set $running "networkPolicy.clientsFrom" (toJson "everybody") -}}
+{{- end -}}
 {{- end -}}
 {{- include "zabra.flatten" (list $ours "networkPolicy" $own) -}}
 {{- /* Without clientsFrom, the chart's policy admits all pods, but no address outside the cluster. */ -}}
@@ -201,12 +208,19 @@ A running value that the chart lacks or changes is refused, unless files/harmles
 {{- $name := printf "%s-configmap" (include "zabra.fullname" $top) -}}
 {{- $config := lookup "v1" "ConfigMap" (include "zabra.namespace" $top) $name -}}
 {{- include "zabra.flattenConfig" (list $running (dig "data" "zoo.cfg" "" $config)) -}}
-{{- /* Network plugins write the annotations of a running pod. */ -}}
-{{- include "zabra.flattenPod" (list $running (dict "metadata" (pick $pod.metadata "labels") "spec" $pod.spec)) -}}
+{{- include "zabra.flattenPod" (list $running $pod) -}}
+{{- $full := include "zabra.fullname" $top -}}
+{{- $namespace := include "zabra.namespace" $top -}}
+{{- $headless := lookup "v1" "Service" $namespace (printf "%s-headless" $full) -}}
+{{- include "zabra.flatten" (list $running "headless.annotations" (dig "metadata" "annotations" dict $headless)) -}}
+{{- $ours := dict -}}
+{{- include "zabra.flattenObject" (list $ours "PodDisruptionBudget" (include "zabra.disruptionBudget" $top | fromYaml) list) -}}
+{{- $budget := lookup "policy/v1" "PodDisruptionBudget" $namespace $full -}}
+{{- include "zabra.flatten" (list $running "PodDisruptionBudget" (omit ($budget.spec | default dict) "selector")) -}}
 {{- range $label, $_ := include "zabra.selector" $top | fromYaml -}}
 {{- $_ := unset $running (printf "pod.labels.%s" $label) -}}
 {{- end -}}
-{{- include "zabra.refuseDifferences" (list $top $running dict) -}}
+{{- include "zabra.refuseDifferences" (list $top $running $ours) -}}
 {{- end -}}
 
 {{/* List of the root, the running ensemble's dictionary, and the chart's without its pod. */}}
@@ -217,6 +231,10 @@ A running value that the chart lacks or changes is refused, unless files/harmles
 {{- include "zabra.flattenFlags" (list $ours ($top.Values.jvmFlags | default list)) -}}
 {{- include "zabra.flattenConfig" (list $ours (include "zabra.config" $top)) -}}
 {{- include "zabra.flattenPod" (list $ours (include "zabra.voters" $top | fromYaml).spec.template) -}}
+{{- /* Kubernetes mounts the token by default, and a sidecar may need it. */ -}}
+{{- if and (or $top.Values.sidecars $top.Values.initContainers) (not (hasKey $running "pod.automountServiceAccountToken")) -}}
+{{- $_ := set $running "pod.automountServiceAccountToken" "true" -}}
+{{- end -}}
 {{- $harmless := printf "^(%s)" (regexFindAll "(?m)^[^#\\s].*$" ($top.Files.Get "files/harmless-differences.txt") -1 | join "|") -}}
 {{- $found := dict -}}
 {{- range $path, $value := $running -}}
@@ -226,6 +244,7 @@ A running value that the chart lacks or changes is refused, unless files/harmles
 {{- end -}}
 {{- end -}}
 {{- include "zabra.compareAmounts" (list $top $running $found) -}}
+{{- include "zabra.compareNodes" (list $top $found) -}}
 {{- $lines := list -}}
 {{- range $path, $value := $found -}}
 {{- $accepted := false -}}
@@ -242,6 +261,25 @@ A running value that the chart lacks or changes is refused, unless files/harmles
 {{- end -}}
 {{- end -}}
 
+{{/* List of the root and the differences. A server that shares its node could find no node of its own. */}}
+{{- define "zabra.compareNodes" -}}
+{{- $top := index . 0 -}}
+{{- $found := index . 1 -}}
+{{- if eq $top.Values.antiAffinity "hard" -}}
+{{- $nodes := list -}}
+{{- range $number := until (int $top.Values.replicas) -}}
+{{- $name := printf "%s-%d" (include "zabra.fullname" $top) $number -}}
+{{- $pod := lookup "v1" "Pod" (include "zabra.namespace" $top) $name -}}
+{{- with dig "spec" "nodeName" "" $pod -}}
+{{- if has . $nodes -}}
+{{- $_ := set $found "sharedNode" (toJson .) -}}
+{{- end -}}
+{{- $nodes = append $nodes . -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+
 {{/* List of the root, the running ensemble's dictionary, and the differences. More heap or CPU than before is no difference. */}}
 {{- define "zabra.compareAmounts" -}}
 {{- $values := (index . 0).Values -}}
@@ -251,8 +289,8 @@ A running value that the chart lacks or changes is refused, unless files/harmles
 {{- range $path, $value := $running -}}
 {{- if regexMatch "^env\\.(ZOO_HEAP_SIZE|ZK_SERVER_HEAP)\\.value$" $path -}}
 {{- $heap = max $heap (include "zabra.bytes" (printf "%sMi" (trimAll "\"" $value))) -}}
-{{- else if regexMatch "^jvmFlags\\.-Xmx[0-9]+[mMgG]$" $path -}}
-{{- $heap = max $heap (include "zabra.bytes" (printf "%si" (trimPrefix "jvmFlags.-Xmx" $path | upper))) -}}
+{{- else if regexMatch "^jvmFlags\\.-Xmx[0-9]+[kKmMgGtT]?$" $path -}}
+{{- $heap = max $heap (include "zabra.bytes" (regexReplaceAll "([KMGT])" (trimPrefix "jvmFlags.-Xmx" $path | upper) "${1}i")) -}}
 {{- end -}}
 {{- end -}}
 {{- with get $running "pod.containers.zabra.resources.limits.memory" -}}
@@ -284,6 +322,8 @@ A running value that the chart lacks or changes is refused, unless files/harmles
     "^jvmFlags\\..*" "jvmFlags"
     "^env\\.(ZOO_|ZK_).*" "config, with the key that this variable stands for, and accept the variable"
     "^heap$" "resources.limits.memory"
+    "^sharedNode$" "antiAffinity to soft, or accept it if each server can get a node of its own"
+    "^pod\\.automountServiceAccountToken$" "extraVolumes to a projected token for the containers that need one, and accept it"
     "^cpu$" "resources.requests.cpu"
     "^pod\\.labels\\..*" "podLabels"
     "^pod\\.annotations\\..*" "podAnnotations"

@@ -52,6 +52,7 @@
 {{- else -}}
 {{- include "zabra.checkRename" . -}}
 {{- include "zabra.checkDeletedSet" . -}}
+{{- include "zabra.checkOtherNamespace" . -}}
 {{- include "zabra.checkClaim" . -}}
 {{- if eq $layout "pravega" -}}
 {{- include "zabra.checkPravega" (list . $selector) -}}
@@ -98,6 +99,24 @@
 {{- $name := .metadata.name -}}
 {{- if and $inRelease $bitnami (hasSuffix "-headless" $name) (not (lookup "apps/v1" "StatefulSet" $namespace (trimSuffix "-headless" $name))) -}}
 {{- fail (printf "adoption: this release has the Service %s of Bitnami's chart, but not its StatefulSet, so the chart cannot compare their settings. Create the StatefulSet again with \"helm rollback %s REVISION\", with the last revision of Bitnami's chart, and then repeat this upgrade" $name $.Release.Name) -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+{{- end -}}
+
+{{/* The chart may not list other namespaces. But a deployed release without a Service in this one has its ensemble elsewhere. */}}
+{{- define "zabra.checkOtherNamespace" -}}
+{{- if and .Release.IsUpgrade (or (not (contains "/charts/" .Template.BasePath)) (eq (include "zabra.layout" .) "bitnami")) -}}
+{{- $namespace := include "zabra.namespace" . -}}
+{{- $here := false -}}
+{{- range (lookup "v1" "Service" $namespace "").items -}}
+{{- $here = or $here (eq (dig "metadata" "annotations" "meta.helm.sh/release-name" "" .) $.Release.Name) -}}
+{{- end -}}
+{{- if not $here -}}
+{{- $name := printf "sh.helm.release.v1.%s.v%d" .Release.Name (sub .Release.Revision 1) -}}
+{{- $previous := lookup "v1" "Secret" .Release.Namespace $name -}}
+{{- if eq (dig "metadata" "labels" "status" "" $previous) "deployed" -}}
+{{- fail (printf "namespaceOverride: this release has no ensemble in the namespace %s, so these values would start an empty one, and delete the running one. Keep the namespaceOverride that \"helm get values %s\" shows" $namespace .Release.Name) -}}
 {{- end -}}
 {{- end -}}
 {{- end -}}

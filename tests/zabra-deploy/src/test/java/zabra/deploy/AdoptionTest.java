@@ -36,6 +36,7 @@ final class AdoptionTest {
                       template:
                         spec:
                           dnsPolicy: ClusterFirst
+                          automountServiceAccountToken: false
                           containers:
                             - name: zookeeper
                               securityContext: {runAsUser: 1001}
@@ -131,6 +132,11 @@ final class AdoptionTest {
         "'ports: [{port: 2181}]', 'from: [{podSelector: {}}]', networkPolicy.clientsFrom is",
         "'ports: [{port: 2181}]', 'from: [{podSelector: {}}]', networkPolicy.metricsFrom is",
         "'ingress:', 'removed:', networkPolicy.clientsFrom is \"nobody\"",
+        "'ingress:', 'policyTypes: [Egress]\n"
+                + "          ingress:', networkPolicy.egress is \"nothing\"",
+        "'Token: false', 'Token: true', pod.automountServiceAccountToken is set",
+        "'BITNAMI_DEBUG, value: ''yes', 'JVMFLAGS, value: ''-Xmx8589934592', heap is 8192 MiB",
+        "'BITNAMI_DEBUG, value: ''yes', 'JVMFLAGS, value: ''-Xmx8388608k', heap is 8192 MiB",
         "'port: 3888', 'port: 8080', networkPolicy.extraIngress is",
         "'BITNAMI_DEBUG, value: ''yes', 'JVMFLAGS, value: ''-Dzookeeper.a.password=b', a Secret",
         "component: zookeeper, component: server, but these values select",
@@ -197,6 +203,55 @@ final class AdoptionTest {
         refused(cluster, VALUES, "but not its StatefulSet");
         String ofAnotherRelease = cluster.replace("release-name: zabra", "release-name: other");
         assertThat(Chart.upgradedIn(copy, ofAnotherRelease, VALUES)).isNotEmpty();
+    }
+
+    @Test
+    void aNewPolicyDoesNotShutOutTheClientsOfALoadBalancer() {
+        String cluster =
+                BITNAMI.replace("NetworkPolicy:", "Other:").replace("ClusterIP", "LoadBalancer");
+        refused(
+                cluster,
+                "{service: {type: LoadBalancer}, " + VALUES.substring(1),
+                "networkPolicy.clientsFrom is \"everybody\"");
+    }
+
+    @Test
+    void serversThatShareANodeNeedSoftAntiAffinity() {
+        String pods =
+                "\n"
+                        + "v1:\n"
+                        + "  Pod: {default: {zabra-zookeeper-0: {spec: {nodeName: a}},"
+                        + " zabra-zookeeper-2: {spec: {nodeName: a}}}}";
+        String cluster = BITNAMI.replace("\nv1:", pods);
+        refused(cluster, VALUES, "sharedNode is \"a\"");
+        assertThat(Chart.upgradedIn(copy, cluster, "{antiAffinity: soft, " + VALUES.substring(1)))
+                .isNotEmpty();
+    }
+
+    @Test
+    void aReleaseInAnotherNamespaceIsNotReplacedByAnEmptyOne() {
+        String cluster =
+                "v1: {Secret: {default: {sh.helm.release.v1.zabra.v0: {metadata: {labels: {status:"
+                        + " deployed}}}}}}";
+        refused(cluster, VALUES, "Keep the namespaceOverride");
+        assertThat(Chart.upgradedIn(copy, cluster.replace("deployed", "failed"), VALUES))
+                .isNotEmpty();
+    }
+
+    @Test
+    void theAnnotationsAndTheTokenOfTheOperatorsPodsMustBeKept() {
+        String cluster =
+                PRAVEGA.replace(
+                        "{name: zabra-2,",
+                        "{name: zabra-2, annotations: {own: a, cni.projectcalico.org/podIP: b},");
+        String values = "{layout: pravega, config: {skipACL: 'yes'}%s}";
+        refused(cluster, values.formatted(""), "pod.annotations.own is");
+        assertThat(Chart.upgradedIn(copy, cluster, values.formatted(", podAnnotations: {own: a}")))
+                .isNotEmpty();
+        refused(
+                PRAVEGA,
+                values.formatted(", scaling: false, sidecars: [{name: own, image: a}]"),
+                "pod.automountServiceAccountToken is set");
     }
 
     @Test

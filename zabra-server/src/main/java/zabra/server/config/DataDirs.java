@@ -117,7 +117,9 @@ public record DataDirs(Path data, Path log, boolean autocreate) {
                                 + dir
                                 + ": user "
                                 + System.getProperty("user.name")
-                                + " needs a writable directory above it");
+                                + " needs a writable directory above it. Under systemd, that"
+                                + " directory may also have to be in ReadWritePaths of the"
+                                + " service");
             }
             return;
         }
