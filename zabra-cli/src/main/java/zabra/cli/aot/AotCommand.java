@@ -16,9 +16,10 @@ import zabra.tools.aot.AotCache;
             "",
             "Runs servers for about 20 seconds, with a temporary data directory, and writes a JVM"
                 + " AOT cache of about 40 MB beside the jars. `zabra server` and `zabra dev` use it"
-                + " from then on. Run this command again after each installation of Zabra or of a"
-                + " JDK: the JVM ignores a cache that does not match. It also ignores the cache"
-                + " with heaps of more than 32 GB, ZGC, agents, or JMX over a port."
+                + " from then on. A server that may write there runs this command by itself if the"
+                + " cache is missing. Run it again after an update of the JDK: the JVM ignores a"
+                + " cache that does not match. It also ignores the cache with heaps of more than 32"
+                + " GB, ZGC, agents, or JMX over a port."
         },
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {"0:the cache was written", "1:something failed; nothing was changed"},
