@@ -25,7 +25,7 @@ final class BackgroundTraining {
     /** The server's own first minute needs the CPU more. */
     private static final int DELAY_SECONDS = 60;
 
-    /** Twice what the training takes. */
+    /** Four times what the training takes. */
     private static final long NEEDED_KIB = 2L << 20;
 
     private final Path launcher;

@@ -203,7 +203,7 @@ final class JoiningLeader implements Phase {
         if (!lost.equals(link)) {
             return;
         }
-        link = null;
+        forgetLink();
         if (stage == LearningStage.INTRODUCED) {
             // A proxy may have accepted the connection before the leader listens.
             stage = LearningStage.DIALING;
@@ -391,11 +391,16 @@ final class JoiningLeader implements Phase {
 
     private void askForState() {
         needsState = true;
+        link.close();
+        forgetLink();
+        dialAnew();
+    }
+
+    /** A message that came on this link must not be answered on the next one. */
+    private void forgetLink() {
         waiting.clear();
         waitingBytes = 0;
-        link.close();
         link = null;
-        dialAnew();
     }
 
     @Override

@@ -101,6 +101,21 @@ final class HandoverLinksTest {
     }
 
     @Test
+    void anOfferOnAClosedLinkIsNotAnsweredOnTheNextLink() {
+        prepare(2);
+        RecordedLink first = server.dialed(2);
+        first.says(offer(3));
+        server.zab.onClosed(first);
+        pass(Recorder.TICK);
+        RecordedLink second = server.dialed(2);
+        old.says(new HandOver(2, z(1, 2), 2));
+        assertThat(server.asked()).noneMatch(words -> words.contains("ACKEPOCH"));
+
+        second.says(offer(3));
+        assertThat(server.asked()).singleElement().asString().startsWith("link3 ACKEPOCH");
+    }
+
+    @Test
     void theyAreClosedIfAnotherServerIsAnnouncedOrNamed() {
         prepare(2);
         server.dialed(2);
