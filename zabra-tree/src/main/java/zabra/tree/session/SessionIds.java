@@ -8,7 +8,10 @@ import zabra.protocol.EphemeralOwner;
  * unless it gives more than 65,536 ids per millisecond of its life. Not thread-safe.
  */
 public final class SessionIds {
-    private long next;
+    private static final long BELOW_SERVER = -1L >>> 8;
+
+    private final long server;
+    private long count;
 
     /**
      * @param serverId 0 … 255; 1 for a standalone server
@@ -18,14 +21,17 @@ public final class SessionIds {
         if (serverId < 0 || serverId > 255) {
             throw new IllegalArgumentException("server id " + serverId);
         }
-        next = ((long) serverId << 56) | ((startMillis << 24) >>> 8);
+        server = (long) serverId << 56;
+        count = startMillis << 16;
     }
 
     /** A fresh id: never 0, which means no session, nor the mark of container znodes. */
     public long next() {
-        while (next == 0 || next == EphemeralOwner.CONTAINER) {
-            next++;
-        }
-        return next++;
+        long id;
+        do {
+            // The 40 bits of the time end in 2039. A carry would make an id of another server.
+            id = server | (count++ & BELOW_SERVER);
+        } while (id == 0 || id == EphemeralOwner.CONTAINER);
+        return id;
     }
 }

@@ -14,6 +14,16 @@ class SessionIdsTest {
     }
 
     @Test
+    void theCountNeverCarriesIntoTheServerId() {
+        SessionIds ids = new SessionIds(1, (1L << 41) - 1);
+        for (int i = 0; i < 0xffff; i++) {
+            ids.next();
+        }
+        assertThat(ids.next()).isEqualTo(0x01ff_ffff_ffff_ffffL);
+        assertThat(ids.next()).isEqualTo(0x0100_0000_0000_0000L);
+    }
+
+    @Test
     void serversFrom128OnGiveNegativeIds() {
         assertThat(new SessionIds(255, 1).next()).isEqualTo(0xff00_0000_0001_0000L);
     }
