@@ -200,6 +200,7 @@ public final class SessionTracker implements SessionCheck {
         while (head != null) {
             unschedule(head);
             if (!head.isClosing()) {
+                head.limitHeard(latestHeardMillis());
                 if (dueTick(head) <= emptyTick) {
                     head.allowForLostReports();
                 }
@@ -286,6 +287,14 @@ public final class SessionTracker implements SessionCheck {
         return tickOf(heard + session.timeoutMillis()) + 1;
     }
 
+    /**
+     * The most that the hearing time can be after the next {@link #expire}. A session that is heard
+     * before a stall is noticed gets a later time, and would outlive its client by the whole stall.
+     */
+    private long latestHeardMillis() {
+        return (emptyTick + 2) * tickMillis;
+    }
+
     private long tickOf(long millis) {
         return Math.floorDiv(millis, (long) tickMillis);
     }
@@ -295,7 +304,11 @@ public final class SessionTracker implements SessionCheck {
     }
 
     private void schedule(TrackedSession session) {
-        long due = Math.max(emptyTick + 1, Math.min(dueTick(session), emptyTick + BUCKETS - 1));
+        long latest =
+                Math.min(
+                        tickOf(latestHeardMillis() + session.timeoutMillis()) + 1,
+                        emptyTick + BUCKETS - 1);
+        long due = Math.max(emptyTick + 1, Math.min(dueTick(session), latest));
         session.bucket = index(due);
         TrackedSession head = buckets[session.bucket];
         session.next = head;

@@ -80,10 +80,18 @@ final class TrackedSession implements SessionTracker.Session {
             allTouched.add(this);
         }
 
-        // A stall not yet noticed by the clock makes this too late: it lengthens a life.
+        // A stall not yet noticed by the clock makes this too late, until limitHeard.
         long now = clock.toHearing(nowMillis);
         long heard = heardMillis();
         while (now > heard && !HEARD.weakCompareAndSetPlain(this, heard, now)) {
+            heard = heardMillis();
+        }
+    }
+
+    /** Takes back a time, in hearing time, that a stall has put into the future. */
+    void limitHeard(long latestMillis) {
+        long heard = heardMillis();
+        while (heard > latestMillis && !HEARD.weakCompareAndSetPlain(this, heard, latestMillis)) {
             heard = heardMillis();
         }
     }

@@ -409,4 +409,21 @@ class SessionTrackerTest {
         assertThat(sessions.takeTouched()).containsExactly(1);
         assertThat(sessions.takeTouched()).isEmpty();
     }
+
+    @Test
+    void aSessionThatIsHeardBeforeAStallIsNoticedDoesNotOutliveItsClientByTheStall() {
+        SessionTracker stalled = new SessionTracker(100);
+        SessionTracker.Session old = stalled.add(1, 1000, 0);
+        long woken = 3_600_000;
+        old.touch(woken);
+        stalled.add(2, 1000, woken);
+
+        List<Long> silences = new ArrayList<>();
+        for (long now = woken; now < woken + 60_000; now += 100) {
+            long silence = now - woken;
+            stalled.expire(now, _ -> silences.add(silence));
+        }
+
+        assertThat(silences).hasSize(2).allMatch(silence -> silence > 1000 && silence <= 2600);
+    }
 }
