@@ -152,6 +152,7 @@ final class ZabraCommand implements Runnable {
                 .values()
                 .forEach(command ->
                         command.getCommandSpec().versionProvider(new VersionCommand.Text()));
+        commandLine.getSubcommands().values().forEach(HelpPage::arrange);
 
         commandLine.getHelpSectionMap().put(SECTION_KEY_COMMAND_LIST_HEADING, _ -> "");
         commandLine.getHelpSectionMap().put(SECTION_KEY_COMMAND_LIST, _ -> commandsByTask());
@@ -192,7 +193,7 @@ final class ZabraCommand implements Runnable {
     private static int explain(ParameterException wrong, String[] args) {
         CommandLine command = wrong.getCommandLine();
         PrintWriter err = command.getErr();
-        String message = withoutSecrets(withoutJavaNames(wrong.getMessage()), args);
+        String message = withoutSecrets(reason(wrong), args);
         err.println(message);
         Optional<String> later =
                 Stream.of(args).filter(command.getSubcommands()::containsKey).findFirst();
@@ -208,6 +209,30 @@ final class ZabraCommand implements Runnable {
         }
         printJsonIfAsked(command, message, args);
         return command.getCommandSpec().exitCodeOnInvalidInput();
+    }
+
+    private static String reason(ParameterException wrong) {
+        if (!(wrong instanceof UnmatchedArgumentException unmatched)
+                || unmatched.isUnknownOption()) {
+            return withoutJavaNames(wrong.getMessage());
+        }
+        String word = unmatched.getUnmatched().getFirst();
+        CommandLine command = wrong.getCommandLine();
+        if (command.getParent() == null) {
+            return "'"
+                    + word
+                    + "' is not a command"
+                    + (word.equals("start")
+                            ? ". To start a server, use: zabra server zoo.cfg"
+                            : "");
+        }
+        return "'"
+                + word
+                + "' is one argument too many. "
+                + (word.matches("\\S+:\\d+")
+                                && command.getCommandSpec().findOption("--server") != null
+                        ? "Write --server before the address of a server"
+                        : "Put quotes around a value that contains spaces");
     }
 
     /** The parser names Java's types, and lists the constants of an enum. */

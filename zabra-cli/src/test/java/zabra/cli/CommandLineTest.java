@@ -13,6 +13,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import zabra.cli.client.ConnectionOptions;
 import zabra.cli.terminal.Subcommand;
 import zabra.json.JsonReader;
@@ -255,5 +258,51 @@ final class CommandLineTest {
         assertThat(Run.of("bench", "--help").out())
                 .contains("Commands:", "crowd")
                 .doesNotContain("Back up");
+    }
+
+    @ParameterizedTest
+    @MethodSource("commands")
+    void theHelpListsEveryOptionAndTheCommandsOwnFirst(String name) {
+        String help = Run.of(words(name + " --help")).out();
+        int own = 0;
+        int shared = help.length();
+        for (OptionSpec option : COMMANDS.get(name).options()) {
+            String longest = option.longestName();
+            Matcher line =
+                    Pattern.compile("(?m)^ {2,6}(-[\\w-]+, )*" + longest + "(?![\\w-])")
+                            .matcher(help);
+            assertThat(line.find()).as(longest).isNotEqualTo(option.hidden());
+            if (List.of(words(CONNECTION + " --help --version --json")).contains(longest)) {
+                shared = Math.min(shared, line.start());
+            } else if (!option.hidden()) {
+                own = Math.max(own, line.start());
+            }
+        }
+        assertThat(own).isLessThan(shared);
+    }
+
+    @Test
+    void limitSetHasItsOwnHelp() {
+        assertThat(Run.of(words("limit set --help")).out())
+                .startsWith("Usage: zabra limit set [OPTIONS] NAME [zoo.cfg]\nSets a limit")
+                .containsSubsequence("--path=", "--requests=", "--report-only ", "--server=")
+                .doesNotContain("ACTION", "remove");
+        assertThat(Run.of(words("limit --help")).out()).contains("ACTION", "limit set --help");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "start|is not a command. To start a server, use: zabra server zoo.cfg",
+                "set /a two words|is one argument too many. Put quotes around a value",
+                "get /a zk1:2181|is one argument too many. Write --server before the address",
+                "get /a -s http://zk1:2181|is a URL; expected HOST:PORT",
+                "limit set|Give the limit a name, as in: zabra limit set batch"
+            })
+    void wrongArgumentsAreAnsweredWithTheCure(String line, String cure) {
+        Run run = Run.of(words(line));
+        assertThat(run.code()).isEqualTo(2);
+        assertThat(run.err()).contains(cure);
     }
 }

@@ -132,7 +132,9 @@ class CommandsByTlsTest {
         certified(directory.resolve("stranger"), authority());
         Run stranger = run("localhost", "stranger", "get", "/");
         assertThat(stranger.code()).isEqualTo(ExitCode.FAILED);
-        assertThat(stranger.err()).contains("PKIX path");
+        assertThat(stranger.err())
+                .startsWith("zabra: localhost:" + server.clientPort())
+                .contains("PKIX path", "must trust the authority");
     }
 
     @Test

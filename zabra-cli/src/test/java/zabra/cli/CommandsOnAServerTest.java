@@ -57,9 +57,42 @@ class CommandsOnAServerTest {
     void aRefusalNamesTheZnodeInWords() {
         assertThat(run("get", "/no")).isEqualTo(new Run(1, "", "zabra: /no: no such znode\n"));
         assertThat(run("create", "/zookeeper").err())
-                .isEqualTo("zabra: /zookeeper: exists already\n");
+                .isEqualTo(
+                        "zabra: /zookeeper: exists already. To replace its data, use zabra set\n");
         assertThat(run("delete", "/zookeeper").err()).startsWith("zabra: /zookeeper: ");
-        assertThat(run("create", "no").err()).isEqualTo("zabra: no: no valid path\n");
+        assertThat(run("create", "no").err())
+                .startsWith("zabra: no: no valid path. A path looks like /app/config");
+    }
+
+    @Test
+    void aRefusalNamesTheCure() {
+        assertThat(run("create", "/a/b").err())
+                .contains("/a/b: no such znode", "create the parent first");
+        assertThat(run("set", "/a", "x").err()).contains("use zabra create");
+        assertThat(run("create", "/a").code()).isZero();
+        assertThat(run("create", "/a/b").code()).isZero();
+        assertThat(run("delete", "/a", "--json").out())
+                .contains("\"error\":\"NOTEMPTY\",\"path\":\"/a\"", "Delete the children first");
+        assertThat(
+                        Run.of(
+                                        "shell",
+                                        "-s",
+                                        "127.0.0.1:" + server.clientPort(),
+                                        "setAcl",
+                                        "/a",
+                                        "digest:ann:x:r")
+                                .code())
+                .isZero();
+        assertThat(run("get", "/a").err())
+                .contains("not allowed. Use --auth-file")
+                .doesNotContain("password");
+        assertThat(run("get", "/a", "--auth=digest:ann:typo").err())
+                .contains("wrong digest password");
+        assertThat(run("get", "/a", "--auth=ann:secret").err())
+                .contains("take digest:USER:PASSWORD");
+        assertThat(run("ask", "mntr").err()).contains("add mntr to 4lw.commands.whitelist");
+        assertThat(Run.of("get", "/a", "--local", directory.resolve("other").toString()).err())
+                .contains("Start that server");
     }
 
     @Test
@@ -99,7 +132,10 @@ class CommandsOnAServerTest {
         Run run = Run.of("get", "/", "-s", "127.0.0.1:" + port);
         assertThat(run.code()).isEqualTo(ExitCode.FAILED);
         assertThat(run.err()).startsWith("zabra: cannot connect to 127.0.0.1:" + port);
+        String cure = "Check that 127.0.0.1:" + port + " is the client port of a running server";
+        assertThat(run.err()).contains(cure);
+        assertThat(Run.of("ask", "srvr", "-s", "127.0.0.1:" + port).err()).contains(cure);
         assertThat(Run.of("get", "/", "-s", "no.such.invalid:1").err())
-                .isEqualTo("zabra: unknown host no.such.invalid\n");
+                .startsWith("zabra: unknown host no.such.invalid. Check that");
     }
 }

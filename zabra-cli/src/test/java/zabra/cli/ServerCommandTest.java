@@ -42,7 +42,7 @@ class ServerCommandTest {
                                 + " effect: correct or remove it",
                         "  "
                                 + file
-                                + ":3: clientPort=x: For input string: \"x\"; expected a whole"
+                                + ":3: clientPort=x: not a valid number; expected a whole"
                                 + " number from 0 to 65535; the default is 0",
                         "  To start anyway, with a warning for each such line, set"
                                 + " ZABRA_SET_CONFIG_STRICT=false");
@@ -141,6 +141,11 @@ class ServerCommandTest {
                         "client port 2181: Address already in use; choose another clientPort, or"
                                 + " stop the process that uses this one (ss -ltnp \"sport = :2181\""
                                 + " names it)");
+        assertThat(
+                        ForegroundServer.bindFailure(
+                                new ClientPortOptions(2181, "192.0.2.1", -1),
+                                "Cannot assign requested address"))
+                .endsWith("check that 192.0.2.1 is an address of this machine");
     }
 
     @Test

@@ -100,6 +100,17 @@ final class StatusCommandTest {
     }
 
     @Test
+    void anUnknownIdGetsAWarningAndChangesNoExitCode() throws Exception {
+        start();
+        Run run = run("status --accept=nope,server-lags,capacity-disk,tls-off");
+        assertThat(run.code()).isOne();
+        assertThat(run.err().lines())
+                .singleElement()
+                .asString()
+                .startsWith("warning: --accept=nope has no effect");
+    }
+
+    @Test
     void aStoppedServerIsCritical() throws Exception {
         start();
         String address = "127.0.0.1:" + server.clientPort();

@@ -43,4 +43,20 @@ class TakenPortTest {
             assertThat(run.err()).contains(":" + port + ": Address already in use");
         }
     }
+
+    @Test
+    void anUnknownHostOfTheClientPortIsNamedWithItsKey() {
+        // A malformed IPv6 address is unknown without a look-up.
+        Run run =
+                Run.of(
+                        "server",
+                        "--set=dataDir=" + directory,
+                        "--set=preAllocSize=0",
+                        "--set=admin.enableServer=false",
+                        "--set=clientPortAddress=[::x]",
+                        "--set=clientPort=1");
+        assertThat(run.code()).isEqualTo(ExitCode.FAILED);
+        assertThat(run.err())
+                .contains("::x", "unknown host; correct the name in clientPortAddress");
+    }
 }

@@ -44,6 +44,10 @@ public record ConnectString(List<InetSocketAddress> servers, String chroot) {
      * @throws IllegalArgumentException says what is wrong
      */
     public static ConnectString parse(String text) {
+        if (text.contains("://")) {
+            throw new IllegalArgumentException(
+                    "'" + text + "' is a URL; expected HOST:PORT,HOST:PORT/CHROOT");
+        }
         int slash = text.indexOf('/');
         String hosts = slash < 0 ? text : text.substring(0, slash);
         List<InetSocketAddress> servers = new ArrayList<>();

@@ -3,6 +3,7 @@ package zabra.client;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 
@@ -36,6 +37,15 @@ public final class FourLetterWord {
             socket.setSoTimeout(timeoutMillis);
             socket.getOutputStream().write(word.getBytes(StandardCharsets.US_ASCII));
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        } catch (SocketTimeoutException e) {
+            SocketTimeoutException named =
+                    new SocketTimeoutException(
+                            ConnectString.name(resolved)
+                                    + " accepted the connection, but was silent for "
+                                    + timeoutMillis
+                                    + " ms");
+            named.initCause(e);
+            throw named;
         }
     }
 }

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -360,6 +362,20 @@ final class ZabraClientTest {
             client.close();
             assertThat(client.state()).isEqualTo(SessionState.CLOSED);
             assertThatThrownBy(client.get("/there")::await).hasMessage("the client is closed");
+        }
+    }
+
+    @Test
+    void aServerThatIsSilentAfterAWordIsNamed() throws IOException {
+        try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            InetSocketAddress address =
+                    InetSocketAddress.createUnresolved("127.0.0.1", silent.getLocalPort());
+            assertThatThrownBy(() -> FourLetterWord.ask(address, "srvr", 300, Socket::new))
+                    .isInstanceOf(SocketTimeoutException.class)
+                    .hasMessage(
+                            "127.0.0.1:"
+                                    + address.getPort()
+                                    + " accepted the connection, but was silent for 300 ms");
         }
     }
 }

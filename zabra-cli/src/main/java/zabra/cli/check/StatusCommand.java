@@ -18,6 +18,7 @@ import zabra.server.config.EnsembleConfig;
 import zabra.server.config.ServerConfig;
 import zabra.server.reports.Assessment;
 import zabra.server.reports.Finding.Severity;
+import zabra.tools.check.FindingIds;
 import zabra.tools.check.StatusSurvey;
 import zabra.tools.check.StatusText;
 import zabra.tools.connect.ClientSettings;
@@ -79,7 +80,22 @@ public final class StatusCommand extends Subcommand {
             return fail("zabra: ", Failure.of(e), exitCode(Severity.UNKNOWN));
         }
         report.result(() -> JsonRecords.write(assessment), () -> StatusText.of(assessment));
+        warnOfUnknownIds(assessment);
         return exitCode(Severity.of(assessment.severity()));
+    }
+
+    /** A newer server may report an id that this command does not know. */
+    private void warnOfUnknownIds(Assessment assessment) {
+        for (String id : accepted) {
+            if (!FindingIds.isKnown(id)
+                    && assessment.findings().stream().noneMatch(line -> line.id().equals(id))) {
+                report.warn(
+                        "--accept="
+                                + id
+                                + " has no effect, because no finding has this id. Copy the id from"
+                                + " the brackets behind the finding");
+            }
+        }
     }
 
     private Assessment ask() throws IOException {

@@ -1,12 +1,17 @@
 package zabra.cli.client;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
+import zabra.cli.terminal.Failure;
 import zabra.cli.terminal.Subcommand;
 import zabra.client.FourLetterWord;
+import zabra.client.Sockets;
 import zabra.json.JsonObject;
+import zabra.protocol.WordAnswer;
+import zabra.tools.connect.ClientSettings;
 
 /** Asks a four-letter word. */
 @Command(
@@ -42,6 +47,13 @@ public final class AskCommand extends Subcommand {
                             + ": it does not know this word, or its port needs TLS (try --tls)");
         }
         report.result(() -> new JsonObject().put("word", word).put("answer", answer), () -> answer);
+        if (new WordAnswer(answer).isRefused()) {
+            report.warn(
+                    "add "
+                            + word
+                            + " to 4lw.commands.whitelist in the server's zoo.cfg, and restart the"
+                            + " server");
+        }
         return 0;
     }
 
@@ -49,10 +61,14 @@ public final class AskCommand extends Subcommand {
         if (connection.isLocal()) {
             return connection.target().local().orElseThrow().ask(word);
         }
-        return FourLetterWord.ask(
-                connection.servers().servers().getFirst(),
-                word,
-                TIMEOUT_MILLIS,
-                connection.settings().sockets());
+        InetSocketAddress server = connection.servers().servers().getFirst();
+        ClientSettings settings = connection.settings();
+        Sockets sockets = settings.sockets();
+        try {
+            return FourLetterWord.ask(server, word, TIMEOUT_MILLIS, sockets);
+        } catch (IOException e) {
+            throw new IOException(
+                    Failure.text(e) + connection.adviceToReach(settings.tls().isPresent()), e);
+        }
     }
 }

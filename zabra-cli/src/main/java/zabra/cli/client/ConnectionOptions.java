@@ -23,7 +23,6 @@ import picocli.CommandLine.Spec;
 import zabra.client.ClientException;
 import zabra.client.ConnectString;
 import zabra.client.ZabraClient;
-import zabra.protocol.ErrorCode;
 import zabra.server.config.ServerConfig;
 import zabra.tools.connect.ClientSettings;
 import zabra.tools.connect.Connector;
@@ -69,8 +68,8 @@ public final class ConnectionOptions {
             names = "--auth",
             paramLabel = "SCHEME:SECRET",
             description =
-                    "Who asks, as addauth of the shell: digest:super:PASSWORD. Other users of this"
-                            + " machine can see it in the list of processes.")
+                    "Log in, for example with digest:super:PASSWORD. Other users of this machine"
+                            + " can see the password in the list of processes.")
     private final List<String> auth = new ArrayList<>();
 
     @Option(
@@ -284,23 +283,43 @@ public final class ConnectionOptions {
                 credential.addTo(client).await();
             }
             return work.run(client);
+        } catch (ClientException e) {
+            throw new IOException(e.getMessage() + advice(e, target.connector()), e);
         }
     }
 
     /** The same for work on a whole subtree, which takes long and needs full paths. */
     public <T> T run(Work<T> work) throws IOException, InterruptedException {
         addresses();
-        try {
-            return run(LONG_SESSION, work);
-        } catch (ClientException e) {
-            throw new IOException(e.getMessage() + advice(e.code()), e);
-        }
+        return run(LONG_SESSION, work);
     }
 
-    private static String advice(ErrorCode code) {
-        return code == ErrorCode.NOAUTH
-                ? ". Use --auth-file with the owner or the super user, or --local"
-                : "";
+    private String advice(ClientException failure, Connector connector) {
+        return switch (failure.code()) {
+            case NOAUTH ->
+                    ". Use --auth-file with the owner or the super user, or --local"
+                            + (connector.credentials().isEmpty()
+                                    ? ""
+                                    : ". A wrong digest password also causes this error");
+            case CONNECTIONLOSS ->
+                    failure.isUncertain() || isLocal() ? "" : adviceToReach(connector.usesTls());
+            default -> "";
+        };
+    }
+
+    /**
+     * What to check if the servers of {@code --server} cannot be reached. It follows the reason.
+     */
+    String adviceToReach(boolean usesTls) {
+        return ". Check that "
+                + serversText()
+                + " is the client port of a running server"
+                + (usesTls
+                        ? ", and that this port uses TLS. The server's certificate must have that"
+                              + " host name, and each side must trust the authority of the other's"
+                              + " certificate"
+                        : ". Name another server with --server, and add --tls if the port uses"
+                                + " TLS");
     }
 
     /** Prepares a session with each member of the ensemble. */

@@ -1,10 +1,12 @@
 package zabra.cli.client;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import zabra.client.ZabraClient;
 import zabra.json.JsonObject;
+import zabra.protocol.ErrorCode;
 
 /** Makes a znode. */
 @Command(
@@ -22,5 +24,14 @@ public final class CreateCommand extends ZnodeCommand {
     void run(ZabraClient client) throws InterruptedException {
         client.create(path, data.getBytes(StandardCharsets.UTF_8)).await();
         report.result(() -> new JsonObject().put("created", path), () -> "Created " + path);
+    }
+
+    @Override
+    Map<ErrorCode, String> cures() {
+        return Map.of(
+                ErrorCode.NONODE,
+                "Its parent is missing: create the parent first",
+                ErrorCode.NODEEXISTS,
+                "To replace its data, use zabra set");
     }
 }

@@ -1,9 +1,11 @@
 package zabra.cli.client;
 
+import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import zabra.client.ZabraClient;
 import zabra.json.JsonObject;
+import zabra.protocol.ErrorCode;
 
 /** Deletes a znode. */
 @Command(name = "delete", description = "Deletes a znode that has no children.")
@@ -15,5 +17,12 @@ public final class DeleteCommand extends ZnodeCommand {
     void run(ZabraClient client) throws InterruptedException {
         client.delete(path, ZabraClient.ANY_VERSION).await();
         report.jsonResult(new JsonObject().put("deleted", path));
+    }
+
+    @Override
+    Map<ErrorCode, String> cures() {
+        return Map.of(
+                ErrorCode.NOTEMPTY,
+                "Delete the children first. In zabra shell, deleteall deletes a whole subtree");
     }
 }

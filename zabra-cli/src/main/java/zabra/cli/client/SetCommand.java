@@ -1,10 +1,12 @@
 package zabra.cli.client;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import zabra.client.ZabraClient;
 import zabra.json.JsonObject;
+import zabra.protocol.ErrorCode;
 
 /** Writes a znode. */
 @Command(
@@ -22,5 +24,10 @@ public final class SetCommand extends ZnodeCommand {
     void run(ZabraClient client) throws InterruptedException {
         client.set(path, data.getBytes(StandardCharsets.UTF_8), ZabraClient.ANY_VERSION).await();
         report.jsonResult(new JsonObject().put("path", path));
+    }
+
+    @Override
+    Map<ErrorCode, String> cures() {
+        return Map.of(ErrorCode.NONODE, "To create it, use zabra create");
     }
 }

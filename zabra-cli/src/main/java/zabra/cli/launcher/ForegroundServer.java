@@ -3,6 +3,7 @@ package zabra.cli.launcher;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.net.BindException;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.List;
 import org.slf4j.Logger;
@@ -165,6 +166,9 @@ public final class ForegroundServer {
     }
 
     public static String bindFailure(ClientPortOptions port, String reason) {
+        InetAddress host = port.address().getAddress();
+        boolean mayBeForeign =
+                host != null && !host.isAnyLocalAddress() && !host.isLoopbackAddress();
         return "client port "
                 + (port.host().isEmpty() ? "" : port.host() + ":")
                 + port.port()
@@ -173,7 +177,10 @@ public final class ForegroundServer {
                 + "; choose another clientPort, or stop the process that uses this one (ss -ltnp"
                 + " \"sport = :"
                 + port.port()
-                + "\" names it)";
+                + "\" names it)"
+                + (mayBeForeign
+                        ? ". Also check that " + port.host() + " is an address of this machine"
+                        : "");
     }
 
     private static int failed(

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import zabra.client.ClientException;
 import zabra.json.JsonObject;
+import zabra.protocol.Paths;
 import zabra.storage.FailureText;
 import zabra.storage.StorageException;
 import zabra.tools.subtree.LongChildList;
@@ -52,6 +53,14 @@ public record Failure(String error, String path, String message) {
                     ". For SASL, set java.security.auth.login.config=JAAS_FILE in the file of"
                             + " --client-configuration, or with -D in CLIENT_JVMFLAGS. If the"
                             + " server accepts digest logins, use --auth-file";
+            case AUTHFAILED ->
+                    ". Check the login: --auth and --auth-file take digest:USER:PASSWORD, and SASL"
+                            + " takes its user and password from the JAAS file";
+            case BADARGUMENTS ->
+                    refusal.path() == null || Paths.isValid(refusal.path())
+                            ? ""
+                            : ". A path looks like /app/config, with a slash at its start and none"
+                                    + " at its end";
             case SYSTEMERROR ->
                     ". The server may lack memory, or have reached a limit. See zabra top"
                             + " --view capacity and zabra limit list";

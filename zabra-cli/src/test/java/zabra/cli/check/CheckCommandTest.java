@@ -138,7 +138,8 @@ class CheckCommandTest {
             assertThat(check(data)).isZero();
         }
         assertThat(out.toString())
-                .contains("uses this directory now")
+                .containsPattern("ok +A Zabra server .* uses this directory now")
+                .doesNotContain("Stop it")
                 .contains("Zabra opens it: 24 znodes");
     }
 

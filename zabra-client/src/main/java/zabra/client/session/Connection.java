@@ -156,7 +156,7 @@ final class Connection implements Driver.Receiver {
         } else {
             session.disconnect(
                     reason != null
-                            ? reason
+                            ? address.name() + ": " + reason
                             : "the server closed the connection: it has no quorum, accepts no more"
                                     + " clients, has older data than this client has seen, or"
                                     + " requires TLS or a client certificate");

@@ -135,7 +135,17 @@ public final class ClientListener {
                         .childOption(ChannelOption.SO_KEEPALIVE, true)
                         .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
         bootstrap.option(ChannelOption.SO_BACKLOG, port.backlog() > 0 ? port.backlog() : BACKLOG);
-        return bind(bootstrap, port.address());
+        InetSocketAddress address = port.address();
+        if (address.isUnresolved()) {
+            throw new IOException(
+                    "client port "
+                            + port.host()
+                            + ":"
+                            + port.port()
+                            + ": unknown host; correct the name in clientPortAddress,"
+                            + " secureClientPortAddress or this server's server line");
+        }
+        return bind(bootstrap, address);
     }
 
     /** Binds a Unix domain socket. The clients that the guards let in have these identities. */

@@ -147,7 +147,15 @@ final class ServerPort {
                         ? "the host name cannot be resolved"
                         : cause.getMessage();
         return new QuorumBindException(
-                "Cannot open the " + kind + " port on " + address + ": " + why, cause);
+                "Cannot open the "
+                        + kind
+                        + " port on "
+                        + address
+                        + ": "
+                        + why
+                        + ". Check that myid names the server line of this machine, and that no"
+                        + " other process uses the port",
+                cause);
     }
 
     private CompletableFuture<Channel> bind(PeerAddress address) {

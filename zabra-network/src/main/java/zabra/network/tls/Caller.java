@@ -12,7 +12,8 @@ public enum Caller {
     SERVER(
             "server",
             "set sslQuorum=true on that server, or portUnification=true on this one until every"
-                    + " server has it",
+                    + " server has it. zabra check also causes this line if its zoo.cfg lacks"
+                    + " sslQuorum=true",
             "",
             "ssl.quorum.hostnameVerification",
             ""),

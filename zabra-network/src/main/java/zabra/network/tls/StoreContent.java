@@ -4,6 +4,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -78,8 +79,10 @@ final class StoreContent {
             return Files.readAllBytes(file);
         } catch (NoSuchFileException e) {
             throw new TlsException(options + ": " + what + " does not exist", e);
+        } catch (AccessDeniedException e) {
+            throw new TlsException(options + ": " + what + " cannot be read: permission denied", e);
         } catch (IOException e) {
-            throw new TlsException(options + ": " + what + " cannot be read: " + e, e);
+            throw new TlsException(options + ": " + what + " cannot be read: " + e.getMessage(), e);
         }
     }
 

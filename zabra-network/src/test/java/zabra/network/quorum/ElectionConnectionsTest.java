@@ -227,6 +227,18 @@ class ElectionConnectionsTest {
     }
 
     @Test
+    void aLargerServerThatOnlyAcceptsMayBeFrozen() throws IOException {
+        try (ServerSocket frozen = listen()) {
+            ensemble.played(2, frozen.getLocalPort(), 1);
+            Server one = ensemble.start(1, TestEnsemble.withoutPatience());
+            one.vote(2, vote(7));
+            assertThat(one.inbox().next()).isEqualTo(new Reachable(2, false));
+            assertThat(one.network().contacts().getFirst().problem())
+                    .startsWith("it accepts connections, but does not answer: it may be frozen");
+        }
+    }
+
+    @Test
     void theSmallerIsCalledBackWhereItSaysItIs() throws IOException {
         ensemble.absent(2);
         Server four = ensemble.start(4);

@@ -49,8 +49,9 @@ class ServerPortTest {
         assertThatExceptionOfType(QuorumBindException.class)
                 .isThrownBy(() -> port(2).open(List.of(LATER)))
                 .withMessage(
-                        "Cannot open the election port on later:0:"
-                                + " the host name cannot be resolved");
+                        "Cannot open the election port on later:0: the host name cannot be"
+                            + " resolved. Check that myid names the server line of this machine,"
+                            + " and that no other process uses the port");
     }
 
     @Test

@@ -53,15 +53,21 @@ final class TestEnsemble implements AutoCloseable {
     }
 
     /** Every second question that gets no answer in between is one too many. */
-    static final QuorumOptions IMPATIENT = options(10_000, 0, 64, 64L << 20, 64L << 20);
+    static final QuorumOptions IMPATIENT = options(10_000, 5000, 0, 64, 64L << 20, 64L << 20);
 
     static QuorumOptions options(
             int introductionMillis, int strangersMax, long queuedMax, long syncQueuedMax) {
-        return options(introductionMillis, 60_000, strangersMax, queuedMax, syncQueuedMax);
+        return options(introductionMillis, 5000, 60_000, strangersMax, queuedMax, syncQueuedMax);
+    }
+
+    /** Does not wait for a larger server to connect. */
+    static QuorumOptions withoutPatience() {
+        return options(10_000, 1, 60_000, 64, 64L << 20, 64L << 20);
     }
 
     private static QuorumOptions options(
             int introductionMillis,
+            int callBackMillis,
             int silenceMillis,
             int strangersMax,
             long queuedMax,
@@ -74,7 +80,7 @@ final class TestEnsemble implements AutoCloseable {
                 new NetworkOptions(
                         new StrangerOptions(strangersMax, introductionMillis),
                         new StrangerOptions(strangersMax, introductionMillis),
-                        new ElectionOptions(false, 5000, silenceMillis, 1, 10, 4),
+                        new ElectionOptions(false, callBackMillis, silenceMillis, 1, 10, 4),
                         new LinkOptions(16, 1 << 20, queuedMax, syncQueuedMax, 1 << 20)));
     }
 

@@ -41,4 +41,9 @@ final class RefusalLogTest {
         }
         assertThat(lines).hasSize(RefusalLog.LINES_MAX);
     }
+
+    @Test
+    void plainTextAtAnElectionPortMayComeFromTheCheck() {
+        assertThat(Refusal.plainText(Caller.SERVER).text()).contains("zabra check also causes");
+    }
 }

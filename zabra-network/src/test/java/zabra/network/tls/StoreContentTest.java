@@ -171,6 +171,10 @@ final class StoreContentTest {
     void saysWhatIsWrongWithAFile() throws Exception {
         assertThatThrownBy(() -> subject(directory.resolve("none.pem"), ""))
                 .hasMessage("ssl.keyStore.location=" + directory + "/none.pem: it does not exist");
+        Path folder = Files.createDirectory(directory.resolve("folder.pem"));
+        assertThatThrownBy(() -> subject(folder, ""))
+                .hasMessageContaining("cannot be read")
+                .hasMessageNotContaining("Exception");
         assertThatThrownBy(() -> subject(stores.write("c.pem", CERTIFICATE), ""))
                 .hasMessageContaining("it has no private key; add the server's key to it");
         assertThatThrownBy(() -> subject(stores.write("k.pem", OLD_KEY), ""))

@@ -303,8 +303,11 @@ final class ElectionConnection {
     private void notCalled() {
         timer = null;
         effort = Effort.NONE;
-        port.log().info("Server " + sid + " did not connect to this server when asked to");
-        unreachable("it did not connect to this server when asked to");
+        String problem =
+                "accepts connections, but does not answer: it may be frozen, or unable to reach"
+                        + " this server's election port";
+        port.log().info("Server " + sid + " " + problem);
+        unreachable("it " + problem);
     }
 
     /**

@@ -58,8 +58,7 @@ final class ConfigAssembly {
         Path data = settings.get(BasicKeys.DATA_DIR);
         if (data == null) {
             if (!settings.has(BasicKeys.DATA_DIR)) {
-                settings.problem(
-                        "dataDir is not set; add a line such as dataDir=/var/lib/zookeeper");
+                settings.problem(settings.missing(BasicKeys.DATA_DIR, "/var/lib/zookeeper"));
             }
             data = Path.of("");
         }
@@ -92,7 +91,7 @@ final class ConfigAssembly {
             host = host.isEmpty() && !named.get().isWildcard() ? named.get().host() : host;
         }
         if (port == 0) {
-            if (!host.isEmpty()) {
+            if (!host.isEmpty() && !settings.isInvalid(BasicKeys.CLIENT_PORT)) {
                 settings.problem(
                         settings.say(
                                 BasicKeys.CLIENT_PORT_ADDRESS,

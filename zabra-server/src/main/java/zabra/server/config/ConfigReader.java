@@ -121,6 +121,7 @@ public final class ConfigReader {
             families.dropMembersFromProperties();
         }
         for (RawSetting given : unknown) {
+            settings.noteUnknown(given);
             reportUnknown(given.name(), unknown(given), given.hint(), settings);
         }
         for (String variable : variables) {

@@ -285,9 +285,8 @@ final class EnsembleAssembly {
     }
 
     private void requireLimit(ConfigKey.Applied<Integer> key, int example) {
-        if (settings.get(key) == 0) {
-            String name = key.names().key();
-            String text = name + " is not set; add a line such as " + name + "=" + example;
+        if (settings.get(key) == 0 && !settings.isInvalid(key)) {
+            String text = settings.missing(key, example);
             settings.problem(settings.has(key) ? settings.say(key, text) : text);
         }
     }

@@ -1,5 +1,10 @@
 package zabra.server.config;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.nio.file.InvalidPathException;
+
 /**
  * A key and its trimmed value, with the place where it was set.
  *
@@ -23,9 +28,20 @@ record RawSetting(
         return Secrets.setting(name, value);
     }
 
+    /** The same as the user's editor shows it: files are read as Latin-1, but most are UTF-8. */
+    String written() {
+        String latin = shown();
+        String decoded = new String(latin.getBytes(ISO_8859_1), UTF_8);
+        return new String(decoded.getBytes(UTF_8), ISO_8859_1).equals(latin) ? decoded : latin;
+    }
+
     /** Why a parser refused the value. Its message may quote a password. */
     String mistake(Exception refusal) {
-        return shown().equals(value) ? refusal.getMessage() : "not of that form";
+        return switch (refusal) {
+            case NumberFormatException _ -> "not a valid number";
+            case InvalidPathException _ -> "not a valid path on this system";
+            default -> shown().equals(value) ? refusal.getMessage() : "not of that form";
+        };
     }
 
     /** Where it was given, and the key. */

@@ -31,7 +31,8 @@ final class ServerLines {
     private static final String FORM =
             " does not have the form server_config or server_config;client_config where"
                     + " server_config is the pipe separated list of host:port:port or"
-                    + " host:port:port:type and client_config is port or host:port";
+                    + " host:port:port:type and client_config is port or host:port; an example is"
+                    + " zk1:2888:3888;2181";
 
     private final List<RawSetting> lines;
     private final Settings settings;
@@ -60,7 +61,7 @@ final class ServerLines {
         try {
             sid = Long.parseLong(given.name().substring(SERVER.length()));
         } catch (NumberFormatException e) {
-            wrong(at(given) + e.getMessage() + "; expected a number after \"server.\"");
+            wrong(at(given) + given.mistake(e) + "; expected a number after \"server.\"");
             return;
         }
         if (!isOfTheForm(given)) {
@@ -83,13 +84,13 @@ final class ServerLines {
         int semicolon = value.indexOf(';');
         String client = semicolon < 0 ? "" : value.substring(semicolon + 1);
         if (!client.isEmpty() && !CLIENT.matcher(client).matches()) {
-            return wrong(given.place() + "=" + given.shown() + FORM + given.hint());
+            return wrong(given.place() + "=" + given.written() + FORM + given.hint());
         }
         String servers = semicolon < 0 ? value : value.substring(0, semicolon);
         for (String address : servers.split("\\|", -1)) {
             Matcher matcher = ADDRESS.matcher(address.strip());
             if (!matcher.matches()) {
-                return wrong(given.place() + "=" + given.shown() + FORM + given.hint());
+                return wrong(given.place() + "=" + given.written() + FORM + given.hint());
             }
             if (matcher.group(1).equals(matcher.group(2))) {
                 return wrong(
@@ -120,7 +121,7 @@ final class ServerLines {
     }
 
     private static String at(RawSetting given) {
-        return given.origin() + ": " + given.name() + "=" + given.shown() + ": ";
+        return given.origin() + ": " + given.name() + "=" + given.written() + ": ";
     }
 
     /** Whether nothing was wrong so far. */

@@ -21,6 +21,7 @@ final class Settings {
 
     private final Set<String> warnings = new LinkedHashSet<>();
     private final Map<String, ConfigRisk> risks = new LinkedHashMap<>();
+    private final List<RawSetting> unknown = new ArrayList<>();
     private boolean refusedByStrictness;
 
     void put(ConfigKey known, RawSetting value) {
@@ -31,6 +32,33 @@ final class Settings {
 
     void problem(String text) {
         problems.add(text);
+    }
+
+    /** Remembers a line with an unknown key, which may explain why another key is missing. */
+    void noteUnknown(RawSetting line) {
+        unknown.add(line);
+    }
+
+    /** Says that a required key is missing. It names the line that misspells the key, if any. */
+    String missing(ConfigKey key, Object example) {
+        String name = key.names().key();
+        return unknown.stream()
+                .filter(line -> name.equals(KeySuggestion.to(line.name(), KeyCatalog.names())))
+                .findFirst()
+                .map(line ->
+                        line.origin()
+                                + ": "
+                                + name
+                                + " is not set; change "
+                                + line.name()
+                                + " to "
+                                + name)
+                .orElse(name + " is not set; add a line such as " + name + "=" + example);
+    }
+
+    /** Whether the key has an invalid value, which {@link #get} reports. */
+    boolean isInvalid(Applied<?> key) {
+        return has(key) && !isValid(key, given.get(key));
     }
 
     void warn(String text) {
@@ -129,7 +157,7 @@ final class Settings {
     String say(ConfigKey key, String text) {
         RawSetting value = given.get(key);
         // A server line can set a port without its key.
-        return (value == null ? key.names().key() : value.place() + "=" + value.shown())
+        return (value == null ? key.names().key() : value.place() + "=" + value.written())
                 + ": "
                 + text;
     }

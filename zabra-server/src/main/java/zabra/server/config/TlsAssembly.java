@@ -68,7 +68,7 @@ final class TlsAssembly {
     }
 
     private void checkPort(int port) {
-        if (port == 0 && settings.has(TlsKeys.ADDRESS)) {
+        if (port == 0 && settings.has(TlsKeys.ADDRESS) && !settings.isInvalid(TlsKeys.PORT)) {
             settings.problem(
                     settings.say(
                             TlsKeys.ADDRESS,

@@ -55,6 +55,10 @@ final class ZooCfg {
                                                     + ": rename it"
                                             : "")));
         }
+        if (Files.isDirectory(file)) {
+            throw new ConfigException(
+                    List.of(file + " is a directory; give the path of a zoo.cfg"));
+        }
         try {
             return ConfigFile.read(file);
         } catch (IOException e) {

@@ -3,12 +3,16 @@ package zabra.server.config;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ConfigReaderTest {
     @TempDir Path directory;
@@ -99,7 +103,7 @@ class ConfigReaderTest {
                                 + " correct or remove it",
                         "zoo.cfg:5: clientPort=-4: out of range; expected a whole number from 0 to"
                                 + " 65535; the default is 0",
-                        "zoo.cfg:4: tickTime=x: For input string: \"x\"; expected a whole number"
+                        "zoo.cfg:4: tickTime=x: not a valid number; expected a whole number"
                                 + " from 1 to 107374182 (ms); the default is 3000",
                         "To start anyway, with a warning for each such line, set"
                                 + " ZABRA_SET_CONFIG_STRICT=false");
@@ -133,6 +137,40 @@ class ConfigReaderTest {
         assertThat(new ReadConfig(directory).text("clientPort=2181").problems())
                 .containsExactly(
                         "dataDir is not set; add a line such as dataDir=/var/lib/zookeeper");
+    }
+
+    @Test
+    void aMisspeltRequiredKeyIsNamedWithItsLine() {
+        assertThat(new ReadConfig(directory).text("clientPort=2181\ndatadir=/d").problems())
+                .containsExactly("zoo.cfg:2: dataDir is not set; change datadir to dataDir");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"clientPort", "secureClientPort"})
+    void anInvalidPortIsNotAlsoCalledMissing(String key) {
+        assertThat(
+                        new ReadConfig(directory)
+                                .text("dataDir=/d\n" + key + "=x\n" + key + "Address=localhost")
+                                .problems())
+                .singleElement()
+                .asString()
+                .contains(key + "=x: not a valid number");
+    }
+
+    @Test
+    void aWrongValueIsRepeatedAsItWasWritten() throws IOException {
+        Path file = Files.writeString(directory.resolve("utf8.cfg"), "dataDir=/d\ntickTime=zwölf");
+        assertThatExceptionOfType(ConfigException.class)
+                .isThrownBy(() -> ConfigReader.of(Map.of(), new Properties()).read(file, List.of()))
+                .withMessageContaining("tickTime=zwölf: not a valid number");
+    }
+
+    @Test
+    void aDirectoryIsNoConfiguration() {
+        assertThatExceptionOfType(ConfigException.class)
+                .isThrownBy(() ->
+                        ConfigReader.of(Map.of(), new Properties()).read(directory, List.of()))
+                .withMessage(directory + " is a directory; give the path of a zoo.cfg");
     }
 
     @Test

@@ -73,7 +73,7 @@ class KnownKeysTest {
             value = {
                 "clientPort=70000|out of range; expected a whole number from 0 to 65535",
                 "tickTime=0|out of range; expected a whole number from 1 to 107374182 (ms)",
-                "tickTime=|For input string: \"\"; expected a whole number",
+                "tickTime=|not a valid number; expected a whole number",
                 "DigestAuthenticationProvider.digestAlg=X|unknown to this Java; expected a message",
                 "electionAlg=1|Invalid electionAlg value. Only 3 is supported.",
                 "peerType=boss|not one of the choices; expected participant or observer",

@@ -14,7 +14,8 @@ class ServerLinesTest {
     private static final String FORM =
             " does not have the form server_config or server_config;client_config where"
                     + " server_config is the pipe separated list of host:port:port or"
-                    + " host:port:port:type and client_config is port or host:port";
+                    + " host:port:port:type and client_config is port or host:port; an example is"
+                    + " zk1:2888:3888;2181";
 
     @TempDir Path directory;
 
@@ -80,7 +81,7 @@ class ServerLinesTest {
     void otherMistakesAreNamed() {
         assertThat(reading("server.x=a:1:2").problems())
                 .containsExactly(
-                        "zoo.cfg:2: server.x=a:1:2: For input string: \"x\"; expected a number"
+                        "zoo.cfg:2: server.x=a:1:2: not a valid number; expected a number"
                                 + " after \"server.\"");
         assertThat(reading("server.1=a:1:1").problems())
                 .containsExactly(

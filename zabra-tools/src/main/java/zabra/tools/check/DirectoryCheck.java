@@ -157,11 +157,14 @@ final class DirectoryCheck {
     }
 
     private void reportOccupant() {
-        occupant.ifPresent(server ->
-                report.warning(
-                        "data-in-use",
-                        server + " uses this directory now.",
-                        "Stop it before another server starts here."));
+        occupant.ifPresent(server -> {
+            String text = server + " uses this directory now.";
+            if (server.isZooKeeper()) {
+                report.warning("data-in-use", text, "Stop ZooKeeper before Zabra starts here.");
+            } else {
+                report.ok("data-in-use", text + " Only one server may use it at a time.");
+            }
+        });
     }
 
     private void reportRefused(StorageException failure) {

@@ -54,7 +54,8 @@ public final class LocalTarget {
                 "no Zabra server on this machine is using "
                         + candidates.stream()
                                 .map(Path::toString)
-                                .collect(Collectors.joining(" or ")));
+                                .collect(Collectors.joining(" or "))
+                        + ". Start that server, or run this command on its machine");
     }
 
     /** Empty if no server uses these directories. */
