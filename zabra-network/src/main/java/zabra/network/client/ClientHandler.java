@@ -6,8 +6,10 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.channel.unix.Errors;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -183,7 +185,7 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
 
     @Override
     public void exceptionCaught(ChannelHandlerContext ctx, Throwable cause) {
-        if (cause instanceof IOException) {
+        if (isSocketFailure(cause)) {
             LOG.debug("Connection {} failed: {}", ctx.channel().remoteAddress(), cause.toString());
         } else {
             LOG.error(
@@ -192,5 +194,15 @@ final class ClientHandler extends ChannelInboundHandlerAdapter {
                     cause);
         }
         ctx.close();
+    }
+
+    /**
+     * Netty's epoll throws the unchecked one if a paused connection resumes after its client has
+     * closed it.
+     */
+    static boolean isSocketFailure(Throwable cause) {
+        return cause instanceof IOException
+                || (cause instanceof UncheckedIOException
+                        && cause.getCause() instanceof Errors.NativeIoException);
     }
 }
