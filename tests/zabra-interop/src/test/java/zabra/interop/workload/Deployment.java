@@ -2,6 +2,7 @@ package zabra.interop.workload;
 
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.Watcher;
@@ -14,7 +15,7 @@ import org.apache.zookeeper.ZooKeeper;
  * the number of lists. The instances stay, so the workload runs only once.
  */
 final class Deployment implements Workload {
-    private static final long START_PAUSE_MILLIS = 20;
+    private static final long START_PAUSE_NANOS = 20_000_000;
 
     private final Sessions sessions;
     private final String path;
@@ -35,7 +36,7 @@ final class Deployment implements Workload {
         for (int i = 0; i < instances; i++) {
             incomplete.begin();
             new Instance(sessions.another()).start(i);
-            Thread.sleep(START_PAUSE_MILLIS);
+            LockSupport.parkNanos(START_PAUSE_NANOS);
         }
         incomplete.awaitAll();
         return lists.get();

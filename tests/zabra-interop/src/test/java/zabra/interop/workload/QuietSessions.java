@@ -2,6 +2,7 @@ package zabra.interop.workload;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.zookeeper.ZooKeeper;
 
 /** Fifty sessions only send pings, except for one write a second. */
@@ -23,7 +24,7 @@ final class QuietSessions implements Workload {
     public double run() throws Exception {
         for (int second = 0; second < seconds; second++) {
             writers.get(second % SESSIONS).setData(path, new byte[100], -1);
-            Thread.sleep(Duration.ofSeconds(1));
+            LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
         }
         return seconds;
     }
