@@ -104,11 +104,12 @@
 {{- end -}}
 {{- end -}}
 
-{{/* The chart may not list other namespaces. But a deployed release without a Service in this one has its ensemble elsewhere. */}}
+{{/* The chart may not list other namespaces. But a deployed release without a Service or a claim in this one has its ensemble elsewhere. */}}
 {{- define "zabra.checkOtherNamespace" -}}
 {{- if and .Release.IsUpgrade (or (not (contains "/charts/" .Template.BasePath)) (eq (include "zabra.layout" .) "bitnami")) -}}
 {{- $namespace := include "zabra.namespace" . -}}
-{{- $here := false -}}
+{{- $claim := printf "data-%s-0" (include "zabra.fullname" .) -}}
+{{- $here := lookup "v1" "PersistentVolumeClaim" $namespace $claim -}}
 {{- range (lookup "v1" "Service" $namespace "").items -}}
 {{- $here = or $here (eq (dig "metadata" "annotations" "meta.helm.sh/release-name" "" .) $.Release.Name) -}}
 {{- end -}}
@@ -116,7 +117,7 @@
 {{- $name := printf "sh.helm.release.v1.%s.v%d" .Release.Name (sub .Release.Revision 1) -}}
 {{- $previous := lookup "v1" "Secret" .Release.Namespace $name -}}
 {{- if eq (dig "metadata" "labels" "status" "" $previous) "deployed" -}}
-{{- fail (printf "namespaceOverride: this release has no ensemble in the namespace %s, so these values would start an empty one, and delete the running one. Keep the namespaceOverride that \"helm get values %s\" shows" $namespace .Release.Name) -}}
+{{- fail (printf "namespaceOverride: this release has no ensemble in the namespace %s, so these values would start an empty one, and delete the running one. Keep the namespaceOverride that \"helm get values %s\" shows. If you have deleted the ensemble on purpose, run \"helm rollback\" to its last revision first" $namespace .Release.Name) -}}
 {{- end -}}
 {{- end -}}
 {{- end -}}

@@ -234,6 +234,12 @@ final class AdoptionTest {
                 "v1: {Secret: {default: {sh.helm.release.v1.zabra.v0: {metadata: {labels: {status:"
                         + " deployed}}}}}}";
         refused(cluster, VALUES, "Keep the namespaceOverride");
+        String withClaim =
+                cluster.replace(
+                        "{Secret:",
+                        "{PersistentVolumeClaim: {default: {data-zabra-zookeeper-0: {kind: x}}},"
+                                + " Secret:");
+        assertThat(Chart.upgradedIn(copy, withClaim, VALUES)).isNotEmpty();
         assertThat(Chart.upgradedIn(copy, cluster.replace("deployed", "failed"), VALUES))
                 .isNotEmpty();
     }
