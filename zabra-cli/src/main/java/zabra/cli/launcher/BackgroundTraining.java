@@ -53,15 +53,18 @@ final class BackgroundTraining {
     /** Returns at once. */
     void startLater() {
         CompletableFuture.delayedExecutor(DELAY_SECONDS, TimeUnit.SECONDS)
-                .execute(this::startIfMemoryIsFree);
+                .execute(this::startIfThereIsRoom);
     }
 
-    private void startIfMemoryIsFree() {
+    private void startIfThereIsRoom() {
         try {
             long totalBytes =
                     ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class)
                             .getTotalMemorySize();
-            if (hasFreeMemory(Files.readString(Path.of("/proc/meminfo")), totalBytes)) {
+            if (hasFreeMemory(Files.readString(Path.of("/proc/meminfo")), totalBytes)
+                    && hasAllCores(
+                            Files.readString(Path.of("/proc/cpuinfo")),
+                            Runtime.getRuntime().availableProcessors())) {
                 start();
             }
         } catch (IOException e) {
@@ -77,6 +80,14 @@ final class BackgroundTraining {
     static boolean hasFreeMemory(String meminfo, long totalBytes) {
         return totalBytes / 1024 >= kib(meminfo, "MemTotal")
                 && kib(meminfo, "MemAvailable") >= NEEDED_KIB;
+    }
+
+    /**
+     * Under a CPU quota, the training would get the server throttled in spite of its low priority.
+     */
+    static boolean hasAllCores(String cpuinfo, int availableCores) {
+        return availableCores
+                >= cpuinfo.lines().filter(line -> line.startsWith("processor")).count();
     }
 
     private static long kib(String meminfo, String name) {
@@ -95,7 +106,10 @@ final class BackgroundTraining {
                                 + " ZABRA_NO_AOT=1 prevents this");
                 return process.onExit().thenRun(this::ended);
             } catch (FileAlreadyExistsException e) {
-                LOG.debug("Another server has begun to make the AOT cache: {}", output);
+                LOG.info(
+                        "There is no AOT cache, and {} shows an earlier attempt to make one. Run"
+                                + " \"zabra aot\" to try again",
+                        output);
             } catch (IOException e) {
                 LOG.info(
                         "Cannot make the AOT cache, which only shortens the start: {}",

@@ -75,4 +75,12 @@ final class BackgroundTrainingTest {
                 .isFalse();
         assertThat(BackgroundTraining.hasFreeMemory("", 8L << 30)).isFalse();
     }
+
+    @Test
+    void aCpuQuotaPreventsTheTraining() {
+        String cpuinfo = "processor\t: 0\nmodel\t: 1\n\nprocessor\t: 1\n";
+
+        assertThat(BackgroundTraining.hasAllCores(cpuinfo, 2)).isTrue();
+        assertThat(BackgroundTraining.hasAllCores(cpuinfo, 1)).isFalse();
+    }
 }
