@@ -13,7 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import zabra.cli.CommandInProcess;
+import zabra.cli.InProcess;
 import zabra.interop.aging.Counts.Of;
 import zabra.interop.ensemble.Ensemble;
 import zabra.interop.ensemble.Member;
@@ -139,7 +139,7 @@ final class Operator {
         await(
                 "the old limit is removed",
                 () ->
-                        run("limit", "remove", old).exitCode() == 0
+                        run("limit", "remove", old).code() == 0
                                 || (succeed("limit") && !run("limit").output().contains(old)));
         counts.add(Of.CHANGED_LIMITS, 1);
     }
@@ -175,17 +175,17 @@ final class Operator {
         }
     }
 
-    private CommandInProcess run(String... words) {
+    private InProcess run(String... words) {
         List<String> all = new ArrayList<>(List.of(words));
         all.add("--server=127.0.0.1:" + ensemble.member(1).port());
         all.add("--auth=digest:" + ServerOptions.SUPER_AUTH);
-        return CommandInProcess.run(all.toArray(String[]::new));
+        return InProcess.run(all);
     }
 
     /** Throws the command's output if it fails, which {@link #await} shows when it gives up. */
     private boolean succeed(String... words) throws IOException {
-        CommandInProcess command = run(words);
-        if (command.exitCode() != 0) {
+        InProcess command = run(words);
+        if (command.code() != 0) {
             throw new IOException(List.of(words) + ": " + command.output());
         }
         return true;
