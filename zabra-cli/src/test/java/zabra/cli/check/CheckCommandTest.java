@@ -138,7 +138,8 @@ class CheckCommandTest {
             assertThat(check(data)).isZero();
         }
         assertThat(out.toString())
-                .containsPattern("ok +A Zabra server .* uses this directory now")
+                .containsPattern("warning +A Zabra server .* uses this directory now")
+                .contains("That is expected while this server runs.")
                 .doesNotContain("Stop it")
                 .contains("Zabra opens it: 24 znodes");
     }

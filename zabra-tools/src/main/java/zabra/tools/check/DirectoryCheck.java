@@ -157,14 +157,14 @@ final class DirectoryCheck {
     }
 
     private void reportOccupant() {
-        occupant.ifPresent(server -> {
-            String text = server + " uses this directory now.";
-            if (server.isZooKeeper()) {
-                report.warning("data-in-use", text, "Stop ZooKeeper before Zabra starts here.");
-            } else {
-                report.ok("data-in-use", text + " Only one server may use it at a time.");
-            }
-        });
+        occupant.ifPresent(server ->
+                report.warning(
+                        "data-in-use",
+                        server + " uses this directory now.",
+                        server.isZooKeeper()
+                                ? "Stop ZooKeeper before Zabra starts here."
+                                : "That is expected while this server runs. No second server may"
+                                        + " start here."));
     }
 
     private void reportRefused(StorageException failure) {
