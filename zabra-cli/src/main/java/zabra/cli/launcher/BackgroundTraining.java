@@ -20,8 +20,6 @@ import org.slf4j.LoggerFactory;
  * other server trains, so a failed training is not repeated at each start. Thread-safe.
  */
 final class BackgroundTraining {
-    private static final Logger LOG = LoggerFactory.getLogger(BackgroundTraining.class);
-
     /** The server's own first minute needs the CPU more. */
     private static final int DELAY_SECONDS = 60;
 
@@ -68,7 +66,7 @@ final class BackgroundTraining {
                 start();
             }
         } catch (IOException e) {
-            LOG.debug("The free memory is unknown, so no AOT cache is made: {}", e.toString());
+            log().debug("The free memory is unknown, so no AOT cache is made: {}", e.toString());
         }
     }
 
@@ -101,19 +99,19 @@ final class BackgroundTraining {
             try {
                 Files.createFile(output);
                 process = command().start();
-                LOG.info(
-                        "Making the AOT cache in the background, so that later starts are faster."
-                                + " ZABRA_NO_AOT=1 prevents this");
+                log().info(
+                                "Making the AOT cache in the background, so that later starts are"
+                                        + " faster. ZABRA_NO_AOT=1 prevents this");
                 return process.onExit().thenRun(this::ended);
             } catch (FileAlreadyExistsException e) {
-                LOG.info(
-                        "There is no AOT cache, and {} shows an earlier attempt to make one. Run"
-                                + " \"zabra aot\" to try again",
-                        output);
+                log().info(
+                                "There is no AOT cache, and {} shows an earlier attempt to make"
+                                        + " one. Run \"zabra aot\" to try again",
+                                output);
             } catch (IOException e) {
-                LOG.info(
-                        "Cannot make the AOT cache, which only shortens the start: {}",
-                        e.toString());
+                log().info(
+                                "Cannot make the AOT cache, which only shortens the start: {}",
+                                e.toString());
             }
         }
         return CompletableFuture.completedFuture(null);
@@ -134,12 +132,13 @@ final class BackgroundTraining {
 
     private synchronized void ended() {
         if (process.exitValue() == 0) {
-            LOG.info("The AOT cache is ready for the next start");
+            log().info("The AOT cache is ready for the next start");
             deleteOutput();
         } else if (!cancelled) {
-            LOG.info(
-                    "The AOT cache was not made, and {} says why. Run \"zabra aot\" to try again",
-                    output);
+            log().info(
+                            "The AOT cache was not made, and {} says why. Run \"zabra aot\" to try"
+                                    + " again",
+                            output);
         }
     }
 
@@ -156,7 +155,12 @@ final class BackgroundTraining {
         try {
             Files.deleteIfExists(output);
         } catch (IOException e) {
-            LOG.info("Cannot delete {}: {}", output, e.toString());
+            log().info("Cannot delete {}: {}", output, e.toString());
         }
+    }
+
+    /** Not a constant, because this class is loaded before the log has the server's settings. */
+    private static Logger log() {
+        return LoggerFactory.getLogger(BackgroundTraining.class);
     }
 }
