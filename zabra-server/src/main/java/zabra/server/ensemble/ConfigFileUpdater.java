@@ -38,9 +38,14 @@ public final class ConfigFileUpdater implements AutoCloseable {
         update = new ConfigUpdate(file, configured.sid(), configured.advertised());
     }
 
-    /** Writes the new members in the background. Any thread. */
-    public void changed(Membership now) {
-        writer.execute(() -> write(now));
+    /**
+     * Writes the new members in the background. After {@link #close}, the next start does that. Any
+     * thread.
+     */
+    public synchronized void changed(Membership now) {
+        if (!writer.isShutdown()) {
+            writer.execute(() -> write(now));
+        }
     }
 
     private void write(Membership now) {
@@ -64,7 +69,7 @@ public final class ConfigFileUpdater implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
         writer.shutdown();
     }
 }
