@@ -27,7 +27,7 @@ final class Desertion {
     /** Voters in a later round. */
     private final Set<Long> voters = new TreeSet<>();
 
-    /** For each voter that began an election while its link was silent: the link's last message. */
+    /** When this server last heard each voter that began an election while its link was silent. */
     private final Map<Long, Long> silentSince = new TreeMap<>();
 
     private final boolean appointed;
