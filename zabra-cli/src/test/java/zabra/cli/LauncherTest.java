@@ -222,11 +222,21 @@ final class LauncherTest {
         assertThat(server()).contains("-XX:AOTCache=" + cache);
         environment.put("JAVA_TOOL_OPTIONS", "-Xshare:off");
         assertThat(server()).doesNotContain("-XX:AOTCache=" + cache);
+
+        environment.clear();
+        Path file = home.resolveSibling("flags");
+        for (String prefix : List.of("@", "-XX:VMOptionsFile=")) {
+            environment.put("SERVER_JVMFLAGS", prefix + file);
+            Files.writeString(file, "-Xss1m\n");
+            assertThat(server()).as(prefix).contains("-XX:AOTCache=" + cache);
+            Files.writeString(file, "-Xss1m -Xshare:off\n");
+            assertThat(server()).as(prefix).doesNotContain("-XX:AOTCache=" + cache);
+        }
     }
 
     @Test
     void aServerTrainsOnlyIfItCouldUseTheCacheAndNobodyObjects() throws Exception {
-        assertThat(server()).anyMatch(line -> line.startsWith("-Dzabra.aot.output="));
+        assertThat(server()).anyMatch(line -> line.startsWith("-Dzabra.aot.missing="));
         for (Map.Entry<String, String> objection :
                 Map.of(
                                 "ZABRA_NO_AOT",
@@ -240,7 +250,7 @@ final class LauncherTest {
             environment.put(objection.getKey(), objection.getValue());
             assertThat(server())
                     .as("%s", objection)
-                    .noneMatch(line -> line.startsWith("-Dzabra.aot.output="));
+                    .noneMatch(line -> line.startsWith("-Dzabra.aot.missing="));
         }
     }
 

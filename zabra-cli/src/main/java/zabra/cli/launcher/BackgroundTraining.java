@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
@@ -26,26 +27,39 @@ final class BackgroundTraining {
     /** Four times what the training takes. */
     private static final long NEEDED_KIB = 2L << 20;
 
+    /** Ten times what the training and the cache take. */
+    private static final long NEEDED_DISK_BYTES = 1L << 30;
+
+    /** The training gets none of this server's flags, so it uses the JVM's default. */
+    private static final Path TEMPORARY = Path.of("/tmp");
+
     private final Path launcher;
+    private final Path cache;
     private final Path output;
+    private final ToLongFunction<Path> freeBytes;
 
     /** Null before the training starts. */
     private Process process;
 
     private boolean cancelled;
 
-    BackgroundTraining(Path launcher, Path output) {
+    BackgroundTraining(Path launcher, Path cache, ToLongFunction<Path> freeBytes) {
         this.launcher = launcher;
-        this.output = output;
+        this.cache = cache;
+        this.output = Path.of(cache + ".log");
+        this.freeBytes = freeBytes;
     }
 
     /** Null if the launcher has not asked for a training. */
     static BackgroundTraining ifRequested() {
-        String output = System.getProperty("zabra.aot.output");
+        String cache = System.getProperty("zabra.aot.missing");
         String launcher = System.getProperty("zabra.launcher");
-        return output == null || launcher == null
+        return cache == null || launcher == null
                 ? null
-                : new BackgroundTraining(Path.of(launcher), Path.of(output));
+                : new BackgroundTraining(
+                        Path.of(launcher),
+                        Path.of(cache),
+                        directory -> directory.toFile().getUsableSpace());
     }
 
     /** Returns at once. */
@@ -95,7 +109,8 @@ final class BackgroundTraining {
 
     /** The result completes when the training has ended, or has not begun. */
     synchronized CompletableFuture<?> start() {
-        if (!cancelled) {
+        // Another server of this installation may have made the cache since this one started.
+        if (!cancelled && !Files.exists(cache) && hasFreeDisks()) {
             try {
                 Files.createFile(output);
                 process = command().start();
@@ -105,8 +120,9 @@ final class BackgroundTraining {
                 return process.onExit().thenRun(this::ended);
             } catch (FileAlreadyExistsException e) {
                 log().info(
-                                "There is no AOT cache, and {} shows an earlier attempt to make"
-                                        + " one. Run \"zabra aot\" to try again",
+                                "This server makes no AOT cache, because {} exists. If no other"
+                                    + " server is making the cache now, run \"zabra aot\" to try"
+                                    + " again",
                                 output);
             } catch (IOException e) {
                 log().info(
@@ -115,6 +131,12 @@ final class BackgroundTraining {
             }
         }
         return CompletableFuture.completedFuture(null);
+    }
+
+    /** The server's own data may be on one of these disks. */
+    private boolean hasFreeDisks() {
+        return freeBytes.applyAsLong(TEMPORARY) >= NEEDED_DISK_BYTES
+                && freeBytes.applyAsLong(cache.getParent()) >= NEEDED_DISK_BYTES;
     }
 
     private ProcessBuilder command() {

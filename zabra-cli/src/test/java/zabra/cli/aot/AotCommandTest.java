@@ -86,4 +86,16 @@ class AotCommandTest {
         execute();
         assertThat(err.toString()).containsPattern("-Xshare:auto server zoo.cfg dataDir=data\n");
     }
+
+    @Test
+    void theTrainedServerListensOnlyOnTheLoopbackAddress() throws IOException {
+        Path config = directory.resolve("zoo.cfg");
+        launcher("cp $2 '" + config + "'", "exit 7");
+        execute();
+        assertThat(Files.readAllLines(config))
+                .contains(
+                        "clientPortAddress=127.0.0.1",
+                        "health.address=127.0.0.1",
+                        "admin.enableServer=false");
+    }
 }

@@ -5,18 +5,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class BackgroundTrainingTest {
     @TempDir private Path directory;
+    private final Map<Path, Long> freeBytes = new HashMap<>();
 
     private BackgroundTraining training(String script) throws IOException {
         Path launcher = Files.createTempFile(directory, "zabra", "");
         Files.writeString(launcher, "#!/bin/sh\ncd '" + directory + "'\n" + script + "\n");
         assertThat(launcher.toFile().setExecutable(true)).isTrue();
-        return new BackgroundTraining(launcher, output());
+        return new BackgroundTraining(
+                launcher, cache(), disk -> freeBytes.getOrDefault(disk, Long.MAX_VALUE));
+    }
+
+    private Path cache() {
+        return directory.resolve("zabra-1.aot");
     }
 
     private Path output() {
@@ -62,6 +71,28 @@ final class BackgroundTrainingTest {
         training.start().join();
 
         assertThat(directory.resolve("begun")).doesNotExist();
+    }
+
+    @Test
+    void noTrainingBeginsIfAnotherServerHasMadeTheCacheMeanwhile() throws IOException {
+        BackgroundTraining training = training("touch begun");
+        Files.createFile(cache());
+        training.start().join();
+
+        assertThat(directory.resolve("begun")).doesNotExist();
+    }
+
+    @Test
+    void aNearlyFullDiskPreventsTheTrainingUntilThereIsRoom() throws IOException {
+        for (Path disk : List.of(Path.of("/tmp"), directory)) {
+            freeBytes.put(disk, 100L << 20);
+            training("touch begun").start().join();
+            assertThat(directory.resolve("begun")).as("%s", disk).doesNotExist();
+            freeBytes.clear();
+        }
+
+        training("touch begun").start().join();
+        assertThat(directory.resolve("begun")).exists();
     }
 
     @Test

@@ -23,6 +23,9 @@ public final class TrainedMembers {
 
     private static final String SEPARATOR = ",";
 
+    /** Nobody stops these members, so they would leave their sockets in /tmp. */
+    private static final List<String> OVERRIDES = List.of("local.access=false");
+
     private TrainedMembers() {}
 
     /**
@@ -36,7 +39,7 @@ public final class TrainedMembers {
         for (String file : List.of(files.split(SEPARATOR))) {
             try {
                 ServerConfig config =
-                        ConfigReader.ofThisProcess().read(Path.of(file), List.of()).withFile();
+                        ConfigReader.ofThisProcess().read(Path.of(file), OVERRIDES).withFile();
                 config.dirs().create();
                 members.add(ZabraServer.start(config));
             } catch (ConfigException e) {

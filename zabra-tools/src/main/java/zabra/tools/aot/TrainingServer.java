@@ -53,6 +53,7 @@ final class TrainingServer implements AutoCloseable {
                 maxClientCnxns=0
                 admin.enableServer=false
                 health.port=%d
+                health.address=127.0.0.1
                 4lw.commands.whitelist=*
                 """
                         .formatted(clients, pages));
