@@ -85,11 +85,18 @@ class AccessCommandTest {
         return run.err();
     }
 
+    /** A suggested command, at the end of its line. */
+    private String hint(String arguments) {
+        return "zabra access " + arguments.replace("~", home.toString()) + "\n";
+    }
+
     @Test
     void threeStepsLockTheTree() throws Exception {
         assertThat(fail("access watch -s @1")).contains("only an administrator");
-        assertThat(fail("access suggest ~/1.cfg")).contains("Run zabra access watch first");
-        succeed("access watch ~/1.cfg");
+        assertThat(fail("access suggest ~/1.cfg")).contains(hint("watch ~/1.cfg"));
+        assertThat(succeed("access ~/2.cfg")).contains(hint("watch ~/2.cfg"));
+        assertThat(succeed("access watch --local ~/1.cfg --auth digest:ops:hidden"))
+                .contains(hint("suggest --local ~/1.cfg --auth SCHEME:SECRET"));
         succeed("set /app2 x -s @2");
         succeed("get /app3 -s @3");
         String rules = succeed("access suggest ~/1.cfg");
@@ -105,18 +112,25 @@ class AccessCommandTest {
 
         Files.writeString(
                 home.resolve("rules"), rules.replace("\n", "\r\n"), StandardCharsets.UTF_16);
-        succeed("access rehearse ~/rules ~/1.cfg");
+        assertThat(succeed("access rehearse ~/rules ~/1.cfg")).contains(hint("~/1.cfg"));
         succeed("get /app1 -s @3");
         assertThat(succeed("access ~/1.cfg"))
                 .containsPattern("(?s)would have refused:.*\n +1 +ip:127.0.0.1 +read +/app1");
 
-        assertThat(succeed("access apply ~/rules ~/1.cfg")).contains("revert in 10m");
+        assertThat(succeed("access apply ~/rules ~/1.cfg"))
+                .contains(
+                        "revert in 10m",
+                        hint("~/1.cfg"),
+                        hint("confirm ~/1.cfg"),
+                        hint("revert ~/1.cfg"));
         fail("get /app1 -s @3");
         succeed("set /app2 y -s @3");
         succeed("get /app1 --local ~/2.cfg");
-        assertThat(fail("access watch --forget ~/1.cfg")).contains("on trial");
+        assertThat(fail("access watch --forget ~/1.cfg"))
+                .contains("on trial", hint("confirm ~/1.cfg"));
         assertThat(succeed("access confirm ~/2.cfg")).containsPattern("exists +/app1 +protect /");
-        assertThat(fail("access confirm ~/2.cfg")).contains("no rules are on trial");
+        assertThat(fail("access confirm ~/2.cfg"))
+                .contains("no rules are on trial", hint("off ~/2.cfg"));
         assertThat(succeed("access rules ~/3.cfg")).isEqualTo(rules);
         assertThat(succeed("access explain /app3 --client ip:127.0.0.1 ~/1.cfg"))
                 .containsPattern("read +allowed")

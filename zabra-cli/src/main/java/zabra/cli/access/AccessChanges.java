@@ -8,10 +8,11 @@ import zabra.peer.access.Refusals;
 import zabra.peer.access.StoredAccess;
 import zabra.server.access.AccessSurvey;
 import zabra.tools.access.AccessAdmin.Change;
+import zabra.tools.access.AccessLine;
 import zabra.tools.access.AccessText;
 
 /** Prints the results of the actions that change something. Each method returns the exit code. */
-record AccessChanges(Report report) {
+record AccessChanges(Report report, AccessLine line) {
     int watched(Change change) {
         long since = change.now().watchedSince();
         if (since == 0) {
@@ -22,8 +23,8 @@ record AccessChanges(Report report) {
                 "The servers record who uses what, since "
                         + AccessText.time(since)
                         + ".\n"
-                        + "When every application has done its work once, run: zabra access"
-                        + " suggest");
+                        + "When every application has done its work once, run: "
+                        + line.of("suggest"));
     }
 
     int rehearsed(Change change) {
@@ -35,7 +36,8 @@ record AccessChanges(Report report) {
                                 "Rehearsing "
                                         + AccessText.describe(rules)
                                         + ". These rules refuse nothing.\n"
-                                        + "To see what they would refuse, run: zabra access")
+                                        + "To see what they would refuse, run: "
+                                        + line.show())
                         .orElse("There is no rehearsal."));
     }
 
@@ -49,8 +51,12 @@ record AccessChanges(Report report) {
                                         + AccessText.describe(trial.rules())
                                         + ", on trial. The rules revert in "
                                         + AccessText.duration(trial.timeoutMillis())
-                                        + ".\nTo see the refusals, run: zabra access"
-                                        + "\nTo keep the rules, run:   zabra access confirm")
+                                        + ".\nTo see the refusals, run: "
+                                        + line.show()
+                                        + "\nTo keep the rules, run:   "
+                                        + line.of("confirm")
+                                        + "\nTo revert them now, run:  "
+                                        + line.of("revert"))
                         .orElse("These rules are in force already."));
     }
 

@@ -23,6 +23,7 @@ import zabra.peer.access.RuleText;
 import zabra.protocol.Id;
 import zabra.protocol.Paths;
 import zabra.tools.access.AccessAdmin;
+import zabra.tools.access.AccessLine;
 import zabra.tools.access.RuleFile;
 
 /** {@code zabra access}. */
@@ -148,7 +149,8 @@ public final class AccessCommand extends Subcommand {
     protected int run() throws IOException, InterruptedException {
         checkOptions();
         String operand = operand();
-        AccessViews views = new AccessViews(report);
+        AccessLine line = new AccessLine(connection.arguments());
+        AccessViews views = new AccessViews(report, line);
         List<Id> identities = clients.stream().map(this::identity).toList();
         if (rulesFile != null) {
             return views.explain(RuleFile.read(rulesFile), operand, identities);
@@ -157,9 +159,9 @@ public final class AccessCommand extends Subcommand {
                 operand.isEmpty() || action == Action.EXPLAIN
                         ? ""
                         : RuleFile.read(Path.of(operand));
-        AccessChanges changes = new AccessChanges(report);
+        AccessChanges changes = new AccessChanges(report, line);
         return connection.run(client -> {
-            AccessAdmin admin = new AccessAdmin(client);
+            AccessAdmin admin = new AccessAdmin(client, line);
             return switch (action) {
                 case SHOW -> views.show(admin.survey());
                 case SUGGEST -> views.suggest(admin.survey());

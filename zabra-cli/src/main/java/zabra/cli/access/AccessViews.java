@@ -16,6 +16,7 @@ import zabra.protocol.Id;
 import zabra.protocol.Paths;
 import zabra.server.access.AccessReports;
 import zabra.server.access.AccessSurvey;
+import zabra.tools.access.AccessLine;
 import zabra.tools.access.AccessText;
 import zabra.tools.access.Suggestion;
 import zabra.tools.access.UnusedSubtrees;
@@ -25,7 +26,7 @@ import zabra.tools.text.Table;
  * Runs the actions that change nothing. Each method returns the exit code, which is 1 if a server's
  * part is missing.
  */
-record AccessViews(Report report) {
+record AccessViews(Report report, AccessLine line) {
     private static final List<Need> EXPLAINED =
             List.of(
                     Need.STAT,
@@ -44,7 +45,10 @@ record AccessViews(Report report) {
         AccessSurvey.Overview overview = survey.overview();
         report.result(
                 () -> JsonRecords.write(overview),
-                () -> String.join("\n", AccessText.overview(overview, System.currentTimeMillis())));
+                () ->
+                        String.join(
+                                "\n",
+                                AccessText.overview(overview, line, System.currentTimeMillis())));
         return end(survey);
     }
 
@@ -66,10 +70,10 @@ record AccessViews(Report report) {
         return rules;
     }
 
-    private static long watchedSince(AccessSurvey survey) throws IOException, InterruptedException {
+    private long watchedSince(AccessSurvey survey) throws IOException, InterruptedException {
         long since = texts(survey).watchedSince();
         if (since == 0) {
-            throw new IOException("nothing is recorded. Run zabra access watch first");
+            throw new IOException("nothing is recorded. First run: " + line.of("watch"));
         }
         return since;
     }
@@ -104,7 +108,7 @@ record AccessViews(Report report) {
                         + AccessText.time(since)
                         + ". Check before you apply:\n"
                         + warnings.stream()
-                                .map(line -> "# - " + line + "\n")
+                                .map(warning -> "# - " + warning + "\n")
                                 .collect(Collectors.joining())
                         + "\n"
                         + suggestion.text();

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Stack;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import picocli.CommandLine.IParameterPreprocessor;
 import picocli.CommandLine.Model.ArgSpec;
@@ -40,6 +41,9 @@ import zabra.tools.load.Servers;
 public final class ConnectionOptions {
     /** The label of the optional last argument, which means the same as {@code --local}. */
     public static final String LOCAL_ARGUMENT = "zoo.cfg";
+
+    /** Stands for the value of {@code --auth} in a command that is printed. */
+    public static final String HIDDEN_LOGIN = "SCHEME:SECRET";
 
     private static final String SERVERS_DEFAULT = "localhost:2181";
     private static final Duration LONG_SESSION = Duration.ofSeconds(30);
@@ -202,6 +206,30 @@ public final class ConnectionOptions {
     /** Names the servers for the user. */
     public String describe() {
         return isLocal() ? "the server of " + location().place() : servers().toString();
+    }
+
+    /**
+     * The arguments with which another command connects in the same way. They contain no secret.
+     * That command must take a zoo.cfg as its last argument.
+     */
+    public List<String> arguments() {
+        List<String> words = new ArrayList<>();
+        BiConsumer<String, Object> option =
+                (name, value) -> {
+                    if (command.commandLine().getParseResult().hasMatchedOption(name)) {
+                        words.addAll(List.of(name, value.toString()));
+                    }
+                };
+        option.accept("--local", local);
+        if (isLocal() && words.isEmpty()) {
+            words.add(local.toString());
+        }
+        option.accept("--server", servers);
+        option.accept("--tls", tls);
+        option.accept("--client-configuration", properties);
+        option.accept("--auth-file", authFile);
+        auth.forEach(_ -> option.accept("--auth", HIDDEN_LOGIN));
+        return words;
     }
 
     /** The TLS and SASL settings, from the options and from the JVM's flags. */

@@ -5,6 +5,7 @@ import java.util.List;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
+import zabra.cli.client.ConnectionOptions;
 import zabra.protocol.Zxid;
 import zabra.tools.history.Choice;
 import zabra.tools.recovery.ShellLine;
@@ -32,7 +33,7 @@ record UndoLine(ParseResult typed) {
             if (name.isEmpty()) {
                 line.add(argument.originalStringValues().toArray());
             } else if (name.equals("--auth")) {
-                line.add(name, "SCHEME:SECRET");
+                line.add(name, ConnectionOptions.HIDDEN_LOGIN);
             } else if (argument.arity().max() == 0) {
                 line.add(name);
             } else {

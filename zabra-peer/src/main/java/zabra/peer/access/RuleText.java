@@ -156,7 +156,9 @@ public final class RuleText {
                     require(
                             name.matches("[^:]*:[A-Za-z0-9+/]{20,}=*"),
                             "any password logs in under a digest name, so a rule needs the hash, as"
-                                    + " an ACL does: digest:NAME:HASH. Never write the password");
+                                    + " an ACL does: digest:NAME:HASH. Never write the password. To"
+                                    + " compute the hash, see"
+                                    + " docs/access.md#clients-with-a-digest-login");
             case "world" -> require(name.equals("anyone"), "write world:anyone");
             case "sasl", "x509", "san" ->
                     require(!name.equals("*"), "* is no wildcard. Write a line for each client");

@@ -45,8 +45,10 @@ public final class AccessAdmin {
             StoredAccess before, StoredAccess now, AccessSurvey survey, List<Long> behind) {}
 
     private final ZabraClient client;
+    private final AccessLine line;
 
-    public AccessAdmin(ZabraClient client) {
+    public AccessAdmin(ZabraClient client, AccessLine line) {
+        this.line = line;
         this.client = client;
     }
 
@@ -163,19 +165,28 @@ public final class AccessAdmin {
     }
 
     /** Any other change would make the trial last longer. */
-    private static StoredAccess withoutTrial(StoredAccess stored) throws IOException {
+    private StoredAccess withoutTrial(StoredAccess stored) throws IOException {
         if (stored.trial().isPresent()) {
             throw new IOException(
-                    "rules are on trial. Run zabra access confirm or zabra access revert first");
+                    "rules are on trial. First keep them or revert them:\n  "
+                            + line.of("confirm")
+                            + "\n  "
+                            + line.of("revert"));
         }
         return stored;
     }
 
-    private static StoredAccess withTrial(StoredAccess stored) throws IOException {
+    private StoredAccess withTrial(StoredAccess stored) throws IOException {
         if (stored.trial().isEmpty()) {
             throw new IOException(
-                    "no rules are on trial. They were confirmed, or they have reverted. zabra"
-                            + " access shows what is in force");
+                    "no rules are on trial. "
+                            + (stored.confirmed().isPresent()
+                                    ? "Confirmed rules are in force.\nTo see them, run:    "
+                                            + line.of("rules")
+                                            + "\nTo remove them, run: "
+                                            + line.of("off")
+                                    : "No rules are in force either. A trial reverts by itself when"
+                                            + " its time is over"));
         }
         return stored;
     }
@@ -197,7 +208,8 @@ public final class AccessAdmin {
             throw new IOException(
                     StoredAccess.PATH
                             + " has content that this release of zabra access has not written."
-                            + " zabra access off replaces that content");
+                            + " To replace that content, run: "
+                            + line.of("off"));
         }
         StoredAccess before = readable.orElse(StoredAccess.NONE);
         StoredAccess now = edit.apply(before);
@@ -234,13 +246,12 @@ public final class AccessAdmin {
         } catch (ClientException e) {
             boolean refused = e.code() == ErrorCode.NODEEXISTS || e.code() == ErrorCode.BADVERSION;
             throw new IOException(
-                    refused
-                            ? "the rules have just changed, perhaps because a trial has reverted."
-                                  + " This command has changed nothing. zabra access shows what is"
-                                  + " in force"
-                            : e.getMessage()
-                                    + ". The change may have been stored: zabra access shows what"
-                                    + " is in force",
+                    (refused
+                                    ? "the rules have just changed, perhaps because a trial has"
+                                            + " reverted. This command has changed nothing"
+                                    : e.getMessage() + ". The change may have been stored")
+                            + ". To see what is in force, run: "
+                            + line.show(),
                     e);
         }
     }

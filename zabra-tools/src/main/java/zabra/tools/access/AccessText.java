@@ -57,7 +57,8 @@ public final class AccessText {
                         : Printable.line(String.join(", ", paths)));
     }
 
-    public static List<String> overview(AccessSurvey.Overview all, long nowMillis) {
+    public static List<String> overview(
+            AccessSurvey.Overview all, AccessLine line, long nowMillis) {
         List<String> lines = new ArrayList<>();
         long since = all.rules().watchedSince();
         lines.add("Rules:     " + rules(all));
@@ -69,7 +70,7 @@ public final class AccessText {
         lines.add(
                 "Watching:  "
                         + (since == 0
-                                ? "no. zabra access watch records who uses what"
+                                ? "no. To record who uses what, run: " + line.of("watch")
                                 : "since " + time(since) + ", for " + duration(nowMillis - since)));
         gaps(all.gaps()).forEach(gap -> lines.add("           " + gap));
         if (since != 0) {

@@ -135,8 +135,9 @@ public final class Suggestion {
             }
             if (user.note.contains("digest:")) {
                 warnings.add(
-                        "Any password gives a digest name, and the record has no hashes. To name"
-                                + " such a client by its login, write: client digest:NAME:HASH");
+                        "A client with a digest login is named by its address, so EVERY program at"
+                                + " that address gets its permissions. To require its password, see"
+                                + " docs/access.md#clients-with-a-digest-login");
             }
             if (user.note.equals(ClientKey.ANY_LOGIN)
                     || !user.network().map(Network::isSingle).orElse(true)) {

@@ -130,6 +130,13 @@ class SuggestionTest {
     }
 
     @Test
+    void aDigestLoginWarnsThatItsBlockIsOpenToTheWholeAddress() {
+        Client solr = client("10.0.0.1", List.of("digest:solr"), "write /solr");
+        assertThat(String.join("\n", new Suggestion(List.of(solr)).warnings()))
+                .contains("EVERY program at that address", "#clients-with-a-digest-login");
+    }
+
+    @Test
     void theRulesAllowEveryRecordedUse() {
         for (int seed = 0; seed < 1_000; seed++) {
             Random random = new Random(seed);
