@@ -305,4 +305,21 @@ final class CommandLineTest {
         assertThat(run.code()).isEqualTo(2);
         assertThat(run.err()).contains(cure);
     }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "backup zoo.cfg --to",
+                "backups",
+                "verify",
+                "log",
+                "restore zoo.cfg --plan --from",
+                "undo /a zoo.cfg --from",
+                "export /a --from"
+            })
+    void anUnsetVariableDoesNotNameTheWorkingDirectory(String line) {
+        Run run = Run.of((line + " ").split(" ", -1));
+        assertThat(run.code()).isEqualTo(2);
+        assertThat(run.err()).contains("the name is empty");
+    }
 }

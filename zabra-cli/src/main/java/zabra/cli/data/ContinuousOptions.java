@@ -18,6 +18,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 import zabra.cli.client.ConnectionOptions;
 import zabra.cli.history.KeyOptions;
+import zabra.cli.history.PlaceConverter;
 import zabra.cli.terminal.Report;
 import zabra.json.JsonObject;
 import zabra.network.http.HttpPortOptions;
@@ -44,6 +45,7 @@ final class ContinuousOptions {
             names = "--to",
             required = true,
             paramLabel = "STORE",
+            converter = PlaceConverter.class,
             description =
                     "Keep copying to this directory or s3://BUCKET/PREFIX. S3 needs"
                             + " AWS_ENDPOINT_URL or AWS_REGION, and a key or a role (docs/s3.md).")

@@ -11,6 +11,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import zabra.cli.history.KeyOptions;
 import zabra.cli.history.MomentConverter;
+import zabra.cli.history.PlaceConverter;
 import zabra.cli.history.SourceOptions;
 import zabra.cli.terminal.Report;
 import zabra.cli.terminal.TerminalWriter;
@@ -64,6 +65,7 @@ final class RestoreOptions {
     @Option(
             names = "--from",
             paramLabel = "SOURCE",
+            converter = PlaceConverter.class,
             description = "The source, or - for standard input. " + SourceOptions.FORMS)
     private String from;
 

@@ -12,6 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import zabra.cli.history.PlaceConverter;
 import zabra.cli.terminal.Failure;
 import zabra.cli.terminal.Subcommand;
 import zabra.cli.terminal.TerminalWriter;
@@ -47,6 +48,7 @@ public final class LogCommand extends Subcommand {
 
     @Parameters(
             paramLabel = "SOURCE",
+            converter = PlaceConverter.class,
             arity = "1..*",
             description =
                     "A zoo.cfg, a data directory, a backup, a continuous backup, or log files.")

@@ -36,7 +36,10 @@ import zabra.tools.text.Sizes;
             "  zabra backups /mnt/backups/zabra --max-age 15m"
         })
 public final class BackupsCommand extends Subcommand {
-    @Parameters(paramLabel = "STORE", description = "A directory, or s3://BUCKET/PREFIX.")
+    @Parameters(
+            paramLabel = "STORE",
+            converter = PlaceConverter.class,
+            description = "A directory, or s3://BUCKET/PREFIX.")
     private String place;
 
     @Mixin private KeyOptions key;

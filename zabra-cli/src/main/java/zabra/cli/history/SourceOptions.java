@@ -27,7 +27,12 @@ public final class SourceOptions extends KeyOptions implements Closeable {
     public static final String UNVERIFIED =
             "Accept a tree that may be inexact, if the files give no exact one.";
 
-    @Option(names = "--from", required = true, paramLabel = "SOURCE", description = FORMS)
+    @Option(
+            names = "--from",
+            required = true,
+            paramLabel = "SOURCE",
+            converter = PlaceConverter.class,
+            description = FORMS)
     private String place;
 
     @Option(

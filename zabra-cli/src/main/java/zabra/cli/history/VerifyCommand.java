@@ -24,7 +24,10 @@ import zabra.tools.history.Verification;
         },
         footer = {"", "Example:", "  zabra verify s3://backups/zabra --max-age 15m"})
 public final class VerifyCommand extends Subcommand {
-    @Parameters(paramLabel = "SOURCE", description = SourceOptions.FORMS)
+    @Parameters(
+            paramLabel = "SOURCE",
+            converter = PlaceConverter.class,
+            description = SourceOptions.FORMS)
     private String place;
 
     @Option(

@@ -179,7 +179,8 @@ public final class ContinuousBackup {
                     now,
                     newKey
                             ? "the key " + store.keys().id() + " is new"
-                            : "the store has nothing that the server's files continue");
+                            : "this is the server's first backup in the store, or its log does not"
+                                    + " continue the earlier backup");
         }
         series = writer.series();
         try {
