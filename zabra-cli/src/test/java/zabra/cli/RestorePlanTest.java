@@ -356,7 +356,8 @@ final class RestorePlanTest {
 
         Run unasked = Run.of("rescue", config, "--yes");
 
-        assertThat(unasked.out()).contains("Its log is damaged", "at least 1, up to 0x100000005");
+        assertThat(unasked.out())
+                .contains("The server's log is damaged", "at least 1, up to 0x100000005");
         assertThat(refused(unasked)).contains("add --at 0x100000003");
         assertThat(succeeded(Run.of("rescue", config, "--yes", "--at", "0x100000003")))
                 .contains("zabra server " + config);
@@ -538,6 +539,6 @@ final class RestorePlanTest {
 
         now += 1;
         assertThat(succeeded(restore(member("other", "/a", 4), options)))
-                .containsPattern("This discards (an unknown number of transactions|all data)");
+                .containsPattern("none, some or all of the server's writes|This discards all data");
     }
 }

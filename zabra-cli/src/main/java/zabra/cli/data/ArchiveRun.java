@@ -75,10 +75,11 @@ final class ArchiveRun {
                         .put("end", RestoreText.point(archive.end()).json());
         clusters.addTo(json);
         if (replaced.isPresent()) {
-            report.say(
-                    names.differ()
-                            ? "This discards all data of this server."
-                            : "This discards " + RestoreText.transactions(discarded) + ".");
+            if (names.differ()) {
+                report.say("This discards all data of this server.");
+            } else {
+                text.sayDiscarded(discarded, "");
+            }
             text.sayReplaced(replaced.get());
             json.put("replaced", RestoreText.point(replaced.get()).json())
                     .put("discarded", RestoreText.json(discarded));

@@ -52,10 +52,7 @@ record BackRun(Report report, RestoreText text, RestoreTool tool, RestoreOptions
 
     private void describe(WayBack way, JsonObject json) throws IOException {
         LaterWrites later = way.discarded();
-        report.say(
-                "This discards what was written after the restore: "
-                        + RestoreText.transactions(later)
-                        + ".");
+        text.sayDiscardedSinceRestore(later);
         json.put("discarded", RestoreText.json(later));
         way.replaced()
                 .ifPresent(present -> {

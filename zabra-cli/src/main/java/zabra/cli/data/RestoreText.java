@@ -18,6 +18,11 @@ import zabra.tools.recovery.ShellLine;
 
 /** The lines that all kinds of restore print. */
 final class RestoreText {
+    private static final String UNCOUNTED =
+            "The log does not show whether none, some or all of the server's writes are affected."
+                    + " That is usual after a restore, or after a copy from the leader. The present"
+                    + " data is kept as a saved copy.";
+
     private final Report report;
     private final RestoreTool tool;
     private volatile boolean replacing;
@@ -39,12 +44,35 @@ final class RestoreText {
         return number + " " + noun + (number == 1 ? "" : "s");
     }
 
+    /**
+     * @param znodes continues the sentence with the number of lost znodes; may be empty
+     */
+    void sayDiscarded(LaterWrites later, String znodes) {
+        report.say(
+                isUncounted(later)
+                        ? "This discards any writes of this server that the restored tree lacks"
+                                + znodes
+                                + ".\n"
+                                + UNCOUNTED
+                        : "This discards " + transactions(later) + znodes + ".");
+    }
+
+    void sayDiscardedSinceRestore(LaterWrites later) {
+        report.say(
+                "This discards what was written after the restore"
+                        + (isUncounted(later)
+                                ? ".\n" + UNCOUNTED
+                                : ": " + transactions(later) + "."));
+    }
+
+    private static boolean isUncounted(LaterWrites later) {
+        return later.count() == 0 && !later.isComplete();
+    }
+
     /** For example {@code 420 transactions of the last 3 minutes}. */
-    static String transactions(LaterWrites later) {
+    private static String transactions(LaterWrites later) {
         if (later.count() == 0) {
-            return later.isComplete()
-                    ? "0 transactions"
-                    : "an unknown number of transactions, perhaps all";
+            return "0 transactions";
         }
         return (later.isComplete() ? "" : "at least ")
                 + count(later.count(), "transaction")

@@ -121,7 +121,7 @@ record TreeRun(Report report, RestoreText text, RestoreTool tool, RestoreOptions
             String count =
                     znodes.map(each -> ", and " + RestoreText.count(each.discarded(), "znode"))
                             .orElse("");
-            report.say("This discards " + RestoreText.transactions(later) + count + ".");
+            text.sayDiscarded(later, count);
             znodes.ifPresent(this::sayChanges);
         }
         if (znodes.isPresent()) {

@@ -138,13 +138,13 @@ public final class Rescue {
                                 : " becomes the only voter. These servers are removed: "
                                         + removed()
                                         + "."));
-        damage.ifPresent(text -> lines.add("Its log is damaged: " + text + "."));
+        damage.ifPresent(text -> lines.add("The server's log is damaged: " + text + "."));
         lines.add(
                 (damage.isEmpty() && discarded.count() == 0
-                                ? "Its last transaction is "
+                                ? "The server's last transaction is "
                                 : "The last transaction that it keeps is ")
                         + last
-                        + ". Every write that the others committed after it is lost.");
+                        + ". Every write that the other servers committed later is lost.");
         if (discarded.count() > 0) {
             lines.add(
                     "Later transactions in its own log that are lost: at least "
@@ -156,11 +156,13 @@ public final class Rescue {
         }
         if (acceptedEpoch > Zxid.epoch(last.zxid())) {
             lines.add(
-                    "It has seen the later epoch "
+                    "The server has seen a later election (epoch "
                             + acceptedEpoch
-                            + ", but has no transaction of it.");
+                            + "), but no write after it. Another server may have later writes.");
         }
-        lines.add("Its last transactions count as committed, even if no client got their replies.");
+        lines.add(
+                "The server's last transactions count as committed, even if no client got their"
+                        + " replies.");
         lines.add(tree.text());
         lines.add(
                 file + " gets the new members, standaloneEnabled=false and reconfigEnabled=true.");

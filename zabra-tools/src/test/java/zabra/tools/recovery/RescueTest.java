@@ -66,7 +66,7 @@ final class RescueTest {
         Rescue rescue = plan("");
 
         assertThat(String.join("\n", rescue.plan()))
-                .contains("Its log is damaged: ", "log.4", "that it keeps is 0x4 (")
+                .contains("The server's log is damaged: ", "log.4", "that it keeps is 0x4 (")
                 .contains("are lost: at least 4, up to 0x9 (");
         assertThat(rescue.apply().resolve("version-2/log.8")).exists();
         assertThat(ScriptedServer.treeAt(home.resolve("zoo.cfg"), "end").tree().digest())
