@@ -226,13 +226,16 @@ final class ZabraCommand implements Runnable {
                             ? ". To start a server, use: zabra server zoo.cfg"
                             : "");
         }
-        return "'"
-                + word
-                + "' is one argument too many. "
-                + (word.matches("\\S+:\\d+")
-                                && command.getCommandSpec().findOption("--server") != null
-                        ? "Write --server before the address of a server"
-                        : "Put quotes around a value that contains spaces");
+        return "'" + word + "' is one argument too many. " + cure(word, command.getCommandSpec());
+    }
+
+    private static String cure(String extraWord, CommandSpec command) {
+        if (extraWord.matches("\\S+:\\d+") && command.findOption("--server") != null) {
+            return "Write --server before the address of a server";
+        }
+        return extraWord.endsWith(".cfg") && command.findOption("--local") != null
+                ? "Write --local before the path of a zoo.cfg"
+                : "Put quotes around a value that contains spaces";
     }
 
     /** The parser names Java's types, and lists the constants of an enum. */

@@ -297,6 +297,7 @@ final class CommandLineTest {
                 "start|is not a command. To start a server, use: zabra server zoo.cfg",
                 "set /a two words|is one argument too many. Put quotes around a value",
                 "get /a zk1:2181|is one argument too many. Write --server before the address",
+                "ls /a conf/zoo.cfg|is one argument too many. Write --local before the path",
                 "get /a -s http://zk1:2181|is a URL; expected HOST:PORT",
                 "limit set|Give the limit a name, as in: zabra limit set batch"
             })

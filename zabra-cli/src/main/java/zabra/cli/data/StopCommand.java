@@ -68,7 +68,10 @@ public final class StopCommand extends Subcommand {
         }
         List<String> names = candidates.stream().map(Path::toString).toList();
         if (holders.isEmpty()) {
-            throw new IOException("no server is using " + String.join(" or ", names));
+            throw new IOException(
+                    "no Zabra server is using "
+                            + String.join(" or ", names)
+                            + ". If ZooKeeper runs there, stop it with its own script or service");
         }
         if (holders.size() > 1) {
             throw new IOException(

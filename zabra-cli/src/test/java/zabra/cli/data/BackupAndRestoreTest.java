@@ -242,7 +242,7 @@ class BackupAndRestoreTest {
     @Test
     void nobodyIsToldToStopWhereNobodyRuns() throws IOException {
         assertThat(execute(new StopCommand(), directory)).isEqualTo(1);
-        assertThat(err.toString()).contains("no server is using " + directory);
+        assertThat(err.toString()).contains("no Zabra server is using " + directory);
     }
 
     private static List<String> names(Path directory) throws IOException {

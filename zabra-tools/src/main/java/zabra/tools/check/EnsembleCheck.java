@@ -221,8 +221,11 @@ final class EnsembleCheck {
                         "server-identity",
                         "Server "
                                 + said.getAsLong()
-                                + " answers here, so another server was not asked.",
-                        "Name each server once: zabra check HOST:PORT,HOST:PORT,…");
+                                + " answers here, so the check has not reached one of the other"
+                                + " servers.",
+                        "If the servers have different client ports, end each server.N line of"
+                                + " zoo.cfg with ;PORT. Or name each server once: zabra check"
+                                + " HOST:PORT,HOST:PORT,…");
             }
         }
     }
@@ -263,10 +266,10 @@ final class EnsembleCheck {
         if (fragile && serving.size() < servers.size()) {
             report.blocker(
                     "ensemble-fragile",
-                    "No quorum is left while one of these is replaced: "
+                    "The ensemble serves nobody if you now stop one of these servers: "
                             + String.join(", ", needed)
-                            + ". Nobody is served until it is back.",
-                    "Bring the other servers back first.");
+                            + ".",
+                    "First bring back each server that does not serve.");
         }
     }
 

@@ -72,9 +72,11 @@ public final class LocalTarget {
         if (!LocalSocket.isOwn(lock)) {
             String owner = Files.getOwner(lock).getName();
             throw new IOException(
-                    "only the user who runs the server has local access. Its files belong to "
+                    "only the user who runs the server has local access. The server's files belong"
+                            + " to the user "
                             + owner
-                            + ": run this as that user, for example with sudo -u");
+                            + ". Run this command as that user, for example with sudo -u "
+                            + owner);
         }
         OptionalLong process = DirectoryLock.holder(dirs.snapshotFiles());
         if (process.isEmpty()) {

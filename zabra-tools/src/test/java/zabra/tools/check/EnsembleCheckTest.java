@@ -151,7 +151,7 @@ class EnsembleCheckTest {
         assertThat(check()).isEqualTo(1);
         assertThat(out.toString())
                 .contains("It does not answer")
-                .contains("No quorum is left while one of these is replaced: Server 2, Server 3");
+                .contains("serves nobody if you now stop one of these servers: Server 2, Server 3");
     }
 
     @Test
