@@ -26,10 +26,12 @@ public final class PeriodicTask implements AutoCloseable {
                         Thread.ofPlatform().daemon().name(name).factory());
     }
 
-    /** Runs the task after each pause, until {@link #close}. */
-    public void start(Duration pause, Runnable task) {
-        timer.scheduleWithFixedDelay(
-                () -> run(task), pause.toNanos(), pause.toNanos(), TimeUnit.NANOSECONDS);
+    /** Runs the task after each pause, until {@link #close}. It does nothing after that. */
+    public synchronized void start(Duration pause, Runnable task) {
+        if (!timer.isShutdown()) {
+            timer.scheduleWithFixedDelay(
+                    () -> run(task), pause.toNanos(), pause.toNanos(), TimeUnit.NANOSECONDS);
+        }
     }
 
     /** Runs a task once, after the one that is running. It does nothing after {@link #close}. */

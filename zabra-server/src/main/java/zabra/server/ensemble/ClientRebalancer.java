@@ -3,6 +3,7 @@ package zabra.server.ensemble;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import zabra.network.client.ClientListener;
@@ -28,6 +29,7 @@ public final class ClientRebalancer implements AutoCloseable {
     private volatile boolean asked;
     private int movedSoFar;
     private final PeriodicTask timer = new PeriodicTask("client spread");
+    private final AtomicBoolean timerRuns = new AtomicBoolean();
 
     /**
      * @param always whether it runs without a request
@@ -46,12 +48,21 @@ public final class ClientRebalancer implements AutoCloseable {
     }
 
     public void start() {
-        timer.start(Duration.ofSeconds(1), this::work);
+        if (always) {
+            startTimer();
+        }
+    }
+
+    private void startTimer() {
+        if (timerRuns.compareAndSet(false, true)) {
+            timer.start(Duration.ofSeconds(1), this::work);
+        }
     }
 
     /** Requests rebalancing. Returns this server's client count and its fair share. */
     public Map<String, Integer> ask() {
         asked = true;
+        startTimer();
         return Map.of("clients", movable().size(), "share", sessions() / Math.max(1, servers()));
     }
 
