@@ -29,6 +29,21 @@ HEADLINES = {
     "W21 heap": "Heap for a million znodes",
     "W21 restart": "Restart with them",
 }
+COLD = {
+    "W24 idle CPU": "50 sessions, one write a second: CPU of a server",
+    "W24 idle memory": "The same: memory of a server",
+    "W24 burst CPU": "100 watchers read 3 MB 20 times: CPU",
+    "W19 reads CPU": "The same on warm servers",
+    "W24 burst p99": "Meanwhile: p99 of a bystander",
+    "W19 reads p99": "The same on warm servers",
+    "W25 deployment": "1,000 instances start, and watch each other: until each knows all",
+    "W25 limited": "The same with a limit",
+    "W25 deployment CPU": "Meanwhile: CPU",
+    "W25 limited CPU": "The same with a limit",
+    "W25 deployment p99": "Meanwhile: p99 of a bystander",
+    "W25 limited p99": "The same with a limit",
+    "W25 restart": "All servers restart: until the last instance is back",
+}
 ROUNDS_MIN = 5
 
 
@@ -108,11 +123,18 @@ def headline_lines(lines: dict[str, Line]) -> list[tuple[str, Line]]:
     ]
 
 
+def compared(title: str, line: Line) -> list[str]:
+    return [title, line["unit"], cell(line, "zabra"), cell(line, better_reference(line)), factor(line)]
+
+
+def cold_table(lines: dict[str, Line]) -> str:
+    """A round of W25 takes minutes, so this table shows rows with few rounds, too, and says how many."""
+    rows = [[*compared(title, lines[key]), str(rounds(lines[key]))] for key, title in COLD.items() if key in lines]
+    return table(["", "unit", "Zabra", "ZooKeeper", "factor", "rounds"], 2, rows)
+
+
 def headlines(lines: dict[str, Line], facts: dict[str, Any]) -> str:
-    rows = [
-        [title, line["unit"], cell(line, "zabra"), cell(line, better_reference(line)), factor(line)]
-        for title, line in headline_lines(lines)
-    ]
+    rows = [compared(title, line) for title, line in headline_lines(lines)]
     runs = [value for _, line in headline_lines(lines) for values in line["values"].values() for value in values]
     return (
         table(["", "unit", "Zabra", "ZooKeeper", "factor"], 2, rows)
@@ -177,4 +199,5 @@ def write(lines: dict[str, Line], facts: dict[str, Any]) -> None:
     if not headline_lines(lines):
         return
     replace_section(COMPARISON, "headlines", "bench/compare", headlines(lines, facts))
+    replace_section(COMPARISON, "cold", "bench/compare", cold_table(lines))
     (DOCS / "benchmarks.svg").write_text(chart(lines))

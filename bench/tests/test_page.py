@@ -45,6 +45,17 @@ class Page(unittest.TestCase):
         row["values"]["zabra"].pop()
         self.assertFalse(page.headline_lines({"W16 locks": row}))
 
+    def test_a_cold_row_stands_above_its_warm_row_and_shows_its_rounds(self) -> None:
+        warm, cold = line("less", {"zabra": 1, "reference": 2}), line("less", {"zabra": 3})
+        del cold["values"]["zabra"][1:]
+        self.assertEqual(
+            [
+                "| 100 watchers read 3 MB 20 times: CPU | ms | 3 | – | – | 1 |",
+                "| The same on warm servers | ms | 1 ±0% | 2 ±0% | 2.0 | 5 |",
+            ],
+            page.cold_table({"W19 reads CPU": warm, "W24 burst CPU": cold}).splitlines()[2:],
+        )
+
     def test_the_bar_of_a_worse_row_points_left(self) -> None:
         lines = {
             "W21 heap": line("less", {"zabra": 1, "reference": 2}),
