@@ -52,9 +52,8 @@ public final class LocalAccess {
             ClientListener listener, Path dataDir, AuditLog audit) {
         List<String> problems = new ArrayList<>();
         try {
-            List<Path> places = places(TEMPORARY, dataDir);
-            places.forEach(LocalAccess::removeStale);
-            for (Path file : places) {
+            removeSockets(dataDir);
+            for (Path file : places(TEMPORARY, dataDir)) {
                 try {
                     LocalSocket socket = LocalSocket.open(listener, file, () -> record(audit));
                     LOG.info("The system user of this server is the super user at {}", file);
@@ -71,6 +70,11 @@ public final class LocalAccess {
                         + " or set local.access=false",
                 String.join("; ", problems));
         return Optional.empty();
+    }
+
+    /** Deletes the socket that a killed server with this {@code dataDir} has left, if any. */
+    public static void removeSockets(Path dataDir) throws IOException {
+        places(TEMPORARY, dataDir).forEach(LocalAccess::removeStale);
     }
 
     private static void removeStale(Path file) {

@@ -3,9 +3,11 @@ package zabra.tools.dev;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import zabra.server.ports.LocalAccess;
 
 /** Reads the logs of temporary servers, and deletes their directories. */
 public final class ServerFiles {
@@ -21,11 +23,17 @@ public final class ServerFiles {
         }
     }
 
-    /** Deletes a directory with everything in it, if it exists. */
+    /**
+     * Deletes a directory with everything in it, if it exists. Also deletes the sockets in /tmp of
+     * killed servers whose data were in that directory.
+     */
     public static void delete(Path directory) throws IOException {
         if (Files.exists(directory)) {
             try (Stream<Path> files = Files.walk(directory)) {
                 for (Path file : files.toList().reversed()) {
+                    if (Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
+                        LocalAccess.removeSockets(file);
+                    }
                     Files.deleteIfExists(file);
                 }
             }

@@ -1,0 +1,33 @@
+package zabra.tools.dev;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import zabra.server.ports.LocalAccess;
+
+/** What remains of temporary servers. */
+class ServerFilesTest {
+    @TempDir Path directory;
+
+    @Test
+    void deletesTheSocketOfAKilledServerWithItsData() throws Exception {
+        Path servers = directory.resolve("servers");
+        Path data = Files.createDirectories(servers.resolve("data"));
+        Path socket = LocalAccess.places(LocalAccess.TEMPORARY, data).getFirst();
+        try (ServerSocketChannel killed = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+            killed.bind(UnixDomainSocketAddress.of(socket));
+        }
+        assertThat(socket).exists();
+
+        ServerFiles.delete(servers);
+
+        assertThat(servers).doesNotExist();
+        assertThat(socket).doesNotExist();
+    }
+}
