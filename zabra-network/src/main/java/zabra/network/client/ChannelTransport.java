@@ -13,10 +13,11 @@ import io.netty.channel.unix.UnixChannel;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import zabra.network.sasl.SaslServers;
+import zabra.network.timer.ChannelTimer;
 import zabra.peer.port.SaslExchange;
 import zabra.peer.port.Transport;
 import zabra.protocol.Id;
@@ -25,7 +26,7 @@ import zabra.protocol.Id;
 final class ChannelTransport implements Transport {
     private static final int CHUNK_BYTES = 256 << 10;
     private static final int FIRST_BYTES = 1024;
-    private static final int LINGER_SECONDS = 10;
+    private static final Duration LINGER = Duration.ofSeconds(10);
 
     /**
      * For this many bytes, another buffer costs less than copying the last one into a larger one.
@@ -177,7 +178,7 @@ final class ChannelTransport implements Transport {
         channel.config().setAutoRead(false);
         closeAfter(rest);
         // A client that does not read its last words must not hold the socket for ever.
-        channel.eventLoop().schedule(() -> channel.close(), LINGER_SECONDS, TimeUnit.SECONDS);
+        ChannelTimer.schedule(channel, LINGER, channel::close);
     }
 
     /** Writes the last bytes, however long the client takes to read them, and closes. */

@@ -1,7 +1,9 @@
 package zabra.network.http;
 
 import io.netty.channel.Channel;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import zabra.network.timer.ChannelTimer;
 
 /** Closes a connection that makes no progress. */
 final class IdleTimeout {
@@ -31,7 +33,7 @@ final class IdleTimeout {
         if (left <= 0) {
             channel.close();
         } else if (channel.isOpen()) {
-            channel.eventLoop().schedule(this::look, left, TimeUnit.NANOSECONDS);
+            ChannelTimer.schedule(channel, Duration.ofNanos(left), this::look);
         }
     }
 }

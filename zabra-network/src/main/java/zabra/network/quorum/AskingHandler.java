@@ -7,8 +7,9 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 import java.util.function.Consumer;
+import zabra.network.timer.ChannelTimer;
 import zabra.protocol.MarshallingException;
 import zabra.protocol.quorum.AuthPacket;
 import zabra.protocol.quorum.AuthPacket.Status;
@@ -95,8 +96,10 @@ final class AskingHandler extends ChannelInboundHandlerAdapter {
                 who = "it claims to be server " + first.sid() + "; ";
                 introduction = null;
                 if (!demands) {
-                    ctx.executor()
-                            .schedule(() -> passSilent(ctx), SILENCE_MILLIS, TimeUnit.MILLISECONDS);
+                    ChannelTimer.schedule(
+                            ctx.channel(),
+                            Duration.ofMillis(SILENCE_MILLIS),
+                            () -> passSilent(ctx));
                 }
             }
             if (!authenticates) {

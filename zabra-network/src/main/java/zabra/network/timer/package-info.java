@@ -1,2 +1,2 @@
-/** Runs periodic tasks. */
+/** Runs periodic tasks, and the timeouts of connections. */
 package zabra.network.timer;

@@ -7,8 +7,8 @@ import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.SingleThreadIoEventLoop;
+import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollIoHandler;
 import io.netty.channel.epoll.EpollSocketChannel;
@@ -26,15 +26,27 @@ import org.junit.jupiter.api.Test;
 
 /** A plain epoll socket, to which the transport writes directly. */
 final class ChannelTransportTest {
-    private EventLoopGroup group;
+    private Loop group;
     private Channel channel;
     private ChannelTransport transport;
     private Socket client;
 
+    private static final class Loop extends SingleThreadIoEventLoop {
+        Loop() {
+            super(null, Thread.ofPlatform().factory(), EpollIoHandler.newFactory());
+        }
+
+        boolean hasTimer() {
+            return submit(() -> nextScheduledTaskDeadlineNanos() != -1)
+                    .syncUninterruptibly()
+                    .getNow();
+        }
+    }
+
     @BeforeEach
     void connect() throws IOException {
         assumeTrue(Epoll.isAvailable());
-        group = new MultiThreadIoEventLoopGroup(1, EpollIoHandler.newFactory());
+        group = new Loop();
         try (ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             channel =
                     new Bootstrap()
@@ -50,6 +62,8 @@ final class ChannelTransportTest {
             client = port.accept();
         }
         client.setSoTimeout(60_000);
+        new EmbeddedChannel(new ConnectionLimits(ConnectionOptions.DEFAULT, 1))
+                .writeInbound(channel);
         transport = new ChannelTransport(channel, () -> {}, false, List.of(), null);
     }
 
@@ -106,5 +120,17 @@ final class ChannelTransportTest {
         client.close();
         send(new byte[] {7});
         assertThat(channel.closeFuture().awaitUninterruptibly(60, TimeUnit.SECONDS)).isTrue();
+    }
+
+    @Test
+    void theTimeoutForTheLastBytesEndsWhenTheClientHasReadThem() throws IOException {
+        byte[] large = new byte[16 << 20];
+        send(large);
+        group.execute(transport::closeAfterFlush);
+        assertThat(group.hasTimer()).isTrue();
+
+        assertThat(client.getInputStream().readAllBytes()).hasSameSizeAs(large);
+        channel.closeFuture().awaitUninterruptibly();
+        assertThat(group.hasTimer()).as("a timer keeps the closed connection").isFalse();
     }
 }
