@@ -22,6 +22,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import zabra.cli.InProcess;
 import zabra.client.WatchMode;
 import zabra.client.ZabraClient;
 import zabra.interop.aging.Counts.Of;
@@ -40,6 +41,12 @@ final class AgingTest {
     private static final Path OUTPUT = Path.of(System.getProperty("aging.output", "target/aging"));
     private static final Duration ROUND = Duration.ofSeconds(10);
     private static final int SAMPLES = 90;
+
+    /**
+     * Each election renews the timeouts of all sessions, so abandoned sessions pile up during the
+     * rounds. A sample waits until only the long session and a few of the commands are left.
+     */
+    private static final int SESSIONS_MAX = 10;
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
@@ -84,6 +91,10 @@ final class AgingTest {
         assertThat(curves.all().stream().filter(curve -> !curve.isFlat()))
                 .as("the curves that rise; see %s", OUTPUT.toAbsolutePath())
                 .isEmpty();
+        assertThat(installation.loggedErrors()).isEmpty();
+        InProcess verify =
+                InProcess.run(List.of("verify", installation.store().toString(), "--max-age=2m"));
+        assertThat(verify.code()).as(verify.output()).isZero();
     }
 
     /** One session lives through all elections, with a watch that fires all the time. */
@@ -139,6 +150,7 @@ final class AgingTest {
         String suffix = "-quarter" + Math.min(4, 1 + 4 * second / LENGTH.toSeconds()) + ".txt";
         assertThat(installation.backup().isAlive()).as("the backup runs").isTrue();
         installation.ensemble().awaitAll();
+        Operator.await("the abandoned sessions have expired", () -> sessions() < SESSIONS_MAX);
         Map<String, Map<Quantity, Long>> samples = new LinkedHashMap<>();
         for (Member server : installation.ensemble().members()) {
             String name = "server" + server.id();
@@ -148,6 +160,11 @@ final class AgingTest {
         samples.put("backup", Sampler.ofProcess(backup, OUTPUT.resolve("backup" + suffix)));
         samples.forEach((name, sample) -> curves.add(name, second, sample));
         return true;
+    }
+
+    private int sessions() throws IOException {
+        int port = installation.ensemble().leader().port();
+        return Integer.parseInt(FourLetterWord.monitor(port).get("global_sessions"));
     }
 
     private void countFiles() throws IOException {

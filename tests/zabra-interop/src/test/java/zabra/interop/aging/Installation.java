@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import javax.security.auth.Subject;
@@ -194,6 +195,16 @@ final class Installation {
 
     Process backup() {
         return backup;
+    }
+
+    List<String> loggedErrors() throws IOException {
+        List<String> errors = new ArrayList<>();
+        for (Member server : ensemble.members()) {
+            try (Stream<String> lines = Files.lines(server.directory().resolve("server.log"))) {
+                lines.filter(line -> line.contains(" ERROR ")).forEach(errors::add);
+            }
+        }
+        return errors;
     }
 
     Path store() {
