@@ -103,7 +103,10 @@ public final class ClientRebalancer implements AutoCloseable {
         }
         asked = false;
         if (movedSoFar > 0) {
-            LOG.info("{} clients have moved with their sessions, {} stay", movedSoFar, own);
+            LOG.info(
+                    "Disconnected {} clients to spread them; {} are connected here now",
+                    movedSoFar,
+                    own);
             movedSoFar = 0;
         }
     }
