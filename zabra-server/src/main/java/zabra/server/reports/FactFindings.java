@@ -199,9 +199,9 @@ record FactFindings(Optional<Membership> members, List<MemberStatus> servers) {
                 "Limits, disks, certificates, ACLs and saved copies could not be seen.",
                 server.version().startsWith("ZooKeeper")
                         ? "ZooKeeper does not tell them. Run zabra check zoo.cfg on its machine."
-                        : "With access rules or a required login, ask as an administrator, or add"
-                              + " safe to 4lw.commands.whitelist: docs/status.md#who-may-ask."
-                              + " Otherwise update a release before 0.4.0, or look at the server's"
-                              + " disk.");
+                        : "With access rules or a required login, ask as an administrator. That"
+                                + " needs a quorum, so a monitor needs safe in"
+                                + " 4lw.commands.whitelist: docs/status.md#who-may-ask. Otherwise"
+                                + " update a release before 0.4.0, or look at the server's disk.");
     }
 }

@@ -122,14 +122,17 @@ final class EnsembleMessages {
         lines.add(
                 "Start server "
                         + newcomer.sid()
-                        + " with a copy of another server's zoo.cfg, with these lines in the place"
-                        + " of its server lines or its dynamicConfigFile line:");
+                        + " with a copy of another server's zoo.cfg. In the copy, replace the"
+                        + " server lines or the dynamicConfigFile line with these lines:");
         lines.add("  reconfigEnabled=true");
         for (Member member : change.present().members().values()) {
             lines.add("  server." + member.sid() + "=" + withHost(member, status));
         }
         lines.add("  server." + newcomer.sid() + "=" + newcomer);
-        lines.add("and with " + newcomer.sid() + " in the file myid of its empty dataDir.");
+        lines.add(
+                "Before the start, write "
+                        + newcomer.sid()
+                        + " into the file myid of its empty dataDir.");
         return lines;
     }
 

@@ -98,7 +98,7 @@ public record MembershipChange(
             throw new IOException(
                     "Server "
                             + newcomer.sid()
-                            + " is a member already. To end with it in the place of server "
+                            + " is a member already. To finish the replacement of server "
                             + old.sid()
                             + ", type: zabra ensemble remove "
                             + old.sid());
