@@ -26,6 +26,7 @@ public final class Relay implements AutoCloseable {
     private static final long PAUSE_NANOS = 10_000_000;
 
     private final ServerSocket listener;
+    private final InetSocketAddress source;
     private final InetSocketAddress target;
     private final long patienceNanos;
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
@@ -36,15 +37,23 @@ public final class Relay implements AutoCloseable {
 
     /** Listens at once; {@code target} is dialed for each connection that comes. */
     public Relay(InetAddress address, int port, InetSocketAddress target) throws IOException {
-        this(address, port, target, Duration.ZERO);
+        this(address, port, new InetSocketAddress(0), target, Duration.ZERO);
     }
 
     /**
      * The same for a target that may listen a moment too late. Without a relay the dialer would be
      * refused, and try again; here it would find its connection closed.
+     *
+     * @param source where the target sees the connections come from
      */
-    Relay(InetAddress address, int port, InetSocketAddress target, Duration patience)
+    Relay(
+            InetAddress address,
+            int port,
+            InetSocketAddress source,
+            InetSocketAddress target,
+            Duration patience)
             throws IOException {
+        this.source = source;
         this.target = target;
         this.patienceNanos = patience.toNanos();
         listener = new ServerSocket();
@@ -121,6 +130,7 @@ public final class Relay implements AutoCloseable {
             Socket far = new Socket();
             sockets.add(far);
             try {
+                far.bind(source);
                 far.connect(target, DIAL_MILLIS);
                 return far;
             } catch (IOException e) {

@@ -56,14 +56,22 @@ final class RelayedNetwork implements Network {
     private List<Relay> relays(int from, int to) throws IOException {
         InetAddress near = InetAddress.getByName(address(from, to));
         InetAddress far = InetAddress.getLoopbackAddress();
+        // A server may call back where a connection came from. That way must have a relay, too.
+        InetSocketAddress source = new InetSocketAddress(address(to, from), 0);
         return List.of(
                 // ZooKeeper opens it when it leads.
                 new Relay(
                         near,
                         quorumPorts[to],
+                        source,
                         new InetSocketAddress(far, quorumPorts[to]),
                         Duration.ofSeconds(1)),
-                new Relay(near, electionPorts[to], new InetSocketAddress(far, electionPorts[to])));
+                new Relay(
+                        near,
+                        electionPorts[to],
+                        source,
+                        new InetSocketAddress(far, electionPorts[to]),
+                        Duration.ZERO));
     }
 
     private static String address(int from, int to) {
