@@ -255,6 +255,20 @@ final class LauncherTest {
     }
 
     @Test
+    void interruptedBuildIsNotReportedAsFailed() throws Exception {
+        Files.createFile(home.resolve("pom.xml"));
+        script(home.resolve("bin/maven"), "exit 130");
+        Outcome interrupted = run("version");
+        assertThat(interrupted.code()).isEqualTo(130);
+        assertThat(interrupted.lines()).noneMatch(line -> line.contains("failed"));
+
+        script(home.resolve("bin/maven"), "exit 1");
+        Outcome failed = run("version");
+        assertThat(failed.code()).isEqualTo(1);
+        assertThat(failed.lines().getLast()).contains("the build failed");
+    }
+
+    @Test
     void aChangedCheckoutThatCannotBeBuiltSaysHowToRunWhatWasBuilt() throws Exception {
         Files.createFile(home.resolve("pom.xml"));
         Path target = home.resolve("zabra-cli/target");
