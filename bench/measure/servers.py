@@ -1,5 +1,6 @@
 """Starts the servers that are compared: alone or three of them, fresh or on what another left."""
 
+import contextlib
 import functools
 import os
 import re
@@ -152,8 +153,11 @@ class Ensemble:
         die(f"no server of {self.name} leads")
 
     def __enter__(self):
-        for server in self.servers:
-            server.wait_until_serving()
+        with contextlib.ExitStack() as on_failure:
+            on_failure.push(self)
+            for server in self.servers:
+                server.wait_until_serving()
+            on_failure.pop_all()
         return self
 
     def __exit__(self, *ignored):
