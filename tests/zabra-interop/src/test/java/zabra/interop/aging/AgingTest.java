@@ -41,6 +41,7 @@ final class AgingTest {
     private static final Path OUTPUT = Path.of(System.getProperty("aging.output", "target/aging"));
     private static final Duration ROUND = Duration.ofSeconds(10);
     private static final int SAMPLES = 90;
+    private static final int TLS_RECORD_BYTES = 16 << 10;
 
     /**
      * Each election renews the timeouts of all sessions, so abandoned sessions pile up during the
@@ -75,6 +76,9 @@ final class AgingTest {
         try (ZabraClient resident = connectResident()) {
             long session = resident.sessionId();
             fillRecentTransactions(resident);
+            for (Member server : installation.ensemble().members()) {
+                Operator.await(server + " has all its TLS buffers", () -> fillTlsBuffers(server));
+            }
             age();
             resident.sync("/").await();
             assertThat(resident.sessionId()).as("the long session").isEqualTo(session);
@@ -118,6 +122,22 @@ final class AgingTest {
             client.set(Visitors.ROOT, new byte[50_000], ZabraClient.ANY_VERSION).await();
         }
         client.set(Visitors.ROOT, null, ZabraClient.ANY_VERSION).await();
+    }
+
+    /**
+     * Netty keeps a chunk of up to 528 KiB for each size class of the TLS records that it joins
+     * from several pieces. A rare size that came late in the run would look like a leak. Here the
+     * end of a long value is joined with the next write.
+     */
+    private static boolean fillTlsBuffers(Member server) throws Exception {
+        try (ZabraClient client = ZabraClient.to("127.0.0.1:" + server.port()).connect()) {
+            for (int bytes = TLS_RECORD_BYTES; bytes < 2 * TLS_RECORD_BYTES; bytes += 50) {
+                var large = client.set(Visitors.ROOT, new byte[bytes], ZabraClient.ANY_VERSION);
+                client.set(Visitors.ROOT, null, ZabraClient.ANY_VERSION).await();
+                large.await();
+            }
+        }
+        return true;
     }
 
     private void age() throws Exception {
