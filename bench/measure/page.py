@@ -136,10 +136,11 @@ def cold_table(lines: dict[str, Line]) -> str:
 def headlines(lines: dict[str, Line], facts: dict[str, Any]) -> str:
     rows = [compared(title, line) for title, line in headline_lines(lines)]
     runs = [value for _, line in headline_lines(lines) for values in line["values"].values() for value in values]
+    days = " to ".join(sorted({facts["date"], facts.get("lastDate", facts["date"])}))
     return (
         table(["", "unit", "Zabra", "ZooKeeper", "factor"], 2, rows)
-        + f"\n\n{facts['date']}, commit {facts['commit']}, JDK {facts['java']}, {facts['machine']}."
-        + f" An fdatasync of 4 KiB takes {facts['fsyncMicros']:.0f} µs."
+        + f"\n\n{days}, commit {facts['commit']}, JDK {facts['java']}, {facts['machine']}."
+        + f" An fdatasync of 4 KiB takes {facts['fsyncMicros']:.0f} µs at best."
         + f" {sum(bool(run['void']) for run in runs)} of the {len(runs)} runs were [disturbed](../bench/README.md#method)."
     )
 

@@ -24,7 +24,7 @@ class Sheet:
             earlier = json.loads(store.read_text())
             self.stored["seconds"] = earlier["seconds"]
             if not fresh and continues(earlier["facts"], facts):
-                self.stored = earlier
+                self.stored, facts = earlier, of_all_calls(earlier["facts"], facts)
         self.stored["facts"] = facts
         self.lines, self.announced = self.stored["lines"], {}
         self.round = 1
@@ -71,3 +71,9 @@ def continues(earlier, facts):
     """Whether what is measured now belongs to the stored table."""
     same = all(earlier[name] == facts[name] for name in ("commit", "how", "machine"))
     return same and not facts["commit"].endswith(CHANGED)
+
+
+def of_all_calls(earlier, facts):
+    """The days of the first and of the last call, and the fastest fdatasync that any call has seen."""
+    fastest = min(earlier["fsyncMicros"], facts["fsyncMicros"])
+    return earlier | {"lastDate": facts["date"], "fsyncMicros": fastest}

@@ -17,6 +17,7 @@ from measure.rows import rates, snapshots, tls, tree  # noqa: E402
 sheet.say = tree.say = lambda text: None
 
 FACTS = {"commit": "abc1234", "date": "2026-01-01", "how": "duration=3", "machine": "2 cores"}
+FACTS |= {"java": "25", "fsyncMicros": 100}
 
 
 class Rounds(unittest.TestCase):
@@ -44,6 +45,17 @@ class Rounds(unittest.TestCase):
         self.assertEqual(0, self.call(1, 2))
         self.assertEqual(2, self.call(3))
         self.assertEqual([1, 2, 3], self.values())
+
+    def test_the_caption_covers_all_calls(self):
+        def caption():
+            return page.headlines({}, json.loads(self.store.read_text())["facts"])
+
+        self.call(1)
+        self.call(2)
+        self.assertIn("\n2026-01-01, commit", caption())
+        self.call(3, date="2026-01-02", fsyncMicros=160)
+        self.assertIn("\n2026-01-01 to 2026-01-02, commit", caption())
+        self.assertIn("takes 100 µs", caption())
 
     def test_a_table_never_mixes_commits_or_machines(self):
         for changed in ({"commit": "def5678"}, {"machine": "4 cores"}):
