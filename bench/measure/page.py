@@ -38,9 +38,9 @@ COLD = {
     "W19 reads p99": "The same on warm servers",
     "W25 deployment": "1,000 instances start, and watch each other: until each knows all",
     "W25 limited": "The same with a limit",
-    "W25 deployment CPU": "Meanwhile: CPU",
+    "W25 deployment CPU": "That deployment: CPU",
     "W25 limited CPU": "The same with a limit",
-    "W25 deployment p99": "Meanwhile: p99 of a bystander",
+    "W25 deployment p99": "That deployment: p99 of a bystander",
     "W25 limited p99": "The same with a limit",
     "W25 restart": "All servers restart: until the last instance is back",
 }
