@@ -1,0 +1,42 @@
+"""How the benchmark scripts end after a signal or a wrong option."""
+
+import signal
+import subprocess
+import sys
+import unittest
+from pathlib import Path
+
+BENCH = Path(__file__).resolve().parent.parent
+SIGNALS_ITSELF = """
+import signal, sys
+from measure.script import run_script
+
+def main():
+    try:
+        signal.raise_signal(int(sys.argv[1]))
+    finally:
+        print("servers stopped")
+
+# A shell starts a background job with SIGINT ignored.
+signal.signal(signal.SIGINT, signal.default_int_handler)
+run_script(main)
+"""
+
+
+def python(*arguments: str) -> subprocess.CompletedProcess[str]:
+    return subprocess.run([sys.executable, *arguments], cwd=BENCH, capture_output=True, text=True, check=False)
+
+
+class ScriptTest(unittest.TestCase):
+    def test_a_signal_stops_the_servers_and_prints_one_line(self) -> None:
+        for number in (signal.SIGINT, signal.SIGTERM):
+            with self.subTest(signal=number.name):
+                ended = python("-c", SIGNALS_ITSELF, str(number.value))
+                self.assertEqual(ended.stdout, "servers stopped\n")
+                self.assertRegex(ended.stderr, r"\A.*: interrupted\n\Z")
+                self.assertEqual(ended.returncode, 130)
+
+    def test_rejoin_refuses_an_unknown_case(self) -> None:
+        ended = python("rejoin", "--absences", "history,empty", "--from", "missing.json")
+        self.assertIn("--absences takes one or more of history,behind,emptied", ended.stderr)
+        self.assertEqual(ended.returncode, 2)
