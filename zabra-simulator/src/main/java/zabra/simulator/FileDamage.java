@@ -34,7 +34,8 @@ final class FileDamage {
         for (long at = 0; at < faultyMillis; at += dice.between(1L, PAUSE_MILLIS_MAX)) {
             runUntil.accept(at);
             Machine machine = decaying == null ? dice.pick(machines) : decaying;
-            if (machine.isUp() && machines.stream().noneMatch(Machine::isDamaged)) {
+            if (machine.isUp()
+                    && machines.stream().noneMatch(each -> each.corruption().awaitsRepair())) {
                 damage(machine);
                 machine.start();
                 if (dice.oneIn(2)) {
@@ -52,7 +53,7 @@ final class FileDamage {
             machine.replaceDisk();
         } else {
             machine.crash();
-            machine.damage(prefix);
+            machine.corruption().damage(prefix);
         }
     }
 
@@ -63,9 +64,9 @@ final class FileDamage {
             machine.crash();
         }
         if (dice.oneIn(2)) {
-            machine.flipBit(prefix, 0, dice.between(0, dice.between(0, END_BYTES)));
+            machine.corruption().flipBit(prefix, 0, dice.between(0, dice.between(0, END_BYTES)));
         } else {
-            machine.flipBit(prefix, dice.between(0, 3), dice.between(0, 1 << 20));
+            machine.corruption().flipBit(prefix, dice.between(0, 3), dice.between(0, 1 << 20));
         }
     }
 }

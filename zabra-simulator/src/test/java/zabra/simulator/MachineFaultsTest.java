@@ -93,9 +93,10 @@ final class MachineFaultsTest {
         ensemble.complete(client.set("/a"));
         ensemble.run(100);
         follower.kill();
-        follower.flipBit("log.", 0, 100);
+        follower.corruption().flipBit("log.", 0, 100);
         ensemble.start(follower);
-        ensemble.await("it notices the damage", follower::isDamaged);
-        assertThat(ensemble.serving().machines()).noneMatch(Machine::isDamaged);
+        ensemble.await("it notices the damage", follower.corruption()::awaitsRepair);
+        assertThat(ensemble.serving().machines())
+                .noneMatch(each -> each.corruption().awaitsRepair());
     }
 }

@@ -2,17 +2,14 @@ package zabra.simulator.machine;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
-import zabra.peer.durable.Repair;
 import zabra.peer.replica.ZabAdapter;
 import zabra.protocol.quorum.LeaderPreference;
 import zabra.protocol.quorum.QuorumMessage.MoveAnswer;
@@ -55,6 +52,7 @@ public final class Machine {
     private final Tampering tampering;
     private final Drive logDrive;
     private final Drive dataDrive;
+    private final Corruption corruption;
     private final int lanes;
     private final boolean oneDirectory;
     private final NavigableSet<Long> startMillis = new TreeSet<>();
@@ -69,18 +67,8 @@ public final class Machine {
     private LeaderPreference preference = LeaderPreference.NORMAL;
     private boolean calm;
     private boolean stopping;
-    private boolean damaged;
     private boolean dataDiskFull;
     private RecoveryOptions recovery = RecoveryOptions.DEFAULT;
-
-    /** Whether the files may have a flipped bit that no server has noticed yet. */
-    private boolean decayed;
-
-    /** Whether a bit was flipped since the last complete start. */
-    private boolean justFlipped;
-
-    /** Those that the operator has not restored. */
-    private final List<MachineFiles.Flip> flips = new ArrayList<>();
 
     public Machine(
             MachineOptions.Place place,
@@ -101,6 +89,7 @@ public final class Machine {
         Dice hardware = dice.named("hardware");
         logDrive = new Drive(time, hardware, options.syncMicrosMax());
         dataDrive = new Drive(time, hardware, options.syncMicrosMax());
+        corruption = new Corruption(this, trace);
         lanes = hardware.oneIn(2) ? 1 : hardware.between(2, 3);
         oneDirectory = hardware.oneIn(3);
         files = MachineFiles.empty(name, oneDirectory);
@@ -152,6 +141,14 @@ public final class Machine {
 
     Drive dataDrive() {
         return dataDrive;
+    }
+
+    MachineFiles files() {
+        return files;
+    }
+
+    public Corruption corruption() {
+        return corruption;
     }
 
     /** What the wall clock would have shown at the beginning of the simulation. */
@@ -229,7 +226,7 @@ public final class Machine {
         leaveEarlierStarts();
         try {
             server = new ServerProcess(this, life, fuse, network, tampering);
-            justFlipped = false;
+            corruption.serverStarted();
         } catch (IOException e) {
             diskFailed("start", e);
         }
@@ -308,7 +305,7 @@ public final class Machine {
     public void replaceDisk() {
         loseDisk();
         recovery = new RecoveryOptions(false, false);
-        damaged = true;
+        corruption.diskReplaced();
         checks.diskReplaced(name);
     }
 
@@ -353,82 +350,6 @@ public final class Machine {
         return tree() != null
                 && (place.membership() == null
                         || member().zab().memberships().quorums().containsQuorum(sids));
-    }
-
-    /**
-     * Flips a bit in each file whose name has this prefix. It undoes that unless the next start has
-     * to copy a leader's state. The machine must be down.
-     */
-    public void damage(String prefix) {
-        List<MachineFiles.Bit> bits = new ArrayList<>();
-        for (String file : files.named(prefix)) {
-            bits.add(bit(file, dice.between(0, files.usedBytes(file) - 1)));
-        }
-        bits.forEach(MachineFiles.Bit::flip);
-        try {
-            Optional<StorageException> damage = files.damage();
-            damaged = damage.isPresent() && isRepairable(damage.get());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        if (damaged) {
-            trace.line(name, "has flipped bits: " + bits);
-        } else {
-            bits.forEach(MachineFiles.Bit::flip);
-        }
-    }
-
-    /**
-     * Flips one bit in the files of a machine that is down, whatever comes of it. If the server
-     * refuses to start, now or later, the operator restores the bits, and starts it again. Only one
-     * machine of an ensemble may get such bits, because two damaged servers may wait for each
-     * other.
-     *
-     * @param prefix {@code log.} or {@code snapshot.}
-     * @param age 0 for the newest such file, 1 for the one before; it wraps around
-     * @param bytesBack counts from the last byte that is in use, and wraps around, too
-     */
-    public void flipBit(String prefix, int age, int bytesBack) {
-        List<String> names = files.named(prefix).reversed();
-        if (!isUp() && !justFlipped && !names.isEmpty()) {
-            String file = names.get(age % names.size());
-            MachineFiles.Bit flipped =
-                    bit(file, Math.floorMod(-1 - bytesBack, files.usedBytes(file)));
-            flips.add(files.new Flip(flipped));
-            justFlipped = true;
-            decayed = true;
-            trace.line(name, "has a flipped bit: " + flipped);
-        }
-    }
-
-    /** Whether {@link #flipBit} has ever changed its files. */
-    public boolean hasDecayed() {
-        return decayed;
-    }
-
-    private MachineFiles.Bit bit(String file, int offset) {
-        return new MachineFiles.Bit(files.diskOf(file), file, offset, dice.between(0, 7));
-    }
-
-    /** Whether a server whose recovery has failed goes on, and copies a leader's state. */
-    boolean awaitsRepairOf(StorageException failure) throws IOException {
-        boolean awaits = (damaged || decayed) && isRepairable(failure);
-        damaged |= awaits;
-        return awaits;
-    }
-
-    private boolean isRepairable(StorageException failure) throws IOException {
-        return place.membership() != null
-                && Repair.isPossible(failure, disk(), place.membership(), place.sid());
-    }
-
-    /** Whether its files were damaged, and it has not copied a leader's state yet. */
-    public boolean isDamaged() {
-        return damaged;
-    }
-
-    void repaired() {
-        damaged = false;
     }
 
     /** The digests of the data on the disk and of each saved copy. Changes nothing. */
@@ -549,7 +470,7 @@ public final class Machine {
         return isUp()
                 && !isSlow()
                 && !stopping
-                && !damaged
+                && !corruption.awaitsRepair()
                 && !logDrive.hangs()
                 && (dataDiskWorks || place.membership() == null);
     }
@@ -622,17 +543,6 @@ public final class Machine {
         network.ended(ended, silently);
     }
 
-    /** Returns false if no file has a flipped bit. */
-    private boolean restoreBits() {
-        boolean any = false;
-        for (MachineFiles.Flip flip : flips.reversed()) {
-            any |= flip.undo();
-        }
-        flips.clear();
-        justFlipped = false;
-        return any;
-    }
-
     /** A server has met a flipped bit, and ends. */
     private void restartAfter(StorageException refusal) {
         trace("ends: " + refusal.problem());
@@ -648,7 +558,8 @@ public final class Machine {
                 crash();
             }
             case Violation violation -> throw violation;
-            case StorageException refused when decayed && (server != null || restoreBits()) ->
+            case StorageException refused
+                    when corruption.hasDecayed() && (server != null || corruption.restoreBits()) ->
                     restartAfter(refused);
             case StorageException refused ->
                     throw new Violation(

@@ -168,7 +168,7 @@ final class ServerProcess {
             UnfinishedCopy.discard(data, logs, () -> {});
             return recover(recovery, snapshots, epochs);
         } catch (StorageException e) {
-            if (!machine.awaitsRepairOf(e)) {
+            if (!machine.corruption().awaitsRepairOf(e)) {
                 throw e;
             }
             machine.trace("is damaged: " + e.problem());
@@ -202,7 +202,7 @@ final class ServerProcess {
                 recovering.log(),
                 alone ? -1 : machine.epochOnDisk("acceptedEpoch"),
                 alone ? -1 : machine.epochOnDisk("currentEpoch"));
-        machine.repaired();
+        machine.corruption().repaired();
         return new Found(recovered, stored);
     }
 
@@ -407,7 +407,7 @@ final class ServerProcess {
         machine.trace(step.toString().replaceFirst(", tree=.*", "") + " " + outcome.done());
         switch (step) {
             case DurableStep.Admit _ -> {
-                machine.repaired();
+                machine.corruption().repaired();
                 checks.admitted(name);
             }
             case DurableStep.Reload _, DurableStep.Belongs _ -> {}

@@ -115,8 +115,9 @@ public enum Fault {
 
     private static Runnable flipBit(Target at) {
         at.server().crash();
-        if (at.all().stream().noneMatch(each -> each != at.server() && each.hasDecayed())) {
-            at.server().flipBit("log.", 0, FLIP_BYTES_BACK);
+        if (at.all().stream()
+                .noneMatch(each -> each != at.server() && each.corruption().hasDecayed())) {
+            at.server().corruption().flipBit("log.", 0, FLIP_BYTES_BACK);
         }
         at.server().start();
         return null;
