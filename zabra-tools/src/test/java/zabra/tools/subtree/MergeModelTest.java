@@ -62,7 +62,7 @@ final class MergeModelTest {
                 }
             }
         }
-        // These need a read-only ACL or an accident: see UndoCommandTest.
+        // These need a read-only ACL or an accident: see UndoRestoreTest.
         assertThat(EnumSet.complementOf(EnumSet.copyOf(planned)))
                 .containsExactly(Step.Action.CLOSE_ACL, Step.Action.KEEP_DELETED);
     }
