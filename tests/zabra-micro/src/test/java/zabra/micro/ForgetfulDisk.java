@@ -28,6 +28,12 @@ final class ForgetfulDisk extends DelegatingDisk {
             size = Math.max(size, position + length);
         }
 
+        /** The inherited method allocates its zeros, which a real file does not. */
+        @Override
+        public void zero(long from, long to) {
+            size = Math.max(size, to);
+        }
+
         @Override
         public void truncate(long newSize) {
             size = newSize;
