@@ -21,6 +21,19 @@ def main():
 signal.signal(signal.SIGINT, signal.default_int_handler)
 run_script(main)
 """
+STARTS_A_SERVER = """
+import os, select
+from measure.script import process_group, run_script
+
+def main():
+    with process_group(["sh", "-c", "sleep 120 & echo started; wait"]):
+        os.write(2, b"started\\n")
+        while True:
+            select.select([], [], [], 0.1)
+
+run_script(main)
+"""
+TIMEOUT_SECONDS = 60
 
 
 def python(*arguments: str) -> subprocess.CompletedProcess[str]:
@@ -35,6 +48,17 @@ class ScriptTest(unittest.TestCase):
                 self.assertEqual(ended.stdout, "servers stopped\n")
                 self.assertRegex(ended.stderr, r"\A.*: interrupted\n\Z")
                 self.assertEqual(ended.returncode, 130)
+
+    def test_a_signal_ends_the_processes_that_a_measurement_started(self) -> None:
+        command = [sys.executable, "-c", STARTS_A_SERVER]
+        with subprocess.Popen(command, cwd=BENCH, stderr=subprocess.PIPE, text=True) as script:
+            assert script.stderr
+            lines = [script.stderr.readline(), script.stderr.readline()]
+            script.terminate()
+            # The pipe stays open until the last process has ended.
+            script.communicate(timeout=TIMEOUT_SECONDS)
+        self.assertEqual(lines, ["started\n", "started\n"])
+        self.assertEqual(script.returncode, 130)
 
     def test_rejoin_refuses_an_unknown_case(self) -> None:
         ended = python("rejoin", "--absences", "history,empty", "--from", "missing.json")
