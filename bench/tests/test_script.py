@@ -60,7 +60,17 @@ class ScriptTest(unittest.TestCase):
         self.assertEqual(lines, ["started\n", "started\n"])
         self.assertEqual(script.returncode, 130)
 
-    def test_rejoin_refuses_an_unknown_case(self) -> None:
-        ended = python("rejoin", "--absences", "history,empty", "--from", "missing.json")
-        self.assertIn("--absences takes one or more of history,behind,emptied", ended.stderr)
-        self.assertEqual(ended.returncode, 2)
+    def test_a_wrong_option_is_refused_before_anything_is_measured(self) -> None:
+        stored = next(BENCH.glob("results/*-rejoin.json")).relative_to(BENCH)
+        refusals = {
+            "rejoin --absences history,empty --from missing.json": "one or more of history,behind,emptied",
+            "rejoin --kinds both --from missing.json": "one or more of zabra,reference",
+            "rejoin --from missing.json": "cannot read missing.json",
+            f"rejoin --from {stored}": "not those in bench/results",
+            "profile --workloads W99": "one or more of W1,W2,W5",
+        }
+        for line, advice in refusals.items():
+            with self.subTest(line):
+                ended = python(*line.split(), "--no-doc")
+                self.assertIn(advice, ended.stderr)
+                self.assertEqual(ended.returncode, 2)
