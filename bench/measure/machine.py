@@ -17,7 +17,7 @@ TICKS = os.sysconf("SC_CLK_TCK")
 
 
 def die(message):
-    sys.exit("bench/compare: " + message)
+    sys.exit(f"bench/{Path(sys.argv[0]).name}: {message}")
 
 
 def say(text):
