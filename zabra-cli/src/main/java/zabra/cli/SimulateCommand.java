@@ -18,6 +18,7 @@ import zabra.json.JsonObject;
 import zabra.simulator.Outcome;
 import zabra.simulator.Simulation;
 import zabra.simulator.SimulationOptions;
+import zabra.simulator.check.RuleCounts;
 import zabra.simulator.search.ParallelRuns;
 
 /** {@code zabra simulate}: whole servers and clients on virtual time, with faults, by seed. */
@@ -104,6 +105,7 @@ final class SimulateCommand extends Subcommand {
     @Mixin private ThreadsOption threads;
 
     private final Map<String, Long> reached = new TreeMap<>();
+    private final RuleCounts counts = new RuleCounts();
     private long steps;
     private long answered;
     private long done;
@@ -132,6 +134,7 @@ final class SimulateCommand extends Subcommand {
             out.println(
                     "%d seeds from %d: %d broken; %d events, %d requests answered; rare branches: %s"
                             .formatted(done, seed, failures, steps, answered, reached));
+            out.println(counts.table());
         }
         JsonObject branches = new JsonObject();
         reached.forEach(branches::put);
@@ -142,8 +145,21 @@ final class SimulateCommand extends Subcommand {
                         .put("broken", failures)
                         .put("steps", steps)
                         .put("answered", answered)
-                        .put("rareBranches", branches));
+                        .put("rareBranches", branches)
+                        .put("rules", rules()));
         return failures == 0 ? ExitCode.OK : ExitCode.FAILED;
+    }
+
+    private JsonObject rules() {
+        JsonObject rules = new JsonObject();
+        counts.byRule()
+                .forEach((rule, count) ->
+                        rules.put(
+                                rule,
+                                new JsonObject()
+                                        .put("checked", count.checked())
+                                        .put("excused", count.excused())));
+        return rules;
     }
 
     /** A subcommand would ignore the options that stand before its name. */
@@ -165,6 +181,7 @@ final class SimulateCommand extends Subcommand {
         steps += outcome.steps();
         answered += outcome.answered();
         done++;
+        counts.add(outcome.counts());
         outcome.branches().forEach(branch -> reached.merge(branch.name(), 1L, Long::sum));
         if (!outcome.isGood() || seeds == 1) {
             failures += outcome.isGood() ? 0 : 1;

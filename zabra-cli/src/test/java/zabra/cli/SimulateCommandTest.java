@@ -30,6 +30,16 @@ class SimulateCommandTest {
     }
 
     @Test
+    void countsHowOftenEachRuleWasCheckedAndExcused() {
+        String line = "simulate --seeds 3 --servers 1 --millis 1000";
+        assertThat(Run.of(line.split(" ")).out())
+                .contains("checked    excused  rule")
+                .containsPattern(" 3 +0  healed servers serve");
+        assertThat(Run.of((line + " --json").split(" ")).out())
+                .contains("\"healed servers serve\":{\"checked\":3,\"excused\":0}");
+    }
+
+    @Test
     void countsTheSeedsThatReachARareBranch() {
         Run run = Run.of("simulate", "--seeds", "12", "--servers", "3", "--millis", "5000");
         assertThat(run.out()).containsPattern("rare branches: \\{.*SNAPSHOT_SYNC=\\d+");

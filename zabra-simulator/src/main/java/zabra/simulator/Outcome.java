@@ -3,6 +3,7 @@ package zabra.simulator;
 import java.util.List;
 import java.util.Set;
 import zabra.peer.ensemble.RareBranch;
+import zabra.simulator.check.RuleCounts;
 import zabra.simulator.check.Violation;
 
 /**
@@ -17,6 +18,7 @@ import zabra.simulator.check.Violation;
  * @param answered requests that clients got answers to
  * @param starts of server processes
  * @param branches the rare branches that servers took
+ * @param counts how often each rule was checked and excused
  * @param tail the end of the trace
  */
 public record Outcome(
@@ -29,6 +31,7 @@ public record Outcome(
         long answered,
         long starts,
         Set<RareBranch> branches,
+        RuleCounts counts,
         List<String> tail) {
 
     public boolean isGood() {

@@ -55,7 +55,7 @@ final class Pauses {
         long longest = dice.between(tickMillis, TICKS_MAX * tickMillis);
         machines.forEach(Machine::calm);
         recover(pass);
-        checks.add(new PausesDisconnectNobody(longest));
+        checks.add(new PausesDisconnectNobody(longest, checks.counts()));
         while (time.nowMillis() < untilMillis) {
             long millis = dice.oneIn(2) ? longest : dice.between(1L, longest);
             Machine any = dice.pick(machines);

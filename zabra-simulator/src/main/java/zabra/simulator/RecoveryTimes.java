@@ -8,6 +8,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 import zabra.consensus.quorum.Quorums;
 import zabra.peer.ensemble.MemberView;
+import zabra.simulator.check.RuleCounts;
 import zabra.simulator.check.Violation;
 import zabra.simulator.machine.Machine;
 import zabra.simulator.machine.MachineOptions;
@@ -19,6 +20,9 @@ import zabra.simulator.world.World;
  * simulated.
  */
 final class RecoveryTimes {
+    private static final String REPLACED = "a silent leader is replaced soon";
+    private static final String START = "every server serves soon after a start";
+
     /** The longest start of a simulated server. */
     private static final long START_MILLIS = 300;
 
@@ -37,6 +41,7 @@ final class RecoveryTimes {
     private static final long STEP_MILLIS = 20;
 
     private final World world;
+    private final RuleCounts counts;
     private final Dice dice;
     private final List<Machine> machines;
     private final MachineOptions options;
@@ -45,8 +50,14 @@ final class RecoveryTimes {
     /**
      * @param run lets that many milliseconds pass
      */
-    RecoveryTimes(World world, List<Machine> machines, MachineOptions options, LongConsumer run) {
+    RecoveryTimes(
+            World world,
+            RuleCounts counts,
+            List<Machine> machines,
+            MachineOptions options,
+            LongConsumer run) {
         this.world = world;
+        this.counts = counts;
         this.dice = world.dice().named("recovery");
         this.machines = machines;
         this.options = options;
@@ -57,17 +68,17 @@ final class RecoveryTimes {
     void check() {
         // If the first election is split, its winner waits for a tick before it votes again.
         long soon = START_MILLIS + options.tickMillis() + JOIN_MILLIS;
-        long soonEnd = world.time().nowMillis() + soon;
-        await(
-                "every server serves soon after a start",
-                soon,
-                () ->
-                        serveTogether(machines)
-                                || (world.time().nowMillis() > soonEnd && isChangeOfMembersOpen()));
-        await(
-                "every server serves after a start during a change of members",
-                OPEN_CHANGE_MILLIS,
-                () -> serveTogether(machines));
+        if (holdsWithin(START, soon, () -> serveTogether(machines))) {
+            counts.checked(START);
+        } else if (isChangeOfMembersOpen()) {
+            counts.excused(START);
+            await(
+                    "every server serves after a start during a change of members",
+                    OPEN_CHANGE_MILLIS,
+                    () -> serveTogether(machines));
+        } else {
+            throw late(START, soon);
+        }
         Machine leader = machines.stream().filter(Machine::isLeading).findFirst().orElseThrow();
         Quorums quorums = leader.member().zab().memberships().quorums();
         if (dice.oneIn(3)) {
@@ -86,6 +97,7 @@ final class RecoveryTimes {
     private void silence(Machine leader, Quorums quorums) {
         List<Machine> others = without(machines, leader);
         if (!isQuorum(others, quorums)) {
+            counts.excused(REPLACED);
             return;
         }
         long timeout =
@@ -95,7 +107,7 @@ final class RecoveryTimes {
                         .orElseThrow();
         leader.pause(60_000_000L);
         await(
-                "a silent leader is replaced soon",
+                REPLACED,
                 timeout + JOIN_MILLIS,
                 () -> serveTogether(others) && others.stream().anyMatch(Machine::isLeading));
         leader.heal();
@@ -158,13 +170,25 @@ final class RecoveryTimes {
     }
 
     private void await(String rule, long millis, BooleanSupplier condition) {
+        counts.checked(rule);
+        if (!holdsWithin(rule, millis, condition)) {
+            throw late(rule, millis);
+        }
+    }
+
+    private static Violation late(String rule, long millis) {
+        return new Violation(rule, "not within " + millis + " ms");
+    }
+
+    private boolean holdsWithin(String rule, long millis, BooleanSupplier condition) {
         world.trace().line("simulation", "checks: " + rule);
         long deadline = world.time().nowMillis() + millis;
         while (!condition.getAsBoolean()) {
             if (world.time().nowMillis() > deadline) {
-                throw new Violation(rule, "not within " + millis + " ms");
+                return false;
             }
             run.accept(STEP_MILLIS);
         }
+        return true;
     }
 }

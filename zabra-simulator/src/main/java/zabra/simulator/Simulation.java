@@ -37,6 +37,8 @@ public final class Simulation {
     /** More events than any run has: something turns without end. */
     private static final long STEPS_MAX = 20_000_000;
 
+    private static final String AGREE = "healed servers agree";
+
     private static final List<Integer> SIZES = List.of(1, 3, 3, 3, 4, 5, 5, 6);
 
     private static final List<List<String>> LINEARIZABLE =
@@ -116,7 +118,11 @@ public final class Simulation {
         applications =
                 options.runsRecipes()
                         ? new Applications(
-                                world, checks.history(), names, machineOptions.tickMillis())
+                                world,
+                                checks.history(),
+                                names,
+                                machineOptions.tickMillis(),
+                                checks.counts())
                         : null;
         operator = options.hasOperator() ? operator(world) : null;
         if (operator == null) {
@@ -129,7 +135,10 @@ public final class Simulation {
         diskLoss = new DiskLoss(loss, checks, machines, clients, afterLoss);
 
         recoveryTimes =
-                fast ? new RecoveryTimes(world, machines, machineOptions, this::runFor) : null;
+                fast
+                        ? new RecoveryTimes(
+                                world, checks.counts(), machines, machineOptions, this::runFor)
+                        : null;
     }
 
     private Operator operator(World world) {
@@ -221,6 +230,7 @@ public final class Simulation {
                         + (applications == null ? 0 : applications.completed()),
                 machines.stream().mapToLong(Machine::starts).sum(),
                 checks.branches().keySet(),
+                checks.counts(),
                 trace.tail());
     }
 
@@ -276,6 +286,7 @@ public final class Simulation {
     }
 
     private void awaitWrites(String rule) {
+        checks.counts().checked(rule);
         long served = time.nowMillis() + SERVES_WITHIN_MILLIS;
         List<Long> before = clients.stream().map(SimulatedClient::acknowledged).toList();
         while (!haveAllWritten(before)) {
@@ -334,11 +345,12 @@ public final class Simulation {
     }
 
     private void settle(String failure) {
+        checks.counts().checked(AGREE);
         long deadline = time.nowMillis() + SETTLES_WITHIN_MILLIS;
         while (!isSettled()) {
             runFor(100);
             if (time.nowMillis() > deadline) {
-                throw new Violation("healed servers agree", failure);
+                throw new Violation(AGREE, failure);
             }
         }
     }

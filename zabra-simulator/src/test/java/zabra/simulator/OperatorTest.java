@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import zabra.simulator.check.RuleCounts;
 
 /** Runs the simulated operator, also with bugs that are planted in copies of the rules. */
 @Tag("slow")
@@ -23,13 +24,28 @@ final class OperatorTest {
 
     @Test
     void noAcknowledgedWriteDisappearsWithoutAPlan() {
-        assertThat(new Search(150).get()).isEqualTo(Search.NOT_FOUND);
+        hold(150);
     }
 
     @Test
     @Tag("soak")
     void manySeedsPass() {
-        assertThat(new Search(SEEDS).get()).isEqualTo(Search.NOT_FOUND);
+        hold(SEEDS);
+    }
+
+    /** No seed may break a rule, and no rule may be excused more often than checked. */
+    private static void hold(int seeds) {
+        RuleCounts counts = new RuleCounts();
+        for (long seed = 1; seed <= seeds; seed++) {
+            Outcome outcome = run(seed);
+            assertThat(outcome.isGood()).as(outcome.report()).isTrue();
+            counts.add(outcome.counts());
+        }
+        assertThat(counts.mostlyExcused()).as(counts.table()).isEmpty();
+    }
+
+    private static Outcome run(long seed) {
+        return new Simulation(SimulationOptions.of(seed).withOperator(true)).run();
     }
 
     @Test
@@ -82,17 +98,14 @@ final class OperatorTest {
 
     /** Reports the first seed that breaks a rule. */
     public record Search(int seeds) implements Supplier<String> {
-        static final String NOT_FOUND = "not found";
-
         @Override
         public String get() {
             return LongStream.rangeClosed(1, seeds)
-                    .mapToObj(seed ->
-                            new Simulation(SimulationOptions.of(seed).withOperator(true)).run())
+                    .mapToObj(OperatorTest::run)
                     .filter(outcome -> !outcome.isGood())
                     .map(Outcome::report)
                     .findFirst()
-                    .orElse(NOT_FOUND);
+                    .orElse("not found");
         }
     }
 }

@@ -13,12 +13,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import zabra.peer.ensemble.RareBranch;
+import zabra.simulator.check.RuleCounts;
 import zabra.simulator.machine.MachineOptions;
 import zabra.simulator.machine.Tampering;
 
 class SimulationTest {
     /** In how many seeds of this test each branch was taken. */
     private final Map<RareBranch, Integer> reached = new ConcurrentSkipListMap<>();
+
+    /** The sum of all seeds of this test. */
+    private final RuleCounts counts = new RuleCounts();
 
     @Tag("slow")
     @Test
@@ -69,6 +73,15 @@ class SimulationTest {
 
         hold(1, 100, options -> options.withLostDisks(true));
         assertThat(reached).containsOnlyKeys(RareBranch.values());
+        assertThat(counts.mostlyExcused()).as(counts.table()).isEmpty();
+    }
+
+    @Tag("soak")
+    @Test
+    void manySeedsHoldWithRecipesAndWithDamagedFiles() {
+        hold(1_000, 300, options -> options.withRecipes(true));
+        hold(1_000, 300, options -> options.withDamagedFiles(true));
+        assertThat(counts.mostlyExcused()).as(counts.table()).isEmpty();
     }
 
     @ParameterizedTest
@@ -138,6 +151,9 @@ class SimulationTest {
                     String tampering = outcome.options().tampering().getClass().getSimpleName();
                     assertThat(outcome.isGood()).as("%s %s", tampering, outcome.report()).isTrue();
                     outcome.branches().forEach(branch -> reached.merge(branch, 1, Integer::sum));
+                    synchronized (counts) {
+                        counts.add(outcome.counts());
+                    }
                 });
         System.out.println(seeds + " seeds hold. Seeds for each rare branch so far: " + reached);
     }

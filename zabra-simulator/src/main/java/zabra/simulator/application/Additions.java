@@ -5,20 +5,28 @@ import java.util.TreeSet;
 import zabra.client.ClientException;
 import zabra.protocol.JuteReader;
 import zabra.protocol.Slice;
+import zabra.simulator.check.RuleCounts;
 import zabra.simulator.check.Violation;
 
 /** Checks that each addition of 1 counts once, and an uncertain one at most once. */
 final class Additions {
     private static final String RULE = "an addition counts once";
 
+    private final RuleCounts counts;
+
     private final Set<Long> sums = new TreeSet<>();
     private long possible;
+
+    Additions(RuleCounts counts) {
+        this.counts = counts;
+    }
 
     void onStarted() {
         possible++;
     }
 
     void onResult(Long sum, Throwable failure) {
+        counts.checked(RULE);
         if (failure instanceof ClientException refusal && !refusal.isUncertain()) {
             possible--;
         } else if (failure == null && !sums.add(sum)) {

@@ -94,7 +94,7 @@ final class Application {
         new LeaderElection(client, ELECTION).watchLeader(id -> leader = id);
         LOCKS.forEach(lock -> later(() -> contend(lock)));
         later(this::write);
-        later(new OwnSubtree(this, client, all.history(), dice)::write);
+        later(new OwnSubtree(this, client, all.history(), dice, all.counts())::write);
     }
 
     private void onState(SessionState state, String reason) {

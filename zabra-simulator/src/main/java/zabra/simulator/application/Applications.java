@@ -17,6 +17,7 @@ import zabra.client.ZabraClient;
 import zabra.peer.tenant.LimitText;
 import zabra.protocol.Paths;
 import zabra.simulator.check.History;
+import zabra.simulator.check.RuleCounts;
 import zabra.simulator.check.Violation;
 import zabra.simulator.check.Znode;
 import zabra.simulator.world.Dice;
@@ -29,6 +30,8 @@ import zabra.simulator.world.World;
 public final class Applications {
     private static final long SETTLES_WITHIN_MILLIS = 120_000;
 
+    private final RuleCounts counts;
+
     private final World world;
     private final History history;
     private final List<String> servers;
@@ -38,19 +41,22 @@ public final class Applications {
     private final Map<String, Application> current = new TreeMap<>();
     private final List<Application> started = new ArrayList<>();
     private final Holders holders;
-    private final Additions additions = new Additions();
+    private final Additions additions;
     private boolean faults = true;
     private boolean restarts = true;
     private long completed;
 
-    public Applications(World world, History history, List<String> servers, int tickMillis) {
+    public Applications(
+            World world, History history, List<String> servers, int tickMillis, RuleCounts counts) {
+        this.counts = counts;
         this.world = world;
         this.history = history;
         this.servers = servers;
         this.tickMillis = tickMillis;
         dice = world.dice().named("applications");
         hosts = List.of("a1", "a2", "a3", "a4").subList(0, dice.between(2, 4));
-        holders = new Holders(history);
+        holders = new Holders(history, counts);
+        additions = new Additions(counts);
     }
 
     public List<String> hosts() {
@@ -68,6 +74,10 @@ public final class Applications {
 
     boolean hasFaults() {
         return faults;
+    }
+
+    RuleCounts counts() {
+        return counts;
     }
 
     History history() {
@@ -226,6 +236,7 @@ public final class Applications {
     }
 
     private void await(String rule, LongConsumer runFor, BooleanSupplier condition) {
+        counts.checked(rule);
         long deadline = world.time().nowMillis() + SETTLES_WITHIN_MILLIS;
         while (!condition.getAsBoolean()) {
             if (world.time().nowMillis() > deadline) {

@@ -7,10 +7,19 @@ import java.util.TreeMap;
 import zabra.client.recipes.Grant;
 import zabra.protocol.Paths;
 import zabra.simulator.check.History;
+import zabra.simulator.check.RuleCounts;
 import zabra.simulator.check.Violation;
 
 /** Checks the grants of all applications against each other and against the history. */
 final class Holders {
+    private static final String TOLD = "a holder is told before its znode goes";
+    private static final String ENDS = "a grant ends before its znode";
+    private static final String FENCING = "fencing numbers grow";
+    private static final String ONE_HOLDER = "a lock has one holder";
+    private static final String PERMITS = "a semaphore has no more holders than permits";
+
+    private final RuleCounts counts;
+
     private record Holder(Application owner, String znode, boolean shared, Grant grant) {
         String lock() {
             return Paths.parent(znode);
@@ -31,7 +40,8 @@ final class Holders {
     private final Map<String, Long> lastExclusiveNumber = new TreeMap<>();
     private int checkedSize;
 
-    Holders(History history) {
+    Holders(History history, RuleCounts counts) {
+        this.counts = counts;
         this.history = history;
     }
 
@@ -51,25 +61,27 @@ final class Holders {
                 holders.stream()
                         .filter(other -> other.lock().equals(next.lock()) && other.grant().isHeld())
                         .toList();
+        counts.checked(PERMITS);
         if (others.size() >= Application.PERMITS) {
-            throw new Violation(
-                    "a semaphore has no more holders than permits", others + " and " + next);
+            throw new Violation(PERMITS, others + " and " + next);
         }
     }
 
     private void checkExclusion(Holder next) {
         boolean shared = next.shared();
         Grant grant = next.grant();
+        counts.checked(ONE_HOLDER);
         for (Holder other : holders) {
             if (other.lock().equals(next.lock())
                     && !(shared && other.shared())
                     && other.grant().isHeld()) {
-                throw new Violation("a lock has one holder", other + " and " + next);
+                throw new Violation(ONE_HOLDER, other + " and " + next);
             }
         }
+        counts.checked(FENCING);
         long before = (shared ? lastExclusiveNumber : lastNumber).getOrDefault(next.lock(), 0L);
         if (grant.fencingNumber() <= before) {
-            throw new Violation("fencing numbers grow", next + " after " + before);
+            throw new Violation(FENCING, next + " after " + before);
         }
         lastNumber.merge(next.lock(), grant.fencingNumber(), Math::max);
         if (!shared) {
@@ -91,14 +103,16 @@ final class Holders {
 
     /** Another client can get the lock as soon as any server has deleted its znode. */
     private void check(Holder holder) {
+        counts.checked(ENDS);
         if (history.model().at(holder.znode(), history.last()).exists()) {
+            counts.checked(TOLD);
             return;
         }
         if (holder.grant().isHeld()) {
-            throw new Violation("a grant ends before its znode", holder.toString());
+            throw new Violation(ENDS, holder.toString());
         }
-        if (holder.owner().isRunning()) {
-            throw new Violation("a holder is told before its znode goes", holder.toString());
+        if (counts.checkUnless(!holder.owner().isRunning(), TOLD)) {
+            throw new Violation(TOLD, holder.toString());
         }
     }
 }

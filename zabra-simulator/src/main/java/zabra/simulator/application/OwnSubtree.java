@@ -8,6 +8,7 @@ import zabra.client.ClientException;
 import zabra.client.ZabraClient;
 import zabra.protocol.ErrorCode;
 import zabra.simulator.check.History;
+import zabra.simulator.check.RuleCounts;
 import zabra.simulator.check.Violation;
 import zabra.simulator.check.Znode;
 import zabra.simulator.world.Dice;
@@ -16,6 +17,9 @@ import zabra.simulator.world.Dice;
  * Makes compound writes in a subtree that nobody else changes, and checks each against the history.
  */
 final class OwnSubtree {
+    private static final String RULE = "a compound write takes effect once";
+
+    private final RuleCounts counts;
     private final Application owner;
     private final ZabraClient client;
     private final History history;
@@ -24,7 +28,9 @@ final class OwnSubtree {
     /** After a failure a write may still be on its way, so each failure starts a new subtree. */
     private int failures;
 
-    OwnSubtree(Application owner, ZabraClient client, History history, Dice dice) {
+    OwnSubtree(
+            Application owner, ZabraClient client, History history, Dice dice, RuleCounts counts) {
+        this.counts = counts;
         this.owner = owner;
         this.client = client;
         this.history = history;
@@ -69,10 +75,9 @@ final class OwnSubtree {
                                                     ErrorCode.NODEEXISTS,
                                                     ErrorCode.NOTEMPTY)
                                             .contains(error.code());
-                    if (refused || (failure == null && !hasEffect.getAsBoolean())) {
-                        throw new Violation(
-                                "a compound write takes effect once",
-                                call + " of " + owner + ": " + failure);
+                    if (counts.checkUnless(failure != null && !refused, RULE)
+                            && (refused || !hasEffect.getAsBoolean())) {
+                        throw new Violation(RULE, call + " of " + owner + ": " + failure);
                     }
                     if (failure != null) {
                         failures++;

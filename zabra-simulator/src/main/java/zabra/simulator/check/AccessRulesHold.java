@@ -11,7 +11,10 @@ import zabra.tree.DataTree;
  * state that it shows. A trial ends.
  */
 final class AccessRulesHold implements Check {
+    private static final String TRIAL = "a trial of access rules ends";
     static final String RULE = "the access rules hold";
+
+    private final RuleCounts counts;
 
     private final History history;
     private final Model model;
@@ -20,7 +23,8 @@ final class AccessRulesHold implements Check {
     /** For each open write, a state that its server had reached before it got the write. */
     private final Map<Operation, Long> reached = new LinkedHashMap<>();
 
-    AccessRulesHold(History history) {
+    AccessRulesHold(History history, RuleCounts counts) {
+        this.counts = counts;
         this.history = history;
         this.model = history.model();
     }
@@ -47,8 +51,10 @@ final class AccessRulesHold implements Check {
         }
         if (operation.session().isReadOnly() && history.bytes(operation.zxid()) == null) {
             // The server may have found rules on its disk that nobody committed.
+            counts.excused(RULE);
             return true;
         }
+        counts.checked(RULE);
         return model.rulesBetween(
                         reached.getOrDefault(operation, operation.zxid()), operation.zxid())
                 .anyMatch(rules -> !rules.allows(operation.request(), operation.identities()));
@@ -59,7 +65,7 @@ final class AccessRulesHold implements Check {
         long zxid = operation.isWrite() ? operation.zxid() - 1 : operation.zxid();
         // A sync shows nothing, so only its arrival is checked.
         if (operation.op() != OpCode.SYNC
-                && history.bytes(operation.zxid()) != null
+                && counts.checkUnless(history.bytes(operation.zxid()) == null, RULE)
                 && !model.rules(zxid).allows(operation.request(), operation.identities())) {
             throw new Violation(
                     RULE, operation + ", but the rules refuse " + operation.identities());
@@ -73,8 +79,9 @@ final class AccessRulesHold implements Check {
 
     @Override
     public void settled(String server, DataTree tree) {
+        counts.checked(TRIAL);
         if (model.rules(tree.lastZxid()).isOnTrial()) {
-            throw new Violation("a trial of access rules ends", server + " still enforces one");
+            throw new Violation(TRIAL, server + " still enforces one");
         }
     }
 }

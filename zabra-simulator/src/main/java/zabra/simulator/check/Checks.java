@@ -18,10 +18,13 @@ import zabra.tree.DataTree;
 
 /** All checks of a simulation, and what they share: the history, and what each server holds. */
 public final class Checks {
+    private static final String SYNCED = "what was synced comes back";
+
+    private final RuleCounts counts = new RuleCounts();
     private final boolean ensemble;
     private boolean loginRequired;
     private final History history;
-    private final LastCopyStays lastCopy = new LastCopyStays();
+    private final LastCopyStays lastCopy = new LastCopyStays(counts);
     private final Map<String, Ledger> ledgers = new LinkedHashMap<>();
     private final List<Check> all = new ArrayList<>();
 
@@ -58,39 +61,39 @@ public final class Checks {
             List<String> linearizable) {
         this.linearizable = linearizable;
         ensemble = membership != null;
-        history = new History(all);
+        history = new History(all, counts);
         all.add(history.model());
-        all.add(new OneTransactionPerRequest());
-        all.add(new OldConnectionsEnd(history.model()));
-        AccessRulesHold access = new AccessRulesHold(history);
-        all.add(new RepliesMatchRequests(history, linearizable, access));
+        all.add(new OneTransactionPerRequest(counts));
+        all.add(new OldConnectionsEnd(history.model(), counts));
+        AccessRulesHold access = new AccessRulesHold(history, counts);
+        all.add(new RepliesMatchRequests(history, linearizable, access, counts));
         all.add(access);
-        all.add(new RealTimeOrder());
-        all.add(new SyncIsFresh());
-        all.add(new ReadsAreLinearizable(history, linearizable));
-        all.add(new OnlyUnusedZnodesAreReaped(history.model()));
-        all.add(new TimeNeverRunsBack());
-        all.add(new WatchesFireFirst(history));
-        all.add(new EphemeralsEnd());
-        all.add(new SequencesAreNew());
-        all.add(new DigestsAgree());
+        all.add(new RealTimeOrder(counts));
+        all.add(new SyncIsFresh(counts));
+        all.add(new ReadsAreLinearizable(history, linearizable, counts));
+        all.add(new OnlyUnusedZnodesAreReaped(history.model(), counts));
+        all.add(new TimeNeverRunsBack(counts));
+        all.add(new WatchesFireFirst(history, counts));
+        all.add(new EphemeralsEnd(counts));
+        all.add(new SequencesAreNew(counts));
+        all.add(new DigestsAgree(counts));
         if (ensemble) {
             servers.forEach(this::ledger);
             Electorate electorate = new Electorate(history, membership);
             all.add(electorate);
-            all.add(new LogsHaveNoGap());
-            all.add(new OneTransactionPerZxid());
-            all.add(new EpochsOnlyGrow());
-            all.add(new HistoryStays(history, electorate, ledgers));
-            all.add(new HonestAcknowledgements(electorate));
-            all.add(new OneLeaderPerEpoch());
-            all.add(new LeadersHoldHistory(history, electorate, ledgers));
-            all.add(new OrderedCommits());
+            all.add(new LogsHaveNoGap(counts));
+            all.add(new OneTransactionPerZxid(counts));
+            all.add(new EpochsOnlyGrow(counts));
+            all.add(new HistoryStays(history, electorate, ledgers, counts));
+            all.add(new HonestAcknowledgements(electorate, counts));
+            all.add(new OneLeaderPerEpoch(counts));
+            all.add(new LeadersHoldHistory(history, electorate, ledgers, counts));
+            all.add(new OrderedCommits(counts));
         }
         if (ensemble && leases) {
-            all.add(new DisconnectedBeforeExpiry());
+            all.add(new DisconnectedBeforeExpiry(counts));
         }
-        all.add(new SessionsLiveAsTold(history.model(), ensemble, leases));
+        all.add(new SessionsLiveAsTold(history.model(), ensemble, leases, counts));
     }
 
     /** Adds a rule that needs to know more than this package does. */
@@ -105,6 +108,11 @@ public final class Checks {
 
     public History history() {
         return history;
+    }
+
+    /** Each rule counts here when it is checked or excused. */
+    public RuleCounts counts() {
+        return counts;
     }
 
     public void took(RareBranch branch) {
@@ -187,18 +195,19 @@ public final class Checks {
             String server, long base, NavigableMap<Long, byte[]> log, long accepted, long current) {
         all.forEach(check -> check.started(server));
         Ledger ledger = ledger(server);
+        counts.checked(SYNCED);
         long last = log.isEmpty() ? base : log.lastKey();
         for (long zxid : ledger.log.headMap(ledger.durable, true).keySet()) {
             if (zxid > base && !log.containsKey(zxid)) {
                 throw new Violation(
-                        "what was synced comes back",
+                        SYNCED,
                         "%s recovered %s without %s"
                                 .formatted(server, Zxid.toString(last), Zxid.toString(zxid)));
             }
         }
         if (last < ledger.durable || (!ensemble && oneHistory && last < history.last())) {
             throw new Violation(
-                    "what was synced comes back",
+                    SYNCED,
                     "%s recovered %s, it had %s, and history is at %s"
                             .formatted(
                                     server,

@@ -12,7 +12,13 @@ import zabra.tree.DataTree;
 final class DigestsAgree implements Check {
     private static final String RULE = "equal zxids, equal digests";
 
+    private final RuleCounts counts;
+
     private final Map<Long, Long> digests = new LinkedHashMap<>();
+
+    DigestsAgree(RuleCounts counts) {
+        this.counts = counts;
+    }
 
     @Override
     public boolean outlivesLostDisks() {
@@ -22,7 +28,11 @@ final class DigestsAgree implements Check {
     @Override
     public void applied(String server, long zxid, DataTree tree) {
         Long before = digests.putIfAbsent(zxid, tree.digest());
-        if (before != null && before != tree.digest()) {
+        if (before == null) {
+            return;
+        }
+        counts.checked(RULE);
+        if (before != tree.digest()) {
             throw new Violation(
                     RULE,
                     "%s has %x at %s, it was %x"

@@ -22,6 +22,10 @@ import zabra.protocol.txn.Txn;
  * it. So the promise begins with its first reply after the login.
  */
 final class DisconnectedBeforeExpiry implements Check {
+    private static final String RULE = "a client is disconnected before its session expires";
+
+    private final RuleCounts counts;
+
     /** The connection on which each session has last heard from a server. */
     private final Map<Long, Connection> connections = new TreeMap<>();
 
@@ -33,6 +37,10 @@ final class DisconnectedBeforeExpiry implements Check {
 
     /** Sessions that their clients have closed. Their xid may be 0, as in an expiry. */
     private final Set<Long> closed = new TreeSet<>();
+
+    DisconnectedBeforeExpiry(RuleCounts counts) {
+        this.counts = counts;
+    }
 
     @Override
     public void invoked(Operation operation) {
@@ -78,11 +86,10 @@ final class DisconnectedBeforeExpiry implements Check {
                 && !closed.contains(txn.sessionId())) {
             Connection connection = connections.remove(txn.sessionId());
             if (connection != null
-                    && connection.session().seemsConnected()
-                    && !wasShortenedLate(connection)) {
+                    && counts.checkUnless(wasShortenedLate(connection), RULE)
+                    && connection.session().seemsConnected()) {
                 throw new Violation(
-                        "a client is disconnected before its session expires",
-                        connection.session() + " expired at " + Zxid.toString(zxid));
+                        RULE, connection.session() + " expired at " + Zxid.toString(zxid));
             }
         }
     }

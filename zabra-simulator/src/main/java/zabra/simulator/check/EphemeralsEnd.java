@@ -5,8 +5,17 @@ import zabra.tree.DataTree;
 
 /** In every state, an ephemeral's owner is a session of that same state. */
 final class EphemeralsEnd implements Check {
+    private static final String RULE = "ephemerals end with their session";
+
+    private final RuleCounts counts;
+
+    EphemeralsEnd(RuleCounts counts) {
+        this.counts = counts;
+    }
+
     @Override
     public void applied(String server, long zxid, DataTree tree) {
+        counts.checked(RULE);
         int owned = 0;
         for (long session : tree.sessions().keySet()) {
             owned += tree.ephemeralCount(session);
@@ -17,7 +26,7 @@ final class EphemeralsEnd implements Check {
         tree.forEachEphemeralOwner((session, paths) -> {
             if (!tree.sessions().containsKey(session)) {
                 throw new Violation(
-                        "ephemerals end with their session",
+                        RULE,
                         "%s at %s: %s of 0x%x"
                                 .formatted(server, Zxid.toString(zxid), paths, session));
             }

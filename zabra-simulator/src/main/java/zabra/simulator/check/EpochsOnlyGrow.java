@@ -9,6 +9,12 @@ import zabra.protocol.Zxid;
 final class EpochsOnlyGrow implements Check {
     private static final String RULE = "epochs only grow";
 
+    private final RuleCounts counts;
+
+    EpochsOnlyGrow(RuleCounts counts) {
+        this.counts = counts;
+    }
+
     @Override
     public boolean outlivesLostDisks() {
         return true;
@@ -16,6 +22,7 @@ final class EpochsOnlyGrow implements Check {
 
     @Override
     public void epochs(Ledger ledger, long accepted, long current) {
+        counts.checked(RULE);
         if (accepted < ledger.acceptedEpoch()
                 || current < ledger.currentEpoch()
                 || current > accepted) {
@@ -33,6 +40,7 @@ final class EpochsOnlyGrow implements Check {
 
     @Override
     public void appending(Ledger ledger, long zxid, byte[] txn) {
+        counts.checked(RULE);
         if (Zxid.epoch(zxid) > ledger.acceptedEpoch()) {
             throw new Violation(
                     RULE,

@@ -19,12 +19,15 @@ import zabra.protocol.txn.LoggedTxn;
 public final class History {
     private static final String ORDER = "all servers apply one history, without a gap";
 
+    private final RuleCounts counts;
+
     private final NavigableMap<Long, byte[]> delivered = new TreeMap<>();
     private final NavigableMap<Long, LoggedTxn> txns = new TreeMap<>();
     private final Model model = new Model();
     private final List<Check> checks;
 
-    History(List<Check> checks) {
+    History(List<Check> checks, RuleCounts counts) {
+        this.counts = counts;
         this.checks = checks;
     }
 
@@ -57,6 +60,7 @@ public final class History {
     }
 
     void extend(String server, long after, long upTo, NavigableMap<Long, byte[]> log) {
+        counts.checked(ORDER);
         long known = last();
         for (long zxid : delivered.subMap(after, false, Math.max(after, upTo), true).keySet()) {
             if (!log.containsKey(zxid)) {

@@ -14,12 +14,19 @@ import zabra.protocol.txn.LoggedTxn;
 final class HistoryStays implements Check {
     private static final String RULE = "history stays";
 
+    private final RuleCounts counts;
+
     private final History history;
     private final Map<String, Ledger> ledgers;
     private final Map<Long, String> names = new LinkedHashMap<>();
     private final Electorate electorate;
 
-    HistoryStays(History history, Electorate electorate, Map<String, Ledger> ledgers) {
+    HistoryStays(
+            History history,
+            Electorate electorate,
+            Map<String, Ledger> ledgers,
+            RuleCounts counts) {
+        this.counts = counts;
         this.history = history;
         this.electorate = electorate;
         this.ledgers = ledgers;
@@ -27,6 +34,7 @@ final class HistoryStays implements Check {
 
     @Override
     public void cutting(Ledger ledger, long zxid) {
+        counts.checked(RULE);
         for (Map.Entry<Long, byte[]> each : ledger.after(zxid).entrySet()) {
             if (history.bytes(each.getKey()) != null) {
                 throw new Violation(
@@ -66,7 +74,7 @@ final class HistoryStays implements Check {
                     preferred = each;
                 }
             }
-            if (!damaged && !preferred.holdsDurably(zxid)) {
+            if (counts.checkUnless(damaged, RULE) && !preferred.holdsDurably(zxid)) {
                 throw new Violation(
                         RULE,
                         "%s is history; of %s the best is %s, at %s of epoch %d, without it"

@@ -14,6 +14,8 @@ import zabra.protocol.quorum.QuorumMessage;
 final class HonestAcknowledgements implements Check {
     private static final String RULE = "acknowledged means durable";
 
+    private final RuleCounts counts;
+
     private final Electorate electorate;
 
     /** The epoch that a connection is about. */
@@ -22,7 +24,8 @@ final class HonestAcknowledgements implements Check {
     /** The links of observers. After lost disks, the electorate does not know who observes. */
     private final Set<String> observing = new TreeSet<>();
 
-    HonestAcknowledgements(Electorate electorate) {
+    HonestAcknowledgements(Electorate electorate, RuleCounts counts) {
+        this.counts = counts;
         this.electorate = electorate;
     }
 
@@ -48,7 +51,7 @@ final class HonestAcknowledgements implements Check {
                                         || !electorate.hasAlwaysVoted(from.sid()))
                                 && current == QuorumMessage.AckEpoch.ALREADY_ACCEPTED
                                 && from.acceptedEpoch() > epoch;
-                if (from.acceptedEpoch() != epoch && !countsNowhere) {
+                if (counts.checkUnless(countsNowhere, RULE) && from.acceptedEpoch() != epoch) {
                     throw broken(from, "promises " + epoch);
                 }
                 if (current != QuorumMessage.AckEpoch.ALREADY_ACCEPTED
@@ -57,6 +60,7 @@ final class HonestAcknowledgements implements Check {
                 }
             }
             case QuorumMessage.Ack(long zxid) -> {
+                counts.checked(RULE);
                 if (Zxid.counter(zxid) != 0 && from.durable() < zxid) {
                     throw broken(from, "acknowledges " + Zxid.toString(zxid));
                 }

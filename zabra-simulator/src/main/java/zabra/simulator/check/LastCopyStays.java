@@ -19,8 +19,15 @@ import zabra.tree.DataTree;
  * digest, and notes from which state each leader made it.
  */
 public final class LastCopyStays {
+    private static final String RULE = "the last copy stays";
+
+    private final RuleCounts counts;
     private final Map<Long, Set<Long>> successors = new LinkedHashMap<>();
     private final Map<String, Long> lastProposed = new LinkedHashMap<>();
+
+    LastCopyStays(RuleCounts counts) {
+        this.counts = counts;
+    }
 
     /** A leader proposes a transaction. Its tree has all transactions of earlier epochs. */
     public void proposed(String leader, LoggedTxn txn, DataTree tree) {
@@ -39,6 +46,7 @@ public final class LastCopyStays {
      * @param readable the digests of the states that can be read from the disk now
      */
     public void check(String server, LoggedTxn committed, List<Long> readable) {
+        counts.checked(RULE);
         Set<Long> seen = new TreeSet<>();
         ArrayDeque<Long> open = new ArrayDeque<>(List.of(committed.digest()));
         while (!open.isEmpty()) {
@@ -51,7 +59,7 @@ public final class LastCopyStays {
             }
         }
         throw new Violation(
-                "the last copy stays",
+                RULE,
                 server + " had committed " + Zxid.toString(committed.zxid()) + ", and has lost it");
     }
 }

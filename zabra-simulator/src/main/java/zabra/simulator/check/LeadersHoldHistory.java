@@ -10,11 +10,19 @@ import zabra.protocol.Zxid;
  * was held up until a quorum had promised a later epoch: whatever it does, nothing comes of it.
  */
 final class LeadersHoldHistory implements Check {
+    private static final String RULE = "leaders hold history";
+
+    private final RuleCounts counts;
     private final History history;
     private final Electorate electorate;
     private final Map<String, Ledger> ledgers;
 
-    LeadersHoldHistory(History history, Electorate electorate, Map<String, Ledger> ledgers) {
+    LeadersHoldHistory(
+            History history,
+            Electorate electorate,
+            Map<String, Ledger> ledgers,
+            RuleCounts counts) {
+        this.counts = counts;
         this.history = history;
         this.electorate = electorate;
         this.ledgers = ledgers;
@@ -22,13 +30,13 @@ final class LeadersHoldHistory implements Check {
 
     @Override
     public void serving(Ledger ledger, boolean leads, long epoch) {
-        if (!leads || isDeposed(epoch)) {
+        if (!leads || !counts.checkUnless(isDeposed(epoch), RULE)) {
             return;
         }
         for (Map.Entry<Long, byte[]> each : history.after(ledger.shown).entrySet()) {
             if (!ledger.holds(each.getKey())) {
                 throw new Violation(
-                        "leaders hold history",
+                        RULE,
                         "%s leads epoch %d without %s"
                                 .formatted(ledger.server(), epoch, Zxid.toString(each.getKey())));
             }

@@ -4,6 +4,14 @@ import zabra.protocol.Zxid;
 
 /** The zxids in a log increase, within an epoch by one; the first of an epoch has the counter 1. */
 final class LogsHaveNoGap implements Check {
+    private static final String RULE = "logs have no gap";
+
+    private final RuleCounts counts;
+
+    LogsHaveNoGap(RuleCounts counts) {
+        this.counts = counts;
+    }
+
     @Override
     public boolean outlivesLostDisks() {
         return true;
@@ -11,6 +19,7 @@ final class LogsHaveNoGap implements Check {
 
     @Override
     public void appending(Ledger ledger, long zxid, byte[] txn) {
+        counts.checked(RULE);
         long last = ledger.last();
         boolean next =
                 Zxid.epoch(zxid) == Zxid.epoch(last)
@@ -18,7 +27,7 @@ final class LogsHaveNoGap implements Check {
                         : zxid > last && Zxid.counter(zxid) == 1;
         if (!next) {
             throw new Violation(
-                    "logs have no gap",
+                    RULE,
                     "%s appends %s after %s"
                             .formatted(ledger.server(), Zxid.toString(zxid), Zxid.toString(last)));
         }

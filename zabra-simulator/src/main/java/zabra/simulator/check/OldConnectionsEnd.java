@@ -22,13 +22,16 @@ final class OldConnectionsEnd implements Check {
     private static final String OLD = "nothing of an old connection follows a newer one";
     private static final String ORDER = "the writes of a session take effect in their order";
 
+    private final RuleCounts counts;
+
     private final Model model;
     private final Map<Long, Writes> sessions = new LinkedHashMap<>();
 
     /** Equal requests can have equal xids, so this is the first write that fits. */
     private record Match(LoggedTxn txn, Operation write) {}
 
-    OldConnectionsEnd(Model model) {
+    OldConnectionsEnd(Model model, RuleCounts counts) {
+        this.counts = counts;
         this.model = model;
     }
 
@@ -51,8 +54,8 @@ final class OldConnectionsEnd implements Check {
         Writes writes = sessions.get(operation.session().id());
         // A server without a quorum cannot know what happens to the writes that it forwarded.
         if (writes != null
-                && !operation.session().isReadOnly()
-                && operation.request().watches == null) {
+                && operation.request().watches == null
+                && counts.checkUnless(operation.session().isReadOnly(), ORDER)) {
             writes.completed(operation);
         }
     }
@@ -93,6 +96,7 @@ final class OldConnectionsEnd implements Check {
         void match(LoggedTxn txn) {
             for (Operation write : unordered) {
                 if (became(write, txn)) {
+                    counts.excused(OLD);
                     return;
                 }
             }
@@ -100,9 +104,11 @@ final class OldConnectionsEnd implements Check {
             for (Operation write : open) {
                 if (isUnordered(write)) {
                     if (became(write, txn)) {
+                        counts.excused(OLD);
                         return;
                     }
                 } else if (write.number() > after && became(write, txn)) {
+                    counts.checked(OLD);
                     matches.add(new Match(txn, write));
                     return;
                 }

@@ -6,7 +6,14 @@ import zabra.protocol.quorum.QuorumMessage;
 
 /** An epoch has one leader: only one server ever begins to establish it, or leads it. */
 final class OneLeaderPerEpoch implements Check {
+    private static final String RULE = "an epoch has one leader";
+
+    private final RuleCounts counts;
     private final Map<Long, String> leaders = new TreeMap<>();
+
+    OneLeaderPerEpoch(RuleCounts counts) {
+        this.counts = counts;
+    }
 
     @Override
     public void sent(Ledger from, String to, String connection, QuorumMessage message) {
@@ -23,11 +30,11 @@ final class OneLeaderPerEpoch implements Check {
     }
 
     private void claim(long epoch, Ledger ledger) {
+        counts.checked(RULE);
         String before = leaders.putIfAbsent(epoch, ledger.server());
         if (before != null && !before.equals(ledger.server())) {
             throw new Violation(
-                    "an epoch has one leader",
-                    epoch + " is led by " + before + " and by " + ledger.server());
+                    RULE, epoch + " is led by " + before + " and by " + ledger.server());
         }
     }
 }

@@ -12,16 +12,24 @@ import zabra.protocol.txn.Txn;
  * requests use each xid once.
  */
 final class OneTransactionPerRequest implements Check {
+    private static final String RULE = "a request is one transaction at most";
+
+    private final RuleCounts counts;
+
     private static final class Count {
         int requests;
         int transactions;
     }
 
-    private final Map<Long, Map<Integer, Count>> counts = new LinkedHashMap<>();
+    private final Map<Long, Map<Integer, Count>> sessions = new LinkedHashMap<>();
 
     private Count count(long session, int xid) {
-        return counts.computeIfAbsent(session, _ -> new LinkedHashMap<>())
+        return sessions.computeIfAbsent(session, _ -> new LinkedHashMap<>())
                 .computeIfAbsent(xid, _ -> new Count());
+    }
+
+    OneTransactionPerRequest(RuleCounts counts) {
+        this.counts = counts;
     }
 
     @Override
@@ -39,9 +47,13 @@ final class OneTransactionPerRequest implements Check {
                         && (count.requests == 0
                                 || txn.txn() instanceof Txn.CreateSession
                                 || txn.txn() instanceof Txn.CloseSession);
-        if (!byServer && !txn.isMove() && ++count.transactions > Math.max(1, count.requests)) {
+        if (byServer || txn.isMove()) {
+            return;
+        }
+        counts.checked(RULE);
+        if (++count.transactions > Math.max(1, count.requests)) {
             throw new Violation(
-                    "a request is one transaction at most",
+                    RULE,
                     "xid %d of session 0x%x is repeated in %s"
                             .formatted(txn.cxid(), txn.sessionId(), Zxid.toString(zxid)));
         }

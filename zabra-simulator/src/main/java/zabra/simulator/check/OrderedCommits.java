@@ -10,12 +10,20 @@ import zabra.protocol.quorum.QuorumMessage;
  * proposals.
  */
 final class OrderedCommits implements Check {
+    private static final String RULE = "commits follow proposals";
+
+    private final RuleCounts counts;
+
     private static final class Progress {
         long proposed;
         long committed;
     }
 
     private final Map<String, Progress> connections = new LinkedHashMap<>();
+
+    OrderedCommits(RuleCounts counts) {
+        this.counts = counts;
+    }
 
     @Override
     public boolean outlivesLostDisks() {
@@ -34,6 +42,7 @@ final class OrderedCommits implements Check {
                 progress.proposed = zxid;
             }
             case QuorumMessage.Commit(long zxid) -> {
+                counts.checked(RULE);
                 Progress progress = progress(connection);
                 if (zxid <= progress.committed || zxid > progress.proposed) {
                     throw broken(connection, "commits", zxid, progress.committed);
@@ -50,7 +59,7 @@ final class OrderedCommits implements Check {
 
     private static Violation broken(String connection, String what, long zxid, long after) {
         return new Violation(
-                "commits follow proposals",
+                RULE,
                 "%s %s after %s on %s"
                         .formatted(what, Zxid.toString(zxid), Zxid.toString(after), connection));
     }

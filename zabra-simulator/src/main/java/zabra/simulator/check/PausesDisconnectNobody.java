@@ -9,24 +9,37 @@ package zabra.simulator.check;
  * on: before that, the next leader may not know of it.
  */
 public final class PausesDisconnectNobody implements Check {
+    private static final String RULE = "a pause that ZooKeeper sits out disconnects nobody";
+
     /** For the packets and the work around a pause. */
     private static final long MARGIN_MILLIS = 200;
 
+    private final RuleCounts counts;
+
     private final long pauseMillisMax;
 
-    public PausesDisconnectNobody(long pauseMillisMax) {
+    public PausesDisconnectNobody(long pauseMillisMax, RuleCounts counts) {
+        this.counts = counts;
         this.pauseMillisMax = pauseMillisMax;
+    }
+
+    /** Each reply is one occasion, because its connection has outlived the pauses so far. */
+    @Override
+    public void heard(Connection connection, long zxid) {
+        boolean _ = counts.checkUnless(isExempt(connection), RULE);
+    }
+
+    private boolean isExempt(Connection connection) {
+        return connection.timeoutMillis() / 3 <= pauseMillisMax + MARGIN_MILLIS
+                || connection.isSlow()
+                || connection.session().isReadOnly();
     }
 
     @Override
     public void disconnected(Connection connection, String why) {
-        if (connection.hadReply()
-                && connection.timeoutMillis() / 3 > pauseMillisMax + MARGIN_MILLIS
-                && !connection.isSlow()
-                && !connection.asksToClose()
-                && !connection.session().isReadOnly()) {
+        if (connection.hadReply() && !connection.asksToClose() && !isExempt(connection)) {
             throw new Violation(
-                    "a pause that ZooKeeper sits out disconnects nobody",
+                    RULE,
                     "%s %s, with a timeout of %d ms and pauses of up to %d ms"
                             .formatted(
                                     connection, why, connection.timeoutMillis(), pauseMillisMax));

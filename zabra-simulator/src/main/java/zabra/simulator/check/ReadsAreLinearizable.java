@@ -13,6 +13,10 @@ import zabra.protocol.Zxid;
  * before the read was sent.
  */
 public final class ReadsAreLinearizable implements Check {
+    private static final String RULE = "reads are linearizable";
+
+    private final RuleCounts counts;
+
     /** Where simulated servers make reads linearizable, unless the seed chooses other paths. */
     public static final String SUBTREE = "/tree";
 
@@ -24,7 +28,8 @@ public final class ReadsAreLinearizable implements Check {
     /**
      * @param subtrees the servers' {@code read.linearizable}
      */
-    ReadsAreLinearizable(History history, List<String> subtrees) {
+    ReadsAreLinearizable(History history, List<String> subtrees, RuleCounts counts) {
+        this.counts = counts;
         this.history = history;
         this.subtrees = subtrees;
     }
@@ -78,10 +83,8 @@ public final class ReadsAreLinearizable implements Check {
                 !refusedSync
                         && operation.error() != ErrorCode.NOTREADONLY.code()
                         && operation.error() != ErrorCode.SYSTEMERROR.code();
-        if (before != null && showsState && operation.zxid() < before) {
-            throw new Violation(
-                    "reads are linearizable",
-                    operation + " after a client saw " + Zxid.toString(before));
+        if (before != null && counts.checkUnless(!showsState, RULE) && operation.zxid() < before) {
+            throw new Violation(RULE, operation + " after a client saw " + Zxid.toString(before));
         }
     }
 }

@@ -9,8 +9,15 @@ import zabra.protocol.Zxid;
  * Writes are linearizable: one that was answered before another was asked for has the lower zxid.
  */
 final class RealTimeOrder implements Check {
+    private static final String RULE = "writes are linearizable";
+
+    private final RuleCounts counts;
     private long newest;
     private final Map<Operation, Long> newestWhenInvoked = new LinkedHashMap<>();
+
+    RealTimeOrder(RuleCounts counts) {
+        this.counts = counts;
+    }
 
     @Override
     public void invoked(Operation operation) {
@@ -24,9 +31,10 @@ final class RealTimeOrder implements Check {
     public void completed(Operation operation) {
         Long before = newestWhenInvoked.remove(operation);
         if (before != null && operation.isOk()) {
+            counts.checked(RULE);
             if (operation.zxid() <= before) {
                 throw new Violation(
-                        "writes are linearizable",
+                        RULE,
                         operation
                                 + " although "
                                 + Zxid.toString(before)

@@ -21,6 +21,8 @@ final class RepliesMatchRequests implements Check {
     private static final String WRITES = "an acknowledged write is history";
     private static final String READS = "a read shows the state of its zxid";
 
+    private final RuleCounts counts;
+
     private final History history;
     private final Model model;
     private final List<String> linearizable;
@@ -38,7 +40,9 @@ final class RepliesMatchRequests implements Check {
      */
     private int forwardedRefused;
 
-    RepliesMatchRequests(History history, List<String> linearizable, AccessRulesHold access) {
+    RepliesMatchRequests(
+            History history, List<String> linearizable, AccessRulesHold access, RuleCounts counts) {
+        this.counts = counts;
         this.access = access;
         this.history = history;
         this.model = history.model();
@@ -57,7 +61,8 @@ final class RepliesMatchRequests implements Check {
 
     @Override
     public void completed(Operation operation) {
-        if (isRefusedByServer(operation) || access.explainsRefusal(operation)) {
+        boolean refused = isRefusedByServer(operation) || access.explainsRefusal(operation);
+        if (!counts.checkUnless(refused, RULE)) {
             return;
         }
         access.executed(operation);
@@ -107,6 +112,7 @@ final class RepliesMatchRequests implements Check {
     private void checkRead(Operation operation) {
         if (operation.session().isReadOnly() && history.bytes(operation.zxid()) == null) {
             // A server may have found on its disk what nobody committed.
+            counts.excused(READS);
             return;
         }
         OpCode op = operation.op();
@@ -114,6 +120,7 @@ final class RepliesMatchRequests implements Check {
             // WatchesFireFirst knows which of the two is right.
             Answer.of(operation.isOk() ? ErrorCode.OK : ErrorCode.NOWATCHER).check(RULE, operation);
         } else if (!operation.path().equals(KeeperFlags.PATH)) {
+            counts.checked(READS);
             new ExpectedRead(model, operation).answer().check(READS, operation);
         }
     }
@@ -129,6 +136,7 @@ final class RepliesMatchRequests implements Check {
         if (session.isReadOnly()) {
             throw new Violation("nothing is written without a leader", operation.toString());
         }
+        counts.checked(WRITES);
         LoggedTxn txn = history.txn(operation.zxid());
         if (txn == null
                 || txn.sessionId() != session.id()

@@ -8,9 +8,16 @@ import zabra.protocol.txn.Txn;
 
 /** The numbers of sequential znodes below one parent only grow: none is given twice. */
 final class SequencesAreNew implements Check {
+    private static final String RULE = "sequence numbers are new";
     private static final int DIGITS = 10;
 
+    private final RuleCounts counts;
+
     private final Map<String, Long> newest = new TreeMap<>();
+
+    SequencesAreNew(RuleCounts counts) {
+        this.counts = counts;
+    }
 
     @Override
     public void delivered(long zxid, LoggedTxn txn) {
@@ -31,11 +38,11 @@ final class SequencesAreNew implements Check {
             if (dash > 0 && path.charAt(dash) == '-') {
                 String parent = path.substring(0, path.lastIndexOf('/'));
                 long number = Long.parseLong(path.substring(dash + 1));
+                counts.checked(RULE);
                 Long before = newest.put(parent, number);
                 if (before != null && number <= before) {
                     throw new Violation(
-                            "sequence numbers are new",
-                            path + " at " + Zxid.toString(zxid) + " after " + before);
+                            RULE, path + " at " + Zxid.toString(zxid) + " after " + before);
                 }
             }
         }

@@ -21,10 +21,14 @@ import zabra.protocol.txn.Txn;
  * bound.
  */
 final class SessionsLiveAsTold implements Check {
+    private static final String RULE = "a session lives as long as its client was told";
+
     /** Servers count in whole milliseconds. */
     private static final long ROUNDING_MICROS = 1_000;
 
     private static final long NO_EPOCH = -1;
+
+    private final RuleCounts counts;
 
     private final Model model;
     private final boolean ensemble;
@@ -64,7 +68,8 @@ final class SessionsLiveAsTold implements Check {
         boolean upgrading;
     }
 
-    SessionsLiveAsTold(Model model, boolean ensemble, boolean leases) {
+    SessionsLiveAsTold(Model model, boolean ensemble, boolean leases, RuleCounts counts) {
+        this.counts = counts;
         this.model = model;
         this.ensemble = ensemble;
         this.leases = leases;
@@ -201,9 +206,10 @@ final class SessionsLiveAsTold implements Check {
         Session session = life.connection.session();
         long livedMicros = session.nowMicros() - life.sentMicros;
         long promisedMicros = promisedMicros(life, byItsServer);
-        if (livedMicros < promisedMicros && (byItsServer || leases || isUndisturbed(life))) {
+        boolean isPromised = byItsServer || leases || isUndisturbed(life);
+        if (counts.checkUnless(!isPromised, RULE) && livedMicros < promisedMicros) {
             throw new Violation(
-                    "a session lives as long as its client was told",
+                    RULE,
                     "%s was told %d ms, and %s %d ms after an answered request"
                             .formatted(
                                     life.connection,

@@ -10,8 +10,15 @@ import zabra.protocol.Zxid;
  * the sync was asked for.
  */
 final class SyncIsFresh implements Check {
+    private static final String RULE = "sync brings a server up to date";
+
+    private final RuleCounts counts;
     private final Map<Operation, Long> asked = new LinkedHashMap<>();
     private long newest;
+
+    SyncIsFresh(RuleCounts counts) {
+        this.counts = counts;
+    }
 
     @Override
     public void invoked(Operation operation) {
@@ -26,10 +33,11 @@ final class SyncIsFresh implements Check {
             newest = Math.max(newest, operation.zxid());
         }
         Long before = asked.remove(operation);
-        if (before != null && operation.isOk() && operation.zxid() < before) {
+        if (before != null
+                && counts.checkUnless(!operation.isOk(), RULE)
+                && operation.zxid() < before) {
             throw new Violation(
-                    "sync brings a server up to date",
-                    operation + " after " + Zxid.toString(before) + " was answered");
+                    RULE, operation + " after " + Zxid.toString(before) + " was answered");
         }
     }
 }

@@ -6,7 +6,14 @@ import zabra.protocol.Zxid;
 
 /** The zxids that a session is shown never decrease, whatever servers it goes to. */
 final class TimeNeverRunsBack implements Check {
+    private static final String RULE = "a session's time never runs back";
+
+    private final RuleCounts counts;
     private final Map<Long, Long> seen = new TreeMap<>();
+
+    TimeNeverRunsBack(RuleCounts counts) {
+        this.counts = counts;
+    }
 
     @Override
     public void connected(Connection connection) {
@@ -16,10 +23,11 @@ final class TimeNeverRunsBack implements Check {
     @Override
     public void heard(Connection connection, long zxid) {
         Session session = connection.session();
+        counts.checked(RULE);
         Long before = seen.put(session.id(), zxid);
         if (before != null && zxid < before) {
             throw new Violation(
-                    "a session's time never runs back",
+                    RULE,
                     session + " saw " + Zxid.toString(zxid) + " after " + Zxid.toString(before));
         }
     }

@@ -20,10 +20,13 @@ import zabra.protocol.txn.Txn;
  */
 final class WatchesFireFirst implements Check {
     private static final String FIRST = "a watch fires before the new state is seen";
+    private static final String CAUSED = "an event has a watch and a change";
     private static final String MISSED = "a restored watch reports missed changes";
 
     /** The zxid of the events that setWatches causes. */
     private static final long REPLAYED = -1;
+
+    private final RuleCounts counts;
 
     private final History history;
     private final Model model;
@@ -36,7 +39,8 @@ final class WatchesFireFirst implements Check {
      */
     private record Due(Event event, boolean optional) {}
 
-    WatchesFireFirst(History history) {
+    WatchesFireFirst(History history, RuleCounts counts) {
+        this.counts = counts;
         this.history = history;
         this.model = history.model();
     }
@@ -59,7 +63,7 @@ final class WatchesFireFirst implements Check {
     @Override
     public void heard(Connection connection, long zxid) {
         Watcher watcher = watcher(connection);
-        if (watcher != null) {
+        if (counts.checkUnless(watcher == null, FIRST)) {
             watcher.heard(zxid);
         }
     }
@@ -75,7 +79,7 @@ final class WatchesFireFirst implements Check {
     @Override
     public void event(Connection connection, String path, int type, long zxid) {
         Watcher watcher = watcher(connection);
-        if (watcher != null) {
+        if (counts.checkUnless(watcher == null, CAUSED)) {
             watcher.received(new Event(zxid, type, path));
         }
     }
@@ -192,8 +196,7 @@ final class WatchesFireFirst implements Check {
                     skipped = each;
                 }
             }
-            throw new Violation(
-                    "an event has a watch and a change", connection + " got " + text(event));
+            throw new Violation(CAUSED, connection + " got " + text(event));
         }
 
         /**
@@ -225,6 +228,7 @@ final class WatchesFireFirst implements Check {
             }
             // If the connection breaks now, the client restores its watches from this zxid.
             if (restoring != null) {
+                counts.checked(MISSED);
                 List<Event> expected =
                         replay(zxid, new LinkedHashSet<>()).stream()
                                 .filter(event -> isAllowed(event, zxid))

@@ -24,6 +24,8 @@ import zabra.simulator.world.World;
  * tells the checks all that it sees.
  */
 final class Link implements Network.Receiver {
+    private static final String IN_ORDER = "replies are in the order of requests";
+
     /** The client. It hears nothing of a link that it has left. */
     interface Owner {
         void welcomed(ConnectResponse response);
@@ -278,10 +280,11 @@ final class Link implements Network.Receiver {
     }
 
     private void answer(ReplyHeader header, JuteReader in) {
+        checks.counts().checked(IN_ORDER);
         Sent sent = outstanding.poll();
         if (sent == null || sent.operation.xid() != header.xid()) {
             throw new Violation(
-                    "replies are in the order of requests",
+                    IN_ORDER,
                     connection + " got " + header + " to " + (sent == null ? "nothing" : sent));
         }
         Operation operation = sent.operation;

@@ -6,13 +6,17 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
+import zabra.simulator.check.RuleCounts;
 import zabra.simulator.check.Violation;
 import zabra.simulator.machine.Machine;
 import zabra.simulator.world.World;
 
 /** Lets time pass, and checks the tree of each server that begins to lead. */
 final class Leaders {
+    private static final String RULE = "a restore on a quorum takes effect";
     private static final long STEPS_MAX = 20_000_000;
+
+    private final RuleCounts counts;
 
     private final World world;
     private final List<Machine> machines;
@@ -25,7 +29,13 @@ final class Leaders {
     /** The tree that the next leader must have; null if the election decides. */
     private @Nullable Set<String> expected;
 
-    Leaders(World world, List<Machine> machines, OnlyPlannedLosses rule, Writers writers) {
+    Leaders(
+            World world,
+            List<Machine> machines,
+            OnlyPlannedLosses rule,
+            Writers writers,
+            RuleCounts counts) {
+        this.counts = counts;
         this.world = world;
         this.machines = machines;
         this.rule = rule;
@@ -64,9 +74,11 @@ final class Leaders {
         writers.forgetOpen();
         Set<String> tree = Writers.in(machine.tree());
         rule.served(machine.name(), tree);
+        if (expected != null) {
+            counts.checked(RULE);
+        }
         if (expected != null && !rule.areSame(tree, expected)) {
-            throw new Violation(
-                    "a restore on a quorum takes effect", machine.name() + " serves " + tree);
+            throw new Violation(RULE, machine.name() + " serves " + tree);
         }
         expected = null;
     }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import zabra.simulator.check.RuleCounts;
 import zabra.simulator.check.Violation;
 
 /**
@@ -17,10 +18,16 @@ import zabra.simulator.check.Violation;
 final class OnlyPlannedLosses {
     private static final String RULE = "an acknowledged write disappears only if a plan says so";
 
+    private final RuleCounts counts;
+
     private final Set<String> acknowledged = new TreeSet<>();
     private final Set<String> discarded = new TreeSet<>();
     private final List<Set<String>> possibleTrees = new ArrayList<>();
     private Set<String> current = new TreeSet<>();
+
+    OnlyPlannedLosses(RuleCounts counts) {
+        this.counts = counts;
+    }
 
     void acknowledged(String write) {
         acknowledged.add(write);
@@ -52,6 +59,7 @@ final class OnlyPlannedLosses {
 
     /** A server has begun to lead with this tree. */
     void served(String leader, Set<String> tree) {
+        counts.checked(RULE);
         if (areSame(tree, current)) {
             return;
         }

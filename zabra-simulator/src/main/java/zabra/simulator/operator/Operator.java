@@ -38,7 +38,7 @@ public final class Operator {
     private final Dice dice;
     private final List<Machine> machines;
     private final Supplier<Runnable> faults;
-    private final OnlyPlannedLosses rule = new OnlyPlannedLosses();
+    private final OnlyPlannedLosses rule;
     private final List<Terminal> terminals;
     private final Writers writers;
     private final Leaders leaders;
@@ -62,9 +62,11 @@ public final class Operator {
         this.dice = world.dice().named("operator");
         this.machines = machines;
         this.faults = faults;
-        terminals = machines.stream().map(each -> new Terminal(each, rule)).toList();
+        rule = new OnlyPlannedLosses(checks.counts());
+        terminals =
+                machines.stream().map(each -> new Terminal(each, rule, checks.counts())).toList();
         writers = new Writers(world, checks, machines, rule);
-        leaders = new Leaders(world, machines, rule, writers);
+        leaders = new Leaders(world, machines, rule, writers, checks.counts());
     }
 
     /** Returns how many writes were acknowledged. */

@@ -18,6 +18,7 @@ import zabra.recovery.Request;
 import zabra.recovery.Rules;
 import zabra.recovery.SourceFacts;
 import zabra.recovery.StoredData;
+import zabra.simulator.check.RuleCounts;
 import zabra.simulator.check.Violation;
 import zabra.simulator.machine.Machine;
 import zabra.storage.Disk;
@@ -33,6 +34,9 @@ import zabra.tree.DataTree;
  * the directories is one step here. The crash tests of the commands cover its parts.
  */
 final class Terminal {
+    private static final String COUNTS = "a plan counts what it discards";
+
+    private final RuleCounts counts;
     private final Machine machine;
     private final OnlyPlannedLosses rule;
     private final Map<String, SimulatedDisk> savedCopies = new LinkedHashMap<>();
@@ -44,7 +48,8 @@ final class Terminal {
     /** The writes in the tree of the last restore. */
     private Set<String> restoredWrites = Set.of();
 
-    Terminal(Machine machine, OnlyPlannedLosses rule) {
+    Terminal(Machine machine, OnlyPlannedLosses rule, RuleCounts counts) {
+        this.counts = counts;
         this.machine = machine;
         this.rule = rule;
     }
@@ -186,9 +191,8 @@ final class Terminal {
                         .filter(each -> !after.contains(each) && !kept.contains(each))
                         .count();
         boolean emptied = command instanceof Command.Back back && back.mayEmpty();
-        if (!emptied && said.isComplete() && said.count() < lost) {
-            throw new Violation(
-                    "a plan counts what it discards", machine.name() + ": " + said + " of " + lost);
+        if (counts.checkUnless(emptied || !said.isComplete(), COUNTS) && said.count() < lost) {
+            throw new Violation(COUNTS, machine.name() + ": " + said + " of " + lost);
         }
     }
 

@@ -233,7 +233,7 @@ final class ClientRulesTest {
 
     @Test
     void aDisconnectionInAShortPause() {
-        checks.add(new PausesDisconnectNobody(500));
+        checks.add(new PausesDisconnectNobody(500, checks.counts()));
         checks.disconnected(connection, "has had no reply");
         reconnect(3_000);
         read();
