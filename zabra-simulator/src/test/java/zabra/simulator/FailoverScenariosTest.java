@@ -248,7 +248,9 @@ final class FailoverScenariosTest {
 
     @Test
     void aLeaderWhoseLinksFallSilentIsReplacedAlthoughItsElectionPortWorks() {
-        ensemble.network().blockPort(leader.name() + ":2888");
+        ensemble.machines()
+                .forEach(
+                        from -> ensemble.network().blockPort(from.name(), leader.name() + ":2888"));
         Operation write = client.set("/a");
         long startMillis = ensemble.world().time().nowMillis();
         ensemble.complete(write);

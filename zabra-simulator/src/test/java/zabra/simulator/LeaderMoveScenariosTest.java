@@ -1,7 +1,7 @@
 package zabra.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static zabra.consensus.zab.handover.Preferences.STEADY_MILLIS;
+import static zabra.consensus.zab.handover.StepDown.STEADY_MILLIS;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -9,8 +9,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import zabra.protocol.quorum.LeaderPreference;
+import zabra.protocol.quorum.LearnerInfo;
 import zabra.protocol.quorum.MoveVerdict;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.quorum.QuorumMessage.MoveAnswer;
@@ -121,15 +123,95 @@ final class LeaderMoveScenariosTest {
         assertThat(elections()).isEqualTo(elections);
     }
 
+    /** Asks for a move that must be refused, and checks that no client has noticed it. */
+    private MoveAnswer refused(Machine wanted, Runnable fault) {
+        List<ScriptedClient> clients = ensemble.machines().stream().map(ensemble::connect).toList();
+        ensemble.complete(clients.getFirst().create("/a"));
+        long epoch = epoch();
+        fault.run();
+        MoveAnswer answer = await(first.moveLeader(wanted.sid()));
+        ensemble.run(15_000);
+        assertThat(clients).allMatch(ScriptedClient::isConnected);
+        ensemble.machines().forEach(Machine::heal);
+        clients.forEach(client -> ensemble.complete(client.set("/a")));
+        assertThat(epoch()).isEqualTo(epoch);
+        return answer;
+    }
+
+    private void block(Machine from, Machine to) {
+        ensemble.network().blockPort(from.name(), to.name() + ":2888");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"leader", "follower", "learner without a vote"})
+    void theLeaderStaysIfOneMemberCannotReachTheSuccessor(String who) {
+        Machine learner = ensemble.addLearner();
+        Machine blocked = who.equals("leader") ? first : who.equals("follower") ? third : learner;
+        MoveAnswer answer = refused(second, () -> block(blocked, second));
+        assertThat(answer.verdict()).isEqualTo(MoveVerdict.CANNOT_CONNECT);
+        assertThat(answer.server()).isEqualTo(blocked.sid());
+        assertThat(answer.detail()).contains(second.name() + ":2888");
+
+        ensemble.network().openPorts();
+        move(first, second);
+    }
+
     @Test
-    void aFrozenSuccessorFailsTheMoveAndIsRefusedAfterwards() {
-        ScriptedClient client = ensemble.connect(first);
+    void theLeaderStaysIfTheSuccessorIsFrozen() {
+        assertThat(refused(second, () -> second.pause(4_000_000)))
+                .isEqualTo(new MoveAnswer(MoveVerdict.BEHIND, second.sid()));
+    }
+
+    @Test
+    void theLeaderStaysIfTheDiskOfAnotherFollowerHangs() {
+        assertThat(refused(second, () -> third.hangDataDisk(12_000_000)))
+                .isEqualTo(new MoveAnswer(MoveVerdict.BEHIND, third.sid()));
+    }
+
+    @Test
+    void theLeaderStaysIfAFollowerCannotStoreAnEpoch() {
+        assertThat(refused(second, third::fillDataDisk).verdict())
+                .isEqualTo(MoveVerdict.CANNOT_WRITE);
+    }
+
+    @Test
+    void theLeaderStaysIfAMemberRunsAnOlderRelease() {
+        ensemble.rewrite(message ->
+                message instanceof QuorumMessage.FollowerInfo(long epoch, LearnerInfo info)
+                        ? new QuorumMessage.FollowerInfo(
+                                epoch,
+                                LearnerInfo.withRanges(info.sid(), info.configVersion())
+                                        .withHeartbeats(true))
+                        : message);
+        restart(third, LeaderPreference.NORMAL);
+        assertThat(refused(second, () -> {}))
+                .isEqualTo(new MoveAnswer(MoveVerdict.OLD_MEMBER, third.sid()));
+        assertThat(ensemble.sent(QuorumMessage.Probe.class)).isEmpty();
+    }
+
+    @Test
+    void aPreferredServerBehindAFirewallLeadsAMinuteAfterItsPortOpens() {
+        restart(second, LeaderPreference.PREFERRED);
+        long epoch = epoch();
+        block(first, second);
+        block(third, second);
+        ensemble.run(5 * STEADY_MILLIS);
+        assertThat(epoch()).isEqualTo(epoch);
+
+        ensemble.network().openPorts();
+        ensemble.run(STEADY_MILLIS + 5_000);
+        assertThat(second.isLeading()).isTrue();
+    }
+
+    @Test
+    void aLeaderThatStopsPassesOverAServerBehindAFirewall() {
+        ScriptedClient client = ensemble.connect(second);
         long elections = elections();
-        second.pause(4_000_000);
-        assertThat(await(first.moveLeader(second.sid())).verdict()).isEqualTo(MoveVerdict.FAILED);
-        assertThat(await(first.moveLeader(second.sid())).verdict()).isEqualTo(MoveVerdict.ABSENT);
-        ensemble.run(5_000);
-        ensemble.serving().complete(client.create("/a"));
+        block(second, third);
+        first.stop();
+        ensemble.await("the old leader stops", () -> !first.isUp());
+        ensemble.complete(client.create("/a"));
+        assertThat(second.isLeading()).isTrue();
         assertThat(elections()).isEqualTo(elections);
     }
 
@@ -145,20 +227,6 @@ final class LeaderMoveScenariosTest {
         ensemble.run(STEADY_MILLIS);
         assertThat(second.isLeading()).isTrue();
         assertThat(epoch()).isEqualTo(epoch + 1);
-    }
-
-    @Test
-    void aPreferredServerThatFailsAsTheLeaderWaitsTwiceAsLong() {
-        restart(second, LeaderPreference.PREFERRED);
-        ensemble.run(STEADY_MILLIS + 1_000);
-        assertThat(second.isLeading()).isTrue();
-        second.kill();
-        ensemble.await("another server leads", () -> first.isLeading() || third.isLeading());
-        restart(second, LeaderPreference.PREFERRED);
-
-        ensemble.run(2 * STEADY_MILLIS - 5_000);
-        assertThat(second.isLeading()).isFalse();
-        ensemble.await("it leads again", second::isLeading);
     }
 
     @Test

@@ -2,6 +2,7 @@ package zabra.simulator;
 
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import zabra.peer.ensemble.EnsembleInbox;
 import zabra.peer.ensemble.EnsemblePort;
@@ -138,6 +139,11 @@ abstract class TamperedLinks implements Tampering {
             @Override
             public void dialLeader(long leader) {
                 port.dialLeader(leader);
+            }
+
+            @Override
+            public void probeQuorumPort(long to, Consumer<String> problem) {
+                port.probeQuorumPort(to, problem);
             }
 
             @Override

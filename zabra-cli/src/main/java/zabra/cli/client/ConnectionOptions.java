@@ -312,7 +312,9 @@ public final class ConnectionOptions {
             }
             return work.run(client);
         } catch (ClientException e) {
-            throw new IOException(e.getMessage() + advice(e, target.connector()), e);
+            String message =
+                    isLocal() ? LocalTarget.withoutAddress(e.getMessage()) : e.getMessage();
+            throw new IOException(message + advice(e, target.connector()), e);
         }
     }
 

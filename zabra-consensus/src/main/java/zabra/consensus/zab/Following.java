@@ -25,6 +25,8 @@ import zabra.protocol.quorum.QuorumMessage.Ping;
 import zabra.protocol.quorum.QuorumMessage.PingReply;
 import zabra.protocol.quorum.QuorumMessage.Prepare;
 import zabra.protocol.quorum.QuorumMessage.Prepared;
+import zabra.protocol.quorum.QuorumMessage.Probe;
+import zabra.protocol.quorum.QuorumMessage.Probed;
 import zabra.protocol.quorum.QuorumMessage.Proposal;
 import zabra.protocol.quorum.QuorumMessage.Revalidated;
 import zabra.protocol.quorum.QuorumMessage.Sync;
@@ -233,6 +235,11 @@ final class Following implements Phase {
             case Heartbeats m -> watch.configure(m);
             case Sync _, Revalidated _ -> member.effects().fromLeader(message);
             case MoveAnswer m when !movers.isEmpty() -> movers.remove().accept(m);
+            case Probe(long round, long target) when ranges ->
+                    member.effects()
+                            .probe(
+                                    target,
+                                    problem -> link.send(new Probed(round, target, problem)));
             case Prepare m when ranges -> {
                 if (!leaderChange.prepare(m)) {
                     throw new Breach("it sent " + m + " in epoch " + epoch);

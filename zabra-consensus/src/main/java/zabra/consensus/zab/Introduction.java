@@ -16,6 +16,7 @@ import zabra.protocol.quorum.QuorumMessage.ObserverInfo;
  * @param heartbeats whether both sides support the fast failover
  * @param acceptedEpoch the greatest epoch that it has accepted
  * @param preference empty for ZooKeeper and older releases
+ * @param probes whether it answers probes
  */
 record Introduction(
         long sid,
@@ -23,14 +24,16 @@ record Introduction(
         boolean ranges,
         boolean heartbeats,
         long acceptedEpoch,
-        Optional<LeaderPreference> preference) {
+        Optional<LeaderPreference> preference,
+        boolean probes) {
     /** The first message of this server. */
     static QuorumMessage by(PhaseContext member, boolean observes) {
         long acceptedEpoch = member.history().acceptedEpoch();
         LearnerInfo info =
                 LearnerInfo.withRanges(member.options().sid(), member.roster().current().version())
                         .withHeartbeats(member.failover().isEnabled())
-                        .withPreference(Optional.of(member.options().preference()));
+                        .withPreference(Optional.of(member.options().preference()))
+                        .withProbes();
         return observes
                 ? new ObserverInfo(acceptedEpoch, info)
                 : new FollowerInfo(acceptedEpoch, info);
@@ -73,6 +76,12 @@ record Introduction(
         long sid = info.hasSid() ? info.sid() : anonymous;
         boolean heartbeats = info.heartbeats() && member.failover().isEnabled();
         return new Introduction(
-                sid, follower, info.ranges(), heartbeats, acceptedEpoch, info.preference());
+                sid,
+                follower,
+                info.ranges(),
+                heartbeats,
+                acceptedEpoch,
+                info.preference(),
+                info.probes());
     }
 }

@@ -20,6 +20,7 @@ import zabra.protocol.quorum.QuorumMessage.Leaving;
 import zabra.protocol.quorum.QuorumMessage.MoveAnswer;
 import zabra.protocol.quorum.QuorumMessage.MoveLeader;
 import zabra.protocol.quorum.QuorumMessage.Prepared;
+import zabra.protocol.quorum.QuorumMessage.Probed;
 import zabra.protocol.quorum.QuorumMessage.Proposal;
 
 /**
@@ -128,6 +129,7 @@ final class Leading implements Phase, Leader {
     @Override
     public void close() {
         enter(LeadingStage.OVER);
+        stepDown.close();
         for (LearnerState learner : learners.copy()) {
             learners.remove(learner.link());
             learner.link().close();
@@ -188,6 +190,8 @@ final class Leading implements Phase, Leader {
             drop(learner, "it was asked to stop", true);
         } else if (message instanceof Prepared(long promised)) {
             stepDown.prepared(learner, promised);
+        } else if (message instanceof Probed answer) {
+            stepDown.probed(learner, answer);
         } else if (message instanceof MoveLeader request) {
             moveLeader(request, learner::send);
         } else {
@@ -382,7 +386,7 @@ final class Leading implements Phase, Leader {
 
     /** See {@link Zab#moveLeader}. */
     void moveLeader(MoveLeader request, Consumer<MoveAnswer> answer) {
-        answer.accept(stepDown.move(request, diskLag));
+        stepDown.move(request, answer);
     }
 
     @Override
@@ -525,7 +529,7 @@ final class Leading implements Phase, Leader {
                 broadcast.pingRegularly();
                 remindAbsentVoters();
                 stepDown.checkDisk(diskLag);
-                stepDown.checkPreference(diskLag);
+                stepDown.checkPreference();
             }
         }
     }

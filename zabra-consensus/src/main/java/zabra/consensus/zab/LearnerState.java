@@ -106,6 +106,11 @@ final class LearnerState implements Leader.Learner {
     }
 
     @Override
+    public boolean supportsProbes() {
+        return supportsHandover() && introduction.probes();
+    }
+
+    @Override
     public Optional<LeaderPreference> preference() {
         return introduction.preference();
     }

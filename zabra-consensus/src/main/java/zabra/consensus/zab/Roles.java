@@ -4,7 +4,6 @@ import java.util.List;
 import zabra.consensus.election.Election;
 import zabra.consensus.quorum.Memberships;
 import zabra.consensus.quorum.Roster;
-import zabra.consensus.zab.handover.Preferences;
 import zabra.consensus.zab.handover.Shutdown;
 import zabra.protocol.quorum.PeerState;
 import zabra.protocol.quorum.QuorumMessage.HandOver;
@@ -20,7 +19,6 @@ final class Roles implements PhaseContext {
     private final Voting voting;
     private final Failover failover;
     private final Shutdown shutdown;
-    private final Preferences preferences;
     private final ClosingLinks closingLinks = new ClosingLinks(this);
     private final NextLeader nextLeader = new NextLeader(this);
     private final Refusals refusals = new Refusals(this);
@@ -39,7 +37,6 @@ final class Roles implements PhaseContext {
         this.replica = replica;
         this.effects = effects;
         shutdown = new Shutdown(effects);
-        preferences = new Preferences(this, options.preference());
         roster =
                 new Roster(
                         options.sid(),
@@ -121,11 +118,6 @@ final class Roles implements PhaseContext {
     @Override
     public Shutdown shutdown() {
         return shutdown;
-    }
-
-    @Override
-    public Preferences preferences() {
-        return preferences;
     }
 
     @Override

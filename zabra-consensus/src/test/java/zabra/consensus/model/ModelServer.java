@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.quorum.Memberships;
 import zabra.consensus.zab.EnsembleEffects;
@@ -259,6 +260,11 @@ final class ModelServer implements EnsembleEffects, ModelDisk.Reports {
     @Override
     public void dialVoters() {
         simulation.elections.dial(this);
+    }
+
+    @Override
+    public void probe(long target, Consumer<String> problem) {
+        // No probe is answered, so a leader that stops must choose without proof.
     }
 
     @Override

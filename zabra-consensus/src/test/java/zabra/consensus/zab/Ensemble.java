@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.quorum.MembershipRequest;
@@ -356,6 +357,11 @@ final class Ensemble {
 
         @Override
         public void dialVoters() {}
+
+        @Override
+        public void probe(long target, Consumer<String> problem) {
+            events.add(() -> problem.accept(unreachable.contains(target) ? "no answer" : ""));
+        }
 
         @Override
         public void dialLeader(long leader) {

@@ -221,7 +221,7 @@ final class EnsembleTest {
         leader.zab.resign();
         // It leads until all is ready.
         assertThat(leader.propose()).isEqualTo(z(1, 2));
-        ensemble.settle();
+        ensemble.run(10);
         assertThat(leader.resigned).isTrue();
         assertThat(ensemble.leader().sid).isEqualTo(3);
         assertThat(ensemble.leader().propose()).isEqualTo(z(2, 1));
@@ -359,7 +359,7 @@ final class EnsembleTest {
         assertThat(successor).isNotSameAs(leader);
         successor.holdsDisk = true;
         leader.zab.resign();
-        ensemble.settle();
+        ensemble.run(10);
         for (int i = 0; i < 3; i++) {
             leader.propose();
         }

@@ -3,6 +3,7 @@ package zabra.consensus.zab;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import java.util.zip.CRC32C;
@@ -365,6 +366,11 @@ final class Recorder implements EnsembleEffects {
     @Override
     public void dialVoters() {
         told.add("dial voters");
+    }
+
+    @Override
+    public void probe(long target, Consumer<String> problem) {
+        asked.add("probe " + target);
     }
 
     @Override

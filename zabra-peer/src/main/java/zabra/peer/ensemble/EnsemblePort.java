@@ -30,6 +30,17 @@ public interface EnsemblePort {
     void dialLeader(long sid);
 
     /**
+     * Connects to that server's quorum port as {@link #dialLeader} does, and asks who answers
+     * there.
+     *
+     * @param problem gets why that server has not answered, or the empty string. Once, on any
+     *     thread
+     */
+    default void probeQuorumPort(long sid, Consumer<String> problem) {
+        problem.accept("this server has no network");
+    }
+
+    /**
      * Searches the log on another thread, as {@link zabra.consensus.zab.Zab#onLocated} describes.
      * {@code located} follows.
      */

@@ -1,10 +1,14 @@
 package zabra.peer.network;
 
-/** Passes the calls of other members to a handler, and sends its replies. Loop only. */
+/**
+ * Passes the calls of other members to a handler, and sends its replies. It answers a {@link
+ * QuorumPortProbe} itself. Loop only.
+ */
 final class IncomingCalls {
     static final int CALLS_MAX = 64;
     static final int IDLE_MILLIS = 60_000;
 
+    private final long sid;
     private final Loop loop;
 
     /**
@@ -18,7 +22,8 @@ final class IncomingCalls {
     /** Calls that the handler has, also those whose connections are closed. */
     private int running;
 
-    IncomingCalls(Loop loop, ConnectionLog log) {
+    IncomingCalls(long sid, Loop loop, ConnectionLog log) {
+        this.sid = sid;
         this.loop = loop;
         this.connections = new Strangers(loop, log, new StrangerOptions(CALLS_MAX, IDLE_MILLIS));
     }
@@ -41,6 +46,11 @@ final class IncomingCalls {
 
         @Override
         void received(byte[] call) {
+            if (call.length == 0 && !answering) {
+                answering = true;
+                send(QuorumPortProbe.reply(sid), () -> {});
+                return;
+            }
             if (answering || handler == null || running == CALLS_MAX) {
                 wire.close();
                 return;

@@ -70,12 +70,17 @@ final class QuorumPort {
 
     /** Makes one attempt to connect to a leader. */
     void dialLeader(long leader) {
-        List<PeerAddress> configured = connections.listed(leader, Member.Endpoint::quorumAddress);
-        new Attempt(loop(), ports.quorumDialer(), new Dialed(leader))
+        dial(leader, new Dialed(leader));
+    }
+
+    /** Makes one attempt to connect to that server's quorum port. */
+    void dial(long sid, Dialer.Outcome outcome) {
+        List<PeerAddress> configured = connections.listed(sid, Member.Endpoint::quorumAddress);
+        new Attempt(loop(), ports.quorumDialer(), outcome)
                 .start(
                         List.of(
-                                connections.addresses(leader, Member.Endpoint::quorumAddress),
-                                connections.connectedHost(leader, configured)));
+                                connections.addresses(sid, Member.Endpoint::quorumAddress),
+                                connections.connectedHost(sid, configured)));
     }
 
     private final class Dialed implements Dialer.Outcome {

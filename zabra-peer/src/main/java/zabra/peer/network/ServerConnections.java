@@ -56,7 +56,7 @@ public final class ServerConnections implements EnsemblePort, MemberCalls {
         this.loop = ports.loop();
         this.encoder = ports.encoder();
         this.probes = new VoterProbes(ports);
-        this.incomingCalls = new IncomingCalls(loop, ports.log());
+        this.incomingCalls = new IncomingCalls(sid, loop, ports.log());
         this.outgoingCalls = new OutgoingCalls(loop, ports.quorumDialer());
         this.electionPort =
                 new ElectionPort(this, sid, options.election(), options.electionStrangers(), ports);
@@ -158,6 +158,11 @@ public final class ServerConnections implements EnsemblePort, MemberCalls {
     @Override
     public void dialLeader(long leader) {
         loop.execute(() -> quorumPort.dialLeader(leader));
+    }
+
+    @Override
+    public void probeQuorumPort(long sid, Consumer<String> problem) {
+        loop.execute(() -> quorumPort.dial(sid, new QuorumPortProbe(loop, sid, problem)));
     }
 
     @Override

@@ -10,6 +10,7 @@ import zabra.peer.ensemble.RareBranch;
 import zabra.peer.limits.Limit;
 import zabra.peer.limits.Wait;
 import zabra.protocol.Id;
+import zabra.protocol.quorum.QuorumMessage.MoveAnswer;
 
 /** Receives the reports of a peer, for logs and counters. Any thread; must not block. */
 public interface PeerEvents {
@@ -100,6 +101,11 @@ public interface PeerEvents {
 
     /** This leader begins to hand over, for an administrator or for the successor's preference. */
     default void movingLeader(long successor, boolean chosen) {}
+
+    /**
+     * This leader does not hand over to a server with a higher preference. Once for each reason.
+     */
+    default void leaderStays(long preferred, MoveAnswer why) {}
 
     /** This member does not join a leader that lacks its committed history. */
     default void leaderRefused(long leader, String why) {}

@@ -1,7 +1,9 @@
 package zabra.peer.replica;
 
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import zabra.consensus.quorum.Memberships;
 import zabra.consensus.zab.EnsembleEffects;
 import zabra.consensus.zab.Link;
@@ -50,6 +52,9 @@ public final class ZabAdapter implements EnsembleEffects {
     private final LeaderInput input;
     private final LeaseWatch leaseWatch;
     private final LeaderMoves leaderMoves;
+
+    /** Those who wait for a probe of the disk, the oldest first. */
+    private final ArrayDeque<Consumer<String>> diskProbes = new ArrayDeque<>();
 
     private final CompletableFuture<Void> resigned = new CompletableFuture<>();
     private final CompletableFuture<Void> left = new CompletableFuture<>();
@@ -160,6 +165,10 @@ public final class ZabAdapter implements EnsembleEffects {
     void performed(DurableStep step, StepResult outcome) {
         switch (step) {
             case DurableStep.AcceptedEpoch(long epoch) -> zab.onAcceptedEpochStored(epoch);
+            case DurableStep.Probe _ ->
+                    diskProbes
+                            .remove()
+                            .accept(outcome.done() ? "" : "it cannot write the file acceptedEpoch");
             case DurableStep.CurrentEpoch(long epoch) -> zab.onCurrentEpochStored(epoch);
             case DurableStep.Truncate(long zxid, _, _) -> {
                 transfer.truncated(zxid, outcome);
@@ -295,6 +304,16 @@ public final class ZabAdapter implements EnsembleEffects {
     }
 
     @Override
+    public void probe(long target, Consumer<String> problem) {
+        if (target == QuorumMessage.Probe.DISK) {
+            diskProbes.add(problem);
+            journal.perform(new DurableStep.Probe());
+        } else {
+            port.probeQuorumPort(target, found -> replica.execute(() -> problem.accept(found)));
+        }
+    }
+
+    @Override
     public void locate(Link link, long zxid) {
         port.locate((PeerLink) link, zxid);
     }
@@ -427,6 +446,11 @@ public final class ZabAdapter implements EnsembleEffects {
     @Override
     public void movingLeader(long successor, QuorumMessage.HandOver.Cause cause) {
         events.movingLeader(successor, cause == QuorumMessage.HandOver.Cause.CHOICE);
+    }
+
+    @Override
+    public void leaderStays(long preferred, QuorumMessage.MoveAnswer why) {
+        events.leaderStays(preferred, why);
     }
 
     @Override

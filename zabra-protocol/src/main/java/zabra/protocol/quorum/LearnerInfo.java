@@ -19,6 +19,7 @@ import zabra.protocol.MarshallingException;
  *     proposals of the epoch up to it; in force once {@link QuorumMessage.LeaderInfo} agrees
  * @param heartbeats whether it also understands {@link QuorumMessage.Heartbeats}
  * @param preference empty for ZooKeeper and older releases
+ * @param probes said only with a preference: whether it answers {@link QuorumMessage.Probe}
  */
 public record LearnerInfo(
         Form form,
@@ -27,7 +28,8 @@ public record LearnerInfo(
         long configVersion,
         boolean ranges,
         boolean heartbeats,
-        Optional<LeaderPreference> preference) {
+        Optional<LeaderPreference> preference,
+        boolean probes) {
     /** What both sides speak; an older learner gets the handshake of before ZAB 1.0. */
     public static final int PROTOCOL_VERSION = 0x10000;
 
@@ -50,10 +52,13 @@ public record LearnerInfo(
     /** Behind the first mark, where older releases ignore it: {@code ZABRAHBT}. */
     private static final long HEARTBEATS_MARK = 0x5a41_4252_4148_4254L;
 
+    /** Behind the preference, where older releases ignore it: {@code ZABRAPRB}. */
+    private static final long PROBES_MARK = 0x5a41_4252_4150_5242L;
+
     static final int MARK_LENGTH = 8;
 
     public LearnerInfo(Form form, long sid, int protocolVersion, long configVersion) {
-        this(form, sid, protocolVersion, configVersion, false, false, Optional.empty());
+        this(form, sid, protocolVersion, configVersion, false, false, Optional.empty(), false);
     }
 
     /** What ZooKeeper sends today. */
@@ -61,7 +66,7 @@ public record LearnerInfo(
         return new LearnerInfo(Form.FULL, sid, PROTOCOL_VERSION, configVersion);
     }
 
-    /** What Zabra sends. */
+    /** What Zabra sends, without the offers of heartbeats and probes. */
     public static LearnerInfo withRanges(long sid, long configVersion) {
         return new LearnerInfo(
                 Form.FULL,
@@ -70,19 +75,26 @@ public record LearnerInfo(
                 configVersion,
                 true,
                 false,
-                Optional.of(LeaderPreference.NORMAL));
+                Optional.of(LeaderPreference.NORMAL),
+                false);
     }
 
     /** The same, with or without the offer of heartbeats. */
     public LearnerInfo withHeartbeats(boolean offered) {
         return new LearnerInfo(
-                form, sid, protocolVersion, configVersion, ranges, offered, preference);
+                form, sid, protocolVersion, configVersion, ranges, offered, preference, probes);
     }
 
     /** The same with another preference. */
     public LearnerInfo withPreference(Optional<LeaderPreference> other) {
         return new LearnerInfo(
-                form, sid, protocolVersion, configVersion, ranges, heartbeats, other);
+                form, sid, protocolVersion, configVersion, ranges, heartbeats, other, probes);
+    }
+
+    /** The same with the offer of probes. */
+    public LearnerInfo withProbes() {
+        return new LearnerInfo(
+                form, sid, protocolVersion, configVersion, ranges, heartbeats, preference, true);
     }
 
     /** Whether it has a sid at all. */
@@ -102,7 +114,8 @@ public record LearnerInfo(
                                 FULL_LENGTH
                                         + (ranges ? MARK_LENGTH : 0)
                                         + (heartbeats ? MARK_LENGTH : 0)
-                                        + (preference.isPresent() ? MARK_LENGTH : 0))
+                                        + (preference.isPresent() ? MARK_LENGTH : 0)
+                                        + (probes ? MARK_LENGTH : 0))
                         .writeLong(sid)
                         .writeInt(protocolVersion)
                         .writeLong(configVersion);
@@ -113,6 +126,9 @@ public record LearnerInfo(
                     out.writeLong(HEARTBEATS_MARK);
                 }
                 preference.ifPresent(own -> out.writeLong(own.mark()));
+                if (probes) {
+                    out.writeLong(PROBES_MARK);
+                }
             }
         }
     }
@@ -143,8 +159,16 @@ public record LearnerInfo(
                 Stream.of(LeaderPreference.values())
                         .filter(each -> each.mark() == last)
                         .findFirst();
+        boolean probes = preference.isPresent() && hasMark(data, PROBES_MARK);
         return new LearnerInfo(
-                Form.FULL, sid, protocolVersion, configVersion, ranges, heartbeats, preference);
+                Form.FULL,
+                sid,
+                protocolVersion,
+                configVersion,
+                ranges,
+                heartbeats,
+                preference,
+                probes);
     }
 
     /** 0 at the end of the data. */

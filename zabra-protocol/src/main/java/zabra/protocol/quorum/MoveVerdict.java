@@ -27,8 +27,12 @@ public enum MoveVerdict {
     JOINING,
     /** The server is ZooKeeper, which would disconnect its clients. */
     ZOOKEEPER,
-    /** The wanted server runs an older release. */
-    OLD_SUCCESSOR,
-    /** The wanted server answers or logs too slowly. */
-    BEHIND
+    /** The server runs an older release, which answers no probes. */
+    OLD_MEMBER,
+    /** The server answers or logs too slowly. */
+    BEHIND,
+    /** The server cannot connect to the quorum port of the wanted server. */
+    CANNOT_CONNECT,
+    /** The server cannot store an epoch. */
+    CANNOT_WRITE
 }

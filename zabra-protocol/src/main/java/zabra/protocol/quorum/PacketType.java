@@ -32,7 +32,9 @@ enum PacketType {
     LEASE(0x5a06),
     CHECKSUM(0x5a07),
     MOVE_LEADER(0x5a08),
-    MOVE_ANSWER(0x5a09);
+    MOVE_ANSWER(0x5a09),
+    PROBE(0x5a0a),
+    PROBED(0x5a0b);
 
     private static final PacketType[] TYPES = values();
     private static final int ZOOKEEPER_LAST = INFORM_AND_ACTIVATE.code;

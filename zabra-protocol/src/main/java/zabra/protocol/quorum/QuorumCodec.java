@@ -33,6 +33,8 @@ import zabra.protocol.quorum.QuorumMessage.Ping;
 import zabra.protocol.quorum.QuorumMessage.PingReply;
 import zabra.protocol.quorum.QuorumMessage.Prepare;
 import zabra.protocol.quorum.QuorumMessage.Prepared;
+import zabra.protocol.quorum.QuorumMessage.Probe;
+import zabra.protocol.quorum.QuorumMessage.Probed;
 import zabra.protocol.quorum.QuorumMessage.Proposal;
 import zabra.protocol.quorum.QuorumMessage.Request;
 import zabra.protocol.quorum.QuorumMessage.Revalidate;
@@ -107,10 +109,7 @@ public final class QuorumCodec {
             case Sync m -> writeEmpty(out, PacketType.SYNC, 0);
             case Inform m -> writeTxn(out, PacketType.INFORM, m.zxid(), m.txn(), payload);
             case CommitAndActivate m ->
-                    end(
-                            head(out, PacketType.COMMIT_AND_ACTIVATE, m.zxid())
-                                    .writeInt(8)
-                                    .writeLong(m.designatedLeader()));
+                    writeLong(out, PacketType.COMMIT_AND_ACTIVATE, m.zxid(), m.designatedLeader());
             case InformAndActivate m ->
                     end(
                             head(out, PacketType.INFORM_AND_ACTIVATE, m.zxid())
@@ -129,16 +128,16 @@ public final class QuorumCodec {
             case LeaderInfo m -> writeLeaderInfo(out, m);
             case AckEpoch m -> writeInt(out, PacketType.ACK_EPOCH, m.lastZxid(), m.currentEpoch());
             case Prepare m ->
-                    end(
-                            head(out, PacketType.PREPARE, Zxid.of(m.epoch(), 0))
-                                    .writeInt(8)
-                                    .writeLong(m.successor()));
+                    writeLong(out, PacketType.PREPARE, Zxid.of(m.epoch(), 0), m.successor());
             case Prepared m -> writeEmpty(out, PacketType.PREPARED, Zxid.of(m.epoch(), 0));
             case HandOver m -> writeHandOver(out, m);
             case MoveLeader m ->
-                    writeMove(out, PacketType.MOVE_LEADER, m.successor(), m.dryRun() ? 1 : 0);
+                    writeMove(out, PacketType.MOVE_LEADER, m.successor(), m.dryRun() ? 1 : 0, "");
             case MoveAnswer m ->
-                    writeMove(out, PacketType.MOVE_ANSWER, m.server(), code(m.verdict()));
+                    writeMove(
+                            out, PacketType.MOVE_ANSWER, m.server(), code(m.verdict()), m.detail());
+            case Probe m -> writeProbe(out, PacketType.PROBE, m.round(), m.target(), "");
+            case Probed m -> writeProbe(out, PacketType.PROBED, m.round(), m.target(), m.problem());
             case Leaving _ -> writeEmpty(out, PacketType.LEAVING, -1);
             case Heartbeats m -> writeInt(out, PacketType.HEARTBEATS, -1, m.intervalMillis());
             case Lease m -> writeInt(out, PacketType.LEASE, -1, m.ageMillis());
@@ -158,8 +157,18 @@ public final class QuorumCodec {
         end(out);
     }
 
-    private static void writeMove(JuteWriter out, PacketType type, long server, int code) {
-        end(head(out, type, -1).writeInt(12).writeInt(code).writeLong(server));
+    private static void writeMove(
+            JuteWriter out, PacketType type, long server, int code, String text) {
+        byte[] rest = text.getBytes(StandardCharsets.UTF_8);
+        head(out, type, -1).writeInt(12 + rest.length).writeInt(code).writeLong(server);
+        end(out.writeBytes(Slice.of(rest)));
+    }
+
+    private static void writeProbe(
+            JuteWriter out, PacketType type, long round, long target, String text) {
+        byte[] rest = text.getBytes(StandardCharsets.UTF_8);
+        head(out, type, round).writeInt(8 + rest.length).writeLong(target);
+        end(out.writeBytes(Slice.of(rest)));
     }
 
     private static byte validity(Revalidated answer) {
@@ -218,6 +227,10 @@ public final class QuorumCodec {
 
     private static void writeInt(JuteWriter out, PacketType type, long zxid, int value) {
         end(head(out, type, zxid).writeInt(Integer.BYTES).writeInt(value));
+    }
+
+    private static void writeLong(JuteWriter out, PacketType type, long zxid, long value) {
+        end(head(out, type, zxid).writeInt(Long.BYTES).writeLong(value));
     }
 
     private static void writeTxn(
@@ -341,7 +354,11 @@ public final class QuorumCodec {
             }
             case MOVE_ANSWER ->
                     new MoveAnswer(
-                            constant(MoveVerdict.values(), need(data, type)), data.readLong());
+                            constant(MoveVerdict.values(), need(data, type)),
+                            data.readLong(),
+                            text(data));
+            case PROBE -> new Probe(zxid, need(data, type).readLong());
+            case PROBED -> new Probed(zxid, need(data, type).readLong(), text(data));
             case LEAVING -> new Leaving();
             case HEARTBEATS -> new Heartbeats(millis(data, type));
             case LEASE -> new Lease(millis(data, type));

@@ -284,8 +284,32 @@ public sealed interface QuorumMessage {
      * The answer to the oldest unanswered {@link MoveLeader}.
      *
      * @param server the server that the verdict is about
+     * @param detail what a probe of that server has found, for operators; else empty
      */
-    record MoveAnswer(MoveVerdict verdict, long server) implements QuorumMessage {}
+    record MoveAnswer(MoveVerdict verdict, long server, String detail) implements QuorumMessage {
+        public MoveAnswer(MoveVerdict verdict, long server) {
+            this(verdict, server, "");
+        }
+    }
+
+    /**
+     * From a leader, to a learner that has offered probes: open a new connection to the quorum port
+     * of that server, and answer with {@link Probed}. A probe changes nothing.
+     *
+     * @param round tells the answers to different probes apart
+     * @param target a server, or {@link #DISK}
+     */
+    record Probe(long round, long target) implements QuorumMessage {
+        /** Instead of a server: write the accepted epoch to the disk again. */
+        public static final long DISK = -1;
+    }
+
+    /**
+     * The answer to a {@link Probe}.
+     *
+     * @param problem why the probe has failed, for operators; empty if it has succeeded
+     */
+    record Probed(long round, long target, String problem) implements QuorumMessage {}
 
     /**
      * The last message of a learner that was asked to stop. It changes nothing: without it the

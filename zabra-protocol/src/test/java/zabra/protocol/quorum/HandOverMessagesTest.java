@@ -23,6 +23,11 @@ final class HandOverMessagesTest {
                 new QuorumMessage.HandOver(3, 9, 12, QuorumMessage.HandOver.Cause.CHOICE),
                 new QuorumMessage.MoveLeader(3, true),
                 new QuorumMessage.MoveAnswer(MoveVerdict.BEHIND, 3),
+                new QuorumMessage.MoveAnswer(MoveVerdict.CANNOT_CONNECT, 3, "s2:2888: refused"),
+                new QuorumMessage.Probe(7, QuorumMessage.Probe.DISK),
+                new QuorumMessage.Probed(7, 2, ""),
+                new QuorumMessage.Probed(7, 2, "connection refused"),
+                new QuorumMessage.FollowerInfo(7, LearnerInfo.withRanges(1, 9).withProbes()),
                 new QuorumMessage.Leaving(),
                 new QuorumMessage.Heartbeats(100),
                 new QuorumMessage.Lease(7),
@@ -55,7 +60,7 @@ final class HandOverMessagesTest {
 
     @Test
     void areRefusedWithoutTheirData() {
-        for (String type : new String[] {"00005a01", "00005a03"}) {
+        for (String type : new String[] {"00005a01", "00005a03", "00005a0a", "00005a0b"}) {
             byte[] bytes = HexFormat.of().parseHex(type + "0000000700000000" + "ffffffffffffffff");
             assertThatExceptionOfType(MarshallingException.class)
                     .isThrownBy(() -> QuorumCodec.read(new JuteReader(bytes)));
@@ -67,14 +72,15 @@ final class HandOverMessagesTest {
         assertThat(Arrays.toString(MoveVerdict.values()))
                 .startsWith(
                         "[LEADS, POSSIBLE, FAILED, NO_LEADER, OLD_LEADER, BUSY, SLOW_DISK,"
-                                + " NO_VOTER, ABSENT, JOINING, ZOOKEEPER, OLD_SUCCESSOR, BEHIND");
+                                + " NO_VOTER, ABSENT, JOINING, ZOOKEEPER, OLD_MEMBER, BEHIND,"
+                                + " CANNOT_CONNECT, CANNOT_WRITE");
         assertThat(Arrays.toString(QuorumMessage.HandOver.Cause.values()))
                 .startsWith("[NEED, PREFERENCE, CHOICE");
     }
 
     @Test
     void areFarFromWhatZooKeeperSends() {
-        for (int code : new int[] {0, 20, 0x5a00, 0x5a0a, -1}) {
+        for (int code : new int[] {0, 20, 0x5a00, 0x5a0c, -1}) {
             assertThat(PacketType.of(code)).isNull();
         }
         for (PacketType type : PacketType.values()) {

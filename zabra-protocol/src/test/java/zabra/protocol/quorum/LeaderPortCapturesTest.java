@@ -67,7 +67,9 @@ class LeaderPortCapturesTest {
                         "Lease",
                         "Checksum",
                         "MoveLeader",
-                        "MoveAnswer");
+                        "MoveAnswer",
+                        "Probe",
+                        "Probed");
         assertThat(
                         packets().stream()
                                 .map(capture -> read(capture.bytes()).getClass().getSimpleName())

@@ -26,6 +26,7 @@ import zabra.peer.stats.Distribution;
 import zabra.protocol.Id;
 import zabra.protocol.Printable;
 import zabra.protocol.Zxid;
+import zabra.protocol.quorum.QuorumMessage.MoveAnswer;
 import zabra.server.audit.AuditLog;
 import zabra.server.audit.SessionFile;
 import zabra.server.config.MonitorConfig;
@@ -305,6 +306,13 @@ public final class ServerEvents implements PeerEvents {
         ensemble.diskTooSlow();
         timeline.add("disk", "The leader steps down, because " + why);
         LOG.warn("Another server leads from now on, because {}. Check this disk", why);
+    }
+
+    @Override
+    public void leaderStays(long preferred, MoveAnswer why) {
+        String text = "member.leader prefers server " + preferred + ". " + MoveMessages.text(why);
+        timeline.add("leader", text);
+        LOG.warn(text);
     }
 
     @Override

@@ -5,6 +5,7 @@ import zabra.peer.Peer;
 import zabra.protocol.quorum.MoveVerdict;
 import zabra.protocol.quorum.QuorumMessage.MoveAnswer;
 import zabra.protocol.quorum.QuorumMessage.MoveLeader;
+import zabra.server.events.MoveMessages;
 
 /**
  * The result of an administrator's request to move the leader.
@@ -38,54 +39,6 @@ public record LeaderMove(boolean succeeded, String text) {
                         .join();
         boolean succeeded =
                 answer.verdict() == MoveVerdict.LEADS || answer.verdict() == MoveVerdict.POSSIBLE;
-        return new LeaderMove(succeeded, text(answer));
-    }
-
-    private static String text(MoveAnswer answer) {
-        String server = "server " + answer.server();
-        return switch (answer.verdict()) {
-            case LEADS -> "Server " + answer.server() + " leads";
-            case POSSIBLE -> "Server " + answer.server() + " can take over now";
-            case FAILED ->
-                    "The handover has failed, and "
-                            + server
-                            + " leads. The logs of the servers say why";
-            case NO_LEADER ->
-                    "The server that was asked has no leader that answers. zabra ensemble shows who"
-                            + " leads";
-            case OLD_LEADER ->
-                    stays(
-                            server
-                                    + " is ZooKeeper or an older Zabra, which cannot hand over on"
-                                    + " request. Update it");
-            case BUSY ->
-                    stays(server + " starts, stops, hands over or changes the members. Try again");
-            case SLOW_DISK ->
-                    stays(
-                            "the disk of "
-                                    + server
-                                    + " is so slow that all writes would wait for it. Stop that"
-                                    + " server instead");
-            case NO_VOTER ->
-                    stays(server + " is no voter, or has the weight 0. Choose another one");
-            case ABSENT ->
-                    stays(server + " does not follow it. Start that server, or read its log");
-            case JOINING -> stays(server + " still synchronizes. Try again when it serves");
-            case ZOOKEEPER ->
-                    stays(
-                            server
-                                    + " is ZooKeeper, which would disconnect its clients. Migrate"
-                                    + " it first");
-            case OLD_SUCCESSOR -> stays(server + " runs an older Zabra. Update it first");
-            case BEHIND ->
-                    stays(
-                            server
-                                    + " answers or logs too slowly. Check its disk and its network,"
-                                    + " and try again");
-        };
-    }
-
-    private static String stays(String why) {
-        return "The leader stays, because " + why;
+        return new LeaderMove(succeeded, MoveMessages.text(answer));
     }
 }

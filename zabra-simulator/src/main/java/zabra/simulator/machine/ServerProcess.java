@@ -398,6 +398,7 @@ final class ServerProcess {
             case DurableStep.AcceptedEpoch _,
                     DurableStep.CurrentEpoch _,
                     DurableStep.Admit _,
+                    DurableStep.Probe _,
                     DurableStep.Reload _,
                     DurableStep.Belongs _ -> {}
         }
@@ -410,7 +411,7 @@ final class ServerProcess {
                 machine.corruption().repaired();
                 checks.admitted(name);
             }
-            case DurableStep.Reload _, DurableStep.Belongs _ -> {}
+            case DurableStep.Reload _, DurableStep.Belongs _, DurableStep.Probe _ -> {}
             case DurableStep.AcceptedEpoch _, DurableStep.CurrentEpoch _ ->
                     checks.epochs(
                             name,

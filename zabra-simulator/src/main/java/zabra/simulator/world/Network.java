@@ -50,7 +50,7 @@ public final class Network {
         default void arriving(Socket to, byte[] bytes) {}
     }
 
-    /** One direction between two hosts. */
+    /** One direction between two hosts, or from a host to an address. */
     private record Path(String from, String to) {}
 
     private record Listening(Incarnation owner, Listener listener) {}
@@ -62,7 +62,7 @@ public final class Network {
     private final long mostMicros;
     private final Map<String, Listening> listeners = new TreeMap<>();
     private final Set<Path> cut = new LinkedHashSet<>();
-    private final Set<String> blockedPorts = new LinkedHashSet<>();
+    private final Set<Path> blockedPorts = new LinkedHashSet<>();
     private final Map<Path, Long> bytesPerSecond = new LinkedHashMap<>();
     private final Map<Path, Long> mendedMicros = new LinkedHashMap<>();
 
@@ -134,7 +134,7 @@ public final class Network {
         if ((stale && !literal)
                 || isCut(from.host(), host)
                 || isCut(host, from.host())
-                || blockedPorts.contains(address)) {
+                || blockedPorts.contains(new Path(from.host(), address))) {
             from.after(DIAL_TIMEOUT_MICROS, failed);
             return;
         }
@@ -209,14 +209,28 @@ public final class Network {
     }
 
     /**
-     * From now on, a firewall drops all packets of this port, which is a host's name, a colon and a
-     * number.
+     * Until {@link #openPorts}, a firewall drops all packets between a host and a port.
+     *
+     * @param address a host's name, a colon and a number
      */
-    public void blockPort(String address) {
-        blockedPorts.add(address);
+    public void blockPort(String from, String address) {
+        blockNewConnections(from, address);
         sockets().stream()
+                .filter(socket -> socket.owner().host().equals(from))
                 .filter(socket -> socket.connection().contains(">" + address + "/"))
                 .forEach(Socket::swallow);
+    }
+
+    /** The same with a firewall that lets the open connections pass. */
+    public void blockNewConnections(String from, String address) {
+        trace.line("network", "blocks " + from + ">" + address);
+        blockedPorts.add(new Path(from, address));
+    }
+
+    /** New connections reach all ports again. */
+    public void openPorts() {
+        trace.line("network", "opens all ports");
+        blockedPorts.clear();
     }
 
     /** Nothing goes from one host to the other until {@link #mend}. */

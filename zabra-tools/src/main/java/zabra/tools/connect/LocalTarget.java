@@ -12,6 +12,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import zabra.client.ConnectString;
 import zabra.client.FourLetterWord;
@@ -148,6 +149,11 @@ public final class LocalTarget {
         } catch (TimeoutException e) {
             throw new IOException("the server does not answer at " + socket, e);
         }
+    }
+
+    /** Replaces {@link #ADDRESS} in a message of the client library, because nothing is there. */
+    public static String withoutAddress(String message) {
+        return message.replaceAll(Pattern.quote(ADDRESS.toString()) + "\\b", "the local socket");
     }
 
     /** The absolute dataDir of the server. */

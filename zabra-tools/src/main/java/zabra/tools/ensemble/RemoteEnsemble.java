@@ -132,8 +132,14 @@ public final class RemoteEnsemble implements EnsembleAdmin, AutoCloseable {
                                 "The members cannot be read: ";
                         default -> "No server serves clients: ";
                     };
-            throw new IOException(problem + whyIdle().orElse(e.getMessage()), e);
+            throw new IOException(problem + whyIdle().orElse(message(e)), e);
         }
+    }
+
+    private String message(ClientException e) {
+        return endpoints.local().isEmpty()
+                ? e.getMessage()
+                : LocalTarget.withoutAddress(e.getMessage());
     }
 
     /** A server without a quorum knows the cause, which a client can only guess. */
@@ -335,8 +341,10 @@ public final class RemoteEnsemble implements EnsembleAdmin, AutoCloseable {
                                 "The server that was asked is ZooKeeper or an older Zabra, which"
                                         + " cannot move the leader. Update it, or ask another one";
                         default ->
-                                "No answer came, so see with zabra ensemble who leads: "
-                                        + e.getMessage();
+                                "The connection ended before the server answered ("
+                                        + message(e)
+                                        + "). The leader may have moved. zabra ensemble shows who"
+                                        + " leads";
                     };
             throw new IOException(problem, e);
         }
@@ -349,7 +357,7 @@ public final class RemoteEnsemble implements EnsembleAdmin, AutoCloseable {
         } catch (ClientException e) {
             if (e.code() != ErrorCode.NOAUTH) {
                 throw new IOException(
-                        "No server has taken the request: " + whyIdle().orElse(e.getMessage()), e);
+                        "No server has taken the request: " + whyIdle().orElse(message(e)), e);
             }
         }
     }

@@ -1,6 +1,9 @@
 package zabra.consensus.zab.handover;
 
+import java.util.function.Consumer;
 import zabra.protocol.quorum.QuorumMessage.HandOver;
+import zabra.protocol.quorum.QuorumMessage.MoveAnswer;
+import zabra.protocol.quorum.QuorumMessage.Probe;
 
 /** What the replica is told while its server stops or steps down. */
 public interface HandoverEffects {
@@ -13,6 +16,16 @@ public interface HandoverEffects {
     /** The last answer to a stop: the process may end. */
     void left();
 
+    /**
+     * Tries what a handover would need from this server, and changes nothing.
+     *
+     * @param target the server whose quorum port must answer on a new connection, or {@link
+     *     Probe#DISK}
+     * @param problem gets why the probe has failed, or the empty string. It runs at most once, as
+     *     an event of its own
+     */
+    void probe(long target, Consumer<String> problem);
+
     /** The role ends, and the disk of this server is too slow. It will not serve again soon. */
     default void diskTooSlow(String why) {}
 
@@ -21,6 +34,9 @@ public interface HandoverEffects {
 
     /** This leader begins to hand over, although it could go on. Only for operators. */
     default void movingLeader(long successor, HandOver.Cause cause) {}
+
+    /** This leader does not hand over to a server with a higher preference. Only for operators. */
+    default void leaderStays(long preferred, MoveAnswer why) {}
 
     /** This leader needs a new epoch, but leaves the next to its successor. Only counted. */
     default void nextEpochReserved() {}

@@ -19,6 +19,9 @@ public interface Leader {
         /** Whether it serves, and is a Zabra server. ZooKeeper knows no handover. */
         boolean supportsHandover();
 
+        /** Whether it serves, and answers probes. ZooKeeper and older releases answer none. */
+        boolean supportsProbes();
+
         long sid();
 
         /** Whether its acknowledgements count, at present. */

@@ -49,9 +49,6 @@ public record LeaderChange(Server server, long leader, long epoch) {
         if (!complete || !server.roster().isVoter(next)) {
             return false;
         }
-        if (message.cause() == HandOver.Cause.PREFERENCE) {
-            server.preferences().countTurn(next);
-        }
         server.change(message);
         return true;
     }

@@ -2,6 +2,7 @@ package zabra.consensus.zab.handover;
 
 import static zabra.consensus.zab.handover.StepDown.NEVER;
 
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import zabra.consensus.zab.handover.Leader.Learner;
@@ -15,6 +16,7 @@ import zabra.protocol.quorum.QuorumMessage.Prepare;
 final class Preparation {
     private enum Stage {
         NOT_TRIED,
+        PROBING,
         /** The successor must expect the others before they connect. */
         ASKING_SUCCESSOR,
         ASKING_OTHERS,
@@ -25,6 +27,8 @@ final class Preparation {
     private final Server server;
     private final Leader leader;
     private final Voters voters;
+    private final Successors successors;
+    private final Probes probes;
     private final Set<Long> prepared = new TreeSet<>();
     private Stage stage = Stage.NOT_TRIED;
     private Learner successor;
@@ -36,14 +40,17 @@ final class Preparation {
 
     private long deadline = NEVER;
 
-    Preparation(Server server, Leader leader) {
+    Preparation(Server server, Leader leader, Probes probes) {
         this.server = server;
         this.leader = leader;
+        this.probes = probes;
         voters = new Voters(server, leader);
+        successors = new Successors(server, leader, voters);
     }
 
     /**
-     * Asks the successor, unless that was tried before.
+     * Looks for the successor of a leader that cannot go on, unless that was tried before. If there
+     * is a choice, the members first probe the candidates.
      *
      * @param nextEpoch the epoch of the successor
      * @param follows whether this server follows the successor at once, which needs its disk
@@ -51,17 +58,37 @@ final class Preparation {
      */
     boolean begin(long nextEpoch, boolean follows) {
         if (stage != Stage.NOT_TRIED) {
+            deadline = isUnderWay() ? Math.min(deadline, inHalfATick()) : deadline;
             return stage != Stage.FAILED;
         }
-        Learner best = new Successors(server, leader, voters).whenNeeded();
-        if (best == null
-                || !voters.areQuorumWithoutLeader(Learner::supportsHandover)
-                || !isFree(nextEpoch)) {
+        epoch = nextEpoch;
+        this.follows = follows;
+        List<Learner> candidates = successors.whenNeeded();
+        if (!isPossible()) {
             stage = Stage.FAILED;
-            return false;
+        } else if (candidates.size() > 1 && candidates.stream().allMatch(Learner::supportsProbes)) {
+            stage = Stage.PROBING;
+            probes.begin(candidates, false, server.ticks(1) / 4);
+        } else {
+            askBest(candidates);
         }
-        ask(best, nextEpoch, follows);
-        return true;
+        return stage != Stage.FAILED;
+    }
+
+    private boolean isPossible() {
+        return voters.areQuorumWithoutLeader(Learner::supportsHandover) && isFree(epoch);
+    }
+
+    private void askBest(List<Learner> candidates) {
+        if (candidates.isEmpty() || !isPossible()) {
+            fail();
+        } else {
+            ask(candidates.getFirst(), inHalfATick());
+        }
+    }
+
+    private long inHalfATick() {
+        return server.now() + Math.max(1, server.ticks(1) / 2);
     }
 
     /** Whether this server could promise that epoch. */
@@ -69,19 +96,22 @@ final class Preparation {
         return nextEpoch > server.history().acceptedEpoch() && nextEpoch <= Server.EPOCH_MAX;
     }
 
-    /** Asks that successor, which this server will follow and vote for. Only as the first try. */
+    /**
+     * Asks that successor, which this server will follow and vote for. Only as the first try. Two
+     * disks store the epoch one after the other. Each gets twice the time that its probe had.
+     */
     void beginMove(Learner wanted, long nextEpoch) {
+        epoch = nextEpoch;
+        follows = true;
         stays = true;
-        ask(wanted, nextEpoch, true);
+        ask(wanted, server.now() + server.ticks(2));
     }
 
-    private void ask(Learner chosen, long nextEpoch, boolean follows) {
+    private void ask(Learner chosen, long until) {
         successor = chosen;
-        epoch = nextEpoch;
         stage = Stage.ASKING_SUCCESSOR;
-        deadline = server.now() + Math.max(1, server.ticks(1) / 2);
+        deadline = until;
         successor.send(new Prepare(successor.sid(), epoch));
-        this.follows = follows;
         if (follows) {
             server.history().storeAcceptedEpoch(epoch);
         }
@@ -92,7 +122,9 @@ final class Preparation {
     }
 
     boolean isUnderWay() {
-        return stage == Stage.ASKING_SUCCESSOR || stage == Stage.ASKING_OTHERS;
+        return stage == Stage.PROBING
+                || stage == Stage.ASKING_SUCCESSOR
+                || stage == Stage.ASKING_OTHERS;
     }
 
     boolean isReady() {
@@ -164,11 +196,20 @@ final class Preparation {
     }
 
     long deadline() {
-        return deadline;
+        return stage == Stage.PROBING ? probes.endsAt() : deadline;
     }
 
-    /** The deadline has passed. The preparation is ready afterwards, or has failed. */
+    /** The deadline has passed. The preparation takes its next step, or fails. */
     void timedOut() {
+        if (stage == Stage.PROBING) {
+            List<Learner> candidates = successors.whenNeeded();
+            askBest(
+                    probes.ranked().stream()
+                            .map(successors::find)
+                            .filter(candidates::contains)
+                            .toList());
+            return;
+        }
         checkReady(true);
         if (stage != Stage.READY) {
             fail();

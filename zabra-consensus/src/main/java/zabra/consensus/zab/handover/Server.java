@@ -1,6 +1,7 @@
 package zabra.consensus.zab.handover;
 
 import zabra.consensus.quorum.Roster;
+import zabra.protocol.quorum.LeaderPreference;
 import zabra.protocol.quorum.QuorumMessage.HandOver;
 
 /** This server, in any role, as a handover sees it. Times are monotonic milliseconds. */
@@ -46,7 +47,8 @@ public interface Server {
 
     Shutdown shutdown();
 
-    Preferences preferences();
+    /** How much this server is wanted as the leader. */
+    LeaderPreference preference();
 
     /**
      * Opens the connections for the next leader, while the present one still leads.

@@ -1,11 +1,13 @@
 package zabra.consensus.zab.handover;
 
+import java.util.function.Consumer;
 import zabra.consensus.zab.handover.Leader.Learner;
 import zabra.protocol.quorum.MoveVerdict;
 import zabra.protocol.quorum.QuorumMessage.HandOver;
 import zabra.protocol.quorum.QuorumMessage.HandOver.Cause;
 import zabra.protocol.quorum.QuorumMessage.MoveAnswer;
 import zabra.protocol.quorum.QuorumMessage.MoveLeader;
+import zabra.protocol.quorum.QuorumMessage.Probed;
 
 /**
  * Ends the epoch of a leader in order: it prepares a successor, stops proposing, waits for the last
@@ -13,12 +15,16 @@ import zabra.protocol.quorum.QuorumMessage.MoveLeader;
  * proposal at the latest.
  */
 public final class StepDown {
+    /** How long a preferred server must follow before it leads, and the time between two tries. */
+    public static final long STEADY_MILLIS = 60_000;
+
     static final long NEVER = Long.MAX_VALUE;
 
     private final Server server;
     private final Leader leader;
     private final Voters voters;
-    private final Successors successors;
+    private final Probes probes;
+    private final Moves moves;
     private final Preparation preparation;
 
     /** 0 until it is established. */
@@ -42,19 +48,16 @@ public final class StepDown {
     /** Why this leader hands over. After a failed voluntary handover, the leader leads again. */
     private Cause cause = Cause.NEED;
 
-    /** Whether an administrator has chosen this leader. It then ignores the preferences. */
-    private boolean chosen;
-
     /**
      * @param chosen whether an administrator has chosen this leader
      */
     public StepDown(Server server, Leader leader, boolean chosen) {
-        this.chosen = chosen;
         this.server = server;
         this.leader = leader;
         voters = new Voters(server, leader);
-        successors = new Successors(server, leader, voters);
-        preparation = new Preparation(server, leader);
+        probes = new Probes(server, leader);
+        moves = new Moves(server, this, new Successors(server, leader, voters), probes, chosen);
+        preparation = new Preparation(server, leader, probes);
     }
 
     /** This server is primary from now on. */
@@ -97,34 +100,27 @@ public final class StepDown {
         }
     }
 
-    /** An administrator wants that server to lead. */
-    public MoveAnswer move(MoveLeader request, DiskLag disk) {
-        long sid = request.successor();
-        if (isBusy()) {
-            return new MoveAnswer(MoveVerdict.BUSY, server.sid());
-        }
-        if (sid == server.sid()) {
-            chosen |= !request.dryRun();
-            return new MoveAnswer(MoveVerdict.LEADS, sid);
-        }
-        MoveAnswer answer = successors.check(sid, disk);
-        if (answer.verdict() == MoveVerdict.POSSIBLE && !request.dryRun()) {
-            beginMove(successors.find(sid), Cause.CHOICE);
-        }
-        return answer;
+    /** An administrator wants that server to lead. The answer comes once, before the handover. */
+    public void move(MoveLeader request, Consumer<MoveAnswer> answer) {
+        moves.ask(request, answer);
     }
 
-    /** Hands over if a steady follower has a higher preference. Call it regularly. */
-    public void checkPreference(DiskLag disk) {
-        Learner better = chosen || isBusy() ? null : successors.preferred();
-        if (better != null
-                && successors.check(better.sid(), disk).verdict() == MoveVerdict.POSSIBLE) {
-            server.preferences().countTurn(better.sid());
-            beginMove(better, Cause.PREFERENCE);
-        }
+    /** Moves the leader if a steady follower has a higher preference. Call it regularly. */
+    public void checkPreference() {
+        moves.checkPreference();
     }
 
-    private boolean isBusy() {
+    /** A learner has answered a probe. */
+    public void probed(Learner learner, Probed answer) {
+        probes.answered(learner.sid(), answer);
+    }
+
+    /** This server does not lead any more. */
+    public void close() {
+        moves.answer(new MoveAnswer(MoveVerdict.NO_LEADER, server.sid()));
+    }
+
+    boolean isBusy() {
         return epoch == 0
                 || hasStoppedProposing()
                 || preparation.wasTried()
@@ -133,7 +129,7 @@ public final class StepDown {
                 || server.roster().now().proposed().isPresent();
     }
 
-    private void beginMove(Learner successor, Cause why) {
+    void beginMove(Learner successor, Cause why) {
         cause = why;
         server.effects().movingLeader(successor.sid(), why);
         preparation.beginMove(successor, epoch + 1);
@@ -303,9 +299,13 @@ public final class StepDown {
             end();
             return true;
         }
+        if (moves.nextMillis() <= server.now()) {
+            moves.decide();
+            return true;
+        }
         if (preparation.deadline() <= server.now()) {
             preparation.timedOut();
-            if (!preparation.isReady()) {
+            if (preparation.hasFailed()) {
                 preparationFailed();
             }
             checkPrepared();
@@ -316,7 +316,9 @@ public final class StepDown {
 
     /** The time at which something is due. */
     public long nextMillis() {
-        return Math.min(Math.min(deadline, finishedAt), preparation.deadline());
+        return Math.min(
+                Math.min(deadline, finishedAt),
+                Math.min(moves.nextMillis(), preparation.deadline()));
     }
 
     // ---- the end of the epoch
@@ -384,7 +386,7 @@ public final class StepDown {
 
     /** ZooKeeper servers get no message. They notice that this leader is gone. */
     private void handOverTo(long next) {
-        Cause own = chosen ? Cause.CHOICE : Cause.NEED;
+        Cause own = moves.isChosen() ? Cause.CHOICE : Cause.NEED;
         HandOver message =
                 new HandOver(
                         next,

@@ -4,39 +4,64 @@ import static zabra.protocol.quorum.LeaderPreference.LAST_RESORT;
 import static zabra.protocol.quorum.LeaderPreference.NORMAL;
 import static zabra.protocol.quorum.LeaderPreference.PREFERRED;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import zabra.consensus.zab.handover.Leader.Learner;
 import zabra.protocol.quorum.LeaderPreference;
 import zabra.protocol.quorum.MoveVerdict;
 import zabra.protocol.quorum.QuorumMessage.MoveAnswer;
 
-/** Decides which follower should lead next, and whether it can without harm to any client. */
+/** Decides which follower should lead next. */
 record Successors(Server server, Leader leader, Voters voters) {
-    /** The successor of a leader that cannot go on; null if there is none. */
-    Learner whenNeeded() {
-        Learner best = voters.best(Learner::supportsHandover);
+    /** The successors of a leader that cannot go on, the best first. */
+    List<Learner> whenNeeded() {
+        return inOrder(this::bestWhenNeeded);
+    }
+
+    private Learner bestWhenNeeded(Predicate<Learner> counts) {
+        Learner best = voters.best(counts.and(Learner::supportsHandover));
         if (best == null || preference(best) == PREFERRED) {
             return best;
         }
-        Learner better = steady(PREFERRED);
+        Learner better = steady(counts, PREFERRED);
         if (better == null && preference(best) == LAST_RESORT) {
-            better = voters.best(other -> keepsUp(other) && preference(other) != LAST_RESORT);
+            better =
+                    voters.best(
+                            counts.and(
+                                    other -> keepsUp(other) && preference(other) != LAST_RESORT));
         }
         return better == null ? best : better;
     }
 
-    /** A steady follower with a higher preference than this leader; null if there is none. */
-    Learner preferred() {
-        LeaderPreference own = server.preferences().own();
-        Learner better = own == PREFERRED ? null : steady(PREFERRED);
-        return better == null && own == LAST_RESORT ? steady(NORMAL) : better;
+    /** The steady followers with a higher preference than this leader, the best first. */
+    List<Learner> preferred() {
+        LeaderPreference own = server.preference();
+        return inOrder(counts -> {
+            Learner better = own == PREFERRED ? null : steady(counts, PREFERRED);
+            return better == null && own == LAST_RESORT ? steady(counts, NORMAL) : better;
+        });
     }
 
-    private Learner steady(LeaderPreference wanted) {
-        return voters.best(learner ->
-                keepsUp(learner)
-                        && learner.preference().orElse(null) == wanted
-                        && server.now() - learner.servingSince()
-                                >= server.preferences().waitMillis(learner.sid(), wanted));
+    /** Chooses the best of the remaining followers, until that gives null. */
+    private static List<Learner> inOrder(Function<Predicate<Learner>, Learner> best) {
+        List<Learner> found = new ArrayList<>();
+        Predicate<Learner> remains = learner -> !found.contains(learner);
+        for (Learner next = best.apply(remains); next != null; next = best.apply(remains)) {
+            found.add(next);
+        }
+        return found;
+    }
+
+    /** A normal server only replaces a last resort, which should not lead for long. */
+    private Learner steady(Predicate<Learner> counts, LeaderPreference wanted) {
+        long waitMillis = wanted == PREFERRED ? StepDown.STEADY_MILLIS : server.ticks(1);
+        return voters.best(
+                counts.and(learner ->
+                        keepsUp(learner)
+                                && learner.preference().orElse(null) == wanted
+                                && server.now() - learner.servingSince() >= waitMillis));
     }
 
     private static LeaderPreference preference(Learner learner) {
@@ -47,7 +72,7 @@ record Successors(Server server, Leader leader, Voters voters) {
         return learner.supportsHandover() && learner.owesSince() >= server.now() - lagMillisMax();
     }
 
-    /** Half the time that a preparation has. */
+    /** Half the time that a leader that cannot go on has for its preparation. */
     private long lagMillisMax() {
         return server.ticks(1) / 4;
     }
@@ -62,8 +87,8 @@ record Successors(Server server, Leader leader, Voters voters) {
         return null;
     }
 
-    /** Whether another server can take over from this leader, which could also go on. */
-    MoveAnswer check(long sid, DiskLag disk) {
+    /** What this leader knows against a move to that server, without any probe. */
+    MoveAnswer check(long sid) {
         if (!server.roster().isVoter(sid) || server.roster().quorums().weight(sid) == 0) {
             return new MoveAnswer(MoveVerdict.NO_VOTER, sid);
         }
@@ -72,21 +97,20 @@ record Successors(Server server, Leader leader, Voters voters) {
             return new MoveAnswer(MoveVerdict.ABSENT, sid);
         }
         for (Learner learner : leader.learners()) {
-            if (learner.isIntroduced() && !learner.supportsHandover()) {
-                return new MoveAnswer(
-                        learner.isServing() ? MoveVerdict.ZOOKEEPER : MoveVerdict.JOINING,
-                        learner.sid());
+            if (learner.isIntroduced() && !learner.supportsProbes()) {
+                return new MoveAnswer(whyNoProbes(learner), learner.sid());
             }
         }
         if (!wanted.isVoter()) {
             return new MoveAnswer(MoveVerdict.JOINING, sid);
         }
-        if (wanted.preference().isEmpty()) {
-            return new MoveAnswer(MoveVerdict.OLD_SUCCESSOR, sid);
-        }
-        if (disk.lagMillis() > lagMillisMax()) {
-            return new MoveAnswer(MoveVerdict.SLOW_DISK, server.sid());
-        }
         return new MoveAnswer(keepsUp(wanted) ? MoveVerdict.POSSIBLE : MoveVerdict.BEHIND, sid);
+    }
+
+    private static MoveVerdict whyNoProbes(Learner learner) {
+        if (!learner.isServing()) {
+            return MoveVerdict.JOINING;
+        }
+        return learner.supportsHandover() ? MoveVerdict.OLD_MEMBER : MoveVerdict.ZOOKEEPER;
     }
 }

@@ -14,8 +14,8 @@
  * </ol>
  *
  * <p>The same steps <i>move</i> a leader that could go on: for an administrator, or to a server
- * with a higher preference ({@link zabra.consensus.zab.handover.Preferences}). If a move fails, the
- * leader names itself.
+ * with a higher preference. {@code Moves} begins them only after {@code Probes} of all members have
+ * succeeded. If the successor fails after that, the leader names itself.
  *
  * <p>A leader without zxids names itself, and skips the first two steps. If a step is late, or too
  * few voters are Zabra servers, the servers elect. {@link zabra.consensus.zab.handover.Shutdown}

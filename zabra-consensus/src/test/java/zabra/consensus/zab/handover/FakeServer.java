@@ -2,12 +2,17 @@ package zabra.consensus.zab.handover;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.quorum.Roster;
 import zabra.protocol.quorum.LeaderPreference;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.protocol.quorum.QuorumMessage.HandOver;
+import zabra.protocol.quorum.QuorumMessage.MoveAnswer;
+import zabra.protocol.quorum.QuorumMessage.Probe;
 
 /** Server 1 of five voters, in epoch 4. It writes down what it is asked to do. */
 final class FakeServer implements Server, Server.Log, Leader, HandoverEffects {
@@ -16,11 +21,14 @@ final class FakeServer implements Server, Server.Log, Leader, HandoverEffects {
     static final long TICK = 2_000;
     static final long SYNC_MILLIS = 10_000;
 
-    /** A follower. It serves unless a test changes that. */
+    /** A follower. It serves, and answers no probes, unless a test changes that. */
     final class Follower implements Learner {
         private final long sid;
         boolean zabra = true;
         boolean serving = true;
+        boolean probes;
+        boolean connected = true;
+        final List<Probe> unanswered = new ArrayList<>();
         long acked = LAST;
         long owesSince = Long.MAX_VALUE;
         Optional<LeaderPreference> preference = Optional.of(LeaderPreference.NORMAL);
@@ -42,6 +50,11 @@ final class FakeServer implements Server, Server.Log, Leader, HandoverEffects {
         @Override
         public boolean supportsHandover() {
             return zabra && serving;
+        }
+
+        @Override
+        public boolean supportsProbes() {
+            return probes && supportsHandover();
         }
 
         @Override
@@ -76,13 +89,16 @@ final class FakeServer implements Server, Server.Log, Leader, HandoverEffects {
 
         @Override
         public void send(QuorumMessage message) {
-            asked.add(message + " to " + sid);
+            if (message instanceof Probe probe) {
+                unanswered.add(probe);
+            } else {
+                asked.add(message + " to " + sid);
+            }
         }
     }
 
     private final List<String> asked = new ArrayList<>();
     private final Shutdown shutdown = new Shutdown(this);
-    private final Preferences preferences = new Preferences(this, LeaderPreference.NORMAL);
     private final Roster roster =
             Roster.fixed(
                     1,
@@ -97,6 +113,8 @@ final class FakeServer implements Server, Server.Log, Leader, HandoverEffects {
                             """));
     private final List<Follower> followers =
             List.of(new Follower(2), new Follower(3), new Follower(4), new Follower(5));
+    final Map<Long, Consumer<String>> ownProbes = new TreeMap<>();
+    LeaderPreference preference = LeaderPreference.NORMAL;
     long now;
     long acceptedEpoch = EPOCH;
     long durable = LAST;
@@ -152,8 +170,18 @@ final class FakeServer implements Server, Server.Log, Leader, HandoverEffects {
     }
 
     @Override
-    public Preferences preferences() {
-        return preferences;
+    public LeaderPreference preference() {
+        return preference;
+    }
+
+    @Override
+    public void probe(long target, Consumer<String> problem) {
+        ownProbes.put(target, problem);
+    }
+
+    @Override
+    public void leaderStays(long preferred, MoveAnswer why) {
+        asked.add("stays: " + why.verdict() + " " + why.server());
     }
 
     @Override
@@ -213,7 +241,7 @@ final class FakeServer implements Server, Server.Log, Leader, HandoverEffects {
 
     @Override
     public List<Follower> learners() {
-        return followers;
+        return followers.stream().filter(follower -> follower.connected).toList();
     }
 
     @Override

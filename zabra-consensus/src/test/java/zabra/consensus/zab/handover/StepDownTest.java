@@ -5,21 +5,28 @@ import static zabra.consensus.zab.handover.FakeServer.EPOCH;
 import static zabra.consensus.zab.handover.FakeServer.LAST;
 import static zabra.consensus.zab.handover.FakeServer.TICK;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import zabra.protocol.quorum.LeaderPreference;
 import zabra.protocol.quorum.MoveVerdict;
 import zabra.protocol.quorum.QuorumMessage.MoveAnswer;
 import zabra.protocol.quorum.QuorumMessage.MoveLeader;
 import zabra.protocol.quorum.QuorumMessage.Prepare;
+import zabra.protocol.quorum.QuorumMessage.Probe;
+import zabra.protocol.quorum.QuorumMessage.Probed;
 
 final class StepDownTest {
     private static final long NEXT = EPOCH + 1;
 
     private final FakeServer server = new FakeServer();
     private final StepDown stepDown = new StepDown(server, server, false);
+    private final List<MoveAnswer> answers = new ArrayList<>();
 
     @BeforeEach
     void establish() {
@@ -130,26 +137,59 @@ final class StepDownTest {
         assertThat(server.asked()).containsExactly("look: the counter of epoch 4 is used up");
     }
 
+    private void allAnswerProbes() {
+        server.learners().forEach(follower -> follower.probes = true);
+    }
+
+    /**
+     * Answers the open probes.
+     *
+     * @param problem of a member with a target; null for no answer
+     */
+    private void answerProbes(BiFunction<Long, Long, String> problem) {
+        for (FakeServer.Follower follower : server.learners()) {
+            for (Probe probe : follower.unanswered) {
+                String found = problem.apply(follower.sid(), probe.target());
+                if (found != null) {
+                    stepDown.probed(follower, new Probed(probe.round(), probe.target(), found));
+                }
+            }
+            follower.unanswered.clear();
+        }
+        server.ownProbes.forEach((target, result) ->
+                Optional.ofNullable(problem.apply(1L, target)).ifPresent(result));
+        server.ownProbes.clear();
+    }
+
+    private MoveAnswer move(long sid, boolean dryRun, BiFunction<Long, Long, String> problem) {
+        stepDown.move(new MoveLeader(sid, dryRun), answers::add);
+        if (answers.isEmpty()) {
+            answerProbes(problem);
+            waitUntilDue();
+        }
+        assertThat(answers).hasSize(1);
+        return answers.removeFirst();
+    }
+
     private MoveAnswer move(long sid, boolean dryRun) {
-        return stepDown.move(new MoveLeader(sid, dryRun), new DiskLag(server, server::now, 500));
+        return move(sid, dryRun, (_, _) -> "");
+    }
+
+    private static BiFunction<Long, Long, String> only(long member, long target, String problem) {
+        return (from, to) -> from == member && to == target ? problem : "";
     }
 
     @Test
     void refusesAMoveThatWouldHarmAndNamesTheServer() {
+        allAnswerProbes();
         assertThat(move(2, true)).isEqualTo(new MoveAnswer(MoveVerdict.POSSIBLE, 2));
         assertThat(move(9, false)).isEqualTo(new MoveAnswer(MoveVerdict.NO_VOTER, 9));
 
-        DiskLag disk = new DiskLag(server, server::now, 500);
-        server.durable = LAST - 1;
-        disk.committed();
         server.now = TICK;
-        assertThat(stepDown.move(new MoveLeader(2, false), disk))
-                .isEqualTo(new MoveAnswer(MoveVerdict.SLOW_DISK, 1));
-
         server.follower(2).owesSince = 0;
         assertThat(move(2, false)).isEqualTo(new MoveAnswer(MoveVerdict.BEHIND, 2));
-        server.follower(2).preference = Optional.empty();
-        assertThat(move(2, false)).isEqualTo(new MoveAnswer(MoveVerdict.OLD_SUCCESSOR, 2));
+        server.follower(5).probes = false;
+        assertThat(move(2, false)).isEqualTo(new MoveAnswer(MoveVerdict.OLD_MEMBER, 5));
         server.follower(4).zabra = false;
         assertThat(move(3, false)).isEqualTo(new MoveAnswer(MoveVerdict.ZOOKEEPER, 4));
         server.follower(4).serving = false;
@@ -160,7 +200,123 @@ final class StepDownTest {
     }
 
     @Test
+    void refusesAMoveWithoutProofAndChangesNothing() {
+        allAnswerProbes();
+        String port = "the quorum port of server 2 (b:1): ";
+        assertThat(move(2, false, only(4, 2, "refused")))
+                .isEqualTo(new MoveAnswer(MoveVerdict.CANNOT_CONNECT, 4, port + "refused"));
+        assertThat(move(2, false, only(1, 2, null)))
+                .isEqualTo(
+                        new MoveAnswer(
+                                MoveVerdict.CANNOT_CONNECT, 1, port + "no answer in 2000 ms"));
+        assertThat(move(2, false, only(1, Probe.DISK, null)))
+                .isEqualTo(new MoveAnswer(MoveVerdict.SLOW_DISK, 1));
+        assertThat(move(2, false, only(3, Probe.DISK, "full")))
+                .isEqualTo(new MoveAnswer(MoveVerdict.CANNOT_WRITE, 3, "full"));
+        assertThat(move(2, false, (from, to) -> from == 2 || to == 2 ? null : ""))
+                .as("a frozen successor")
+                .isEqualTo(new MoveAnswer(MoveVerdict.BEHIND, 2));
+        assertThat(server.asked()).isEmpty();
+        assertThat(stepDown.hasStoppedProposing()).isFalse();
+    }
+
+    @Test
+    void aLateDiskIsNoProof() {
+        allAnswerProbes();
+        stepDown.move(new MoveLeader(2, false), answers::add);
+        server.now += TICK / 2 + 1;
+        answerProbes((_, _) -> "");
+        waitUntilDue();
+        assertThat(answers).containsExactly(new MoveAnswer(MoveVerdict.BEHIND, 2));
+    }
+
+    @Test
+    void theAnswerToAnEarlierProbeIsNoProof() {
+        allAnswerProbes();
+        stepDown.move(new MoveLeader(2, false), answers::add);
+        List<Probe> earlier = List.copyOf(server.follower(3).unanswered);
+        stepDown.move(new MoveLeader(2, false), answers::add);
+        server.follower(3).unanswered.retainAll(earlier);
+        answerProbes((_, _) -> "");
+        waitUntilDue();
+        assertThat(answers)
+                .containsExactly(
+                        new MoveAnswer(MoveVerdict.BUSY, 1), new MoveAnswer(MoveVerdict.BEHIND, 3));
+    }
+
+    @Test
+    void aMemberThatJoinsDuringTheProbesHasProvedNothing() {
+        allAnswerProbes();
+        server.follower(4).connected = false;
+        stepDown.move(new MoveLeader(2, false), answers::add);
+        server.follower(4).connected = true;
+        answerProbes((_, _) -> "");
+        waitUntilDue();
+        assertThat(answers).containsExactly(new MoveAnswer(MoveVerdict.JOINING, 4));
+    }
+
+    @Test
+    void aLeaderThatEndsAnswersTheMoveThatWaits() {
+        allAnswerProbes();
+        stepDown.move(new MoveLeader(2, false), answers::add);
+        stepDown.close();
+        assertThat(answers).containsExactly(new MoveAnswer(MoveVerdict.NO_LEADER, 1));
+    }
+
+    @Test
+    void triesAPreferenceOnceAMinuteAndReportsItsObstacleOnce() {
+        allAnswerProbes();
+        server.follower(2).preference = Optional.of(LeaderPreference.PREFERRED);
+        for (int i = 0; i < 3; i++) {
+            server.now += StepDown.STEADY_MILLIS;
+            stepDown.checkPreference();
+            answerProbes(only(3, 2, "refused"));
+            waitUntilDue();
+            stepDown.checkPreference();
+            assertThat(server.ownProbes).isEmpty();
+        }
+        assertThat(server.asked()).containsExactly("stays: CANNOT_CONNECT 3");
+    }
+
+    @Test
+    void aLastResortHandsOverToAServerWithProof() {
+        allAnswerProbes();
+        server.preference = LeaderPreference.LAST_RESORT;
+        server.now = TICK;
+        stepDown.checkPreference();
+        answerProbes(only(3, 5, "refused"));
+        waitUntilDue();
+        assertThat(server.asked()).startsWith(prepare(4, 4));
+    }
+
+    @Test
+    void aLeaderThatStopsPrefersASuccessorWithProof() {
+        allAnswerProbes();
+        resign();
+        answerProbes(only(3, 5, null));
+        waitUntilDue();
+        assertThat(server.asked()).startsWith(prepare(4, 4));
+    }
+
+    @Test
+    void aLeaderThatStopsHandsOverWithoutAnyProof() {
+        allAnswerProbes();
+        resign();
+        waitUntilDue();
+        assertThat(server.asked()).startsWith(prepare(5, 5));
+    }
+
+    @Test
+    void aStopShortensTheWaitForTheSuccessorOfAMove() {
+        allAnswerProbes();
+        move(2, false);
+        resign();
+        assertThat(stepDown.nextMillis()).isEqualTo(server.now + TICK / 2);
+    }
+
+    @Test
     void leadsAgainIfTheWantedServerLacksTheLastTransactions() {
+        allAnswerProbes();
         move(2, false);
         storeEpoch();
         server.follower(2).acked = LAST - 1;
@@ -171,6 +327,7 @@ final class StepDownTest {
 
     @Test
     void proposesAfterAFailedMoveUntilItsOwnDiskIsDone() {
+        allAnswerProbes();
         move(2, false);
         server.storing = true;
         waitUntilDue();

@@ -1,0 +1,70 @@
+package zabra.peer.network;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.function.Consumer;
+
+/**
+ * Proves that a new connection reaches a server at its quorum port. It sends an empty call, which
+ * the server answers with its number. An open connection alone proves nothing: a proxy may have
+ * accepted it, and TLS or SASL may still refuse this server. Loop only.
+ */
+final class QuorumPortProbe implements Dialer.Outcome {
+    /** The leader has its own limit. This one only frees the connection. */
+    private static final int ANSWER_MILLIS = 10_000;
+
+    private final Loop loop;
+    private final long sid;
+    private final Consumer<String> result;
+
+    /**
+     * @param result gets the problem once, or the empty string
+     */
+    QuorumPortProbe(Loop loop, long sid, Consumer<String> result) {
+        this.loop = loop;
+        this.sid = sid;
+        this.result = result;
+    }
+
+    /** What that server replies to the empty call. */
+    static byte[] reply(long sid) {
+        return ByteBuffer.allocate(Long.BYTES).putLong(sid).array();
+    }
+
+    @Override
+    public void connected(Wire wire) {
+        Connection connection = new Connection(wire);
+        wire.receive(connection);
+        connection.send(new byte[0], () -> {});
+    }
+
+    @Override
+    public void failed(String problem) {
+        result.accept(problem.isEmpty() ? "no connection" : problem);
+    }
+
+    private final class Connection extends CallConnection {
+        private final Loop.Timer timeout = loop.after(ANSWER_MILLIS, () -> end("no answer"));
+        private String problem = "the connection was closed without an answer";
+
+        Connection(Wire wire) {
+            super(wire, Long.BYTES);
+        }
+
+        @Override
+        void received(byte[] reply) {
+            end(Arrays.equals(reply, reply(sid)) ? "" : "another server answers there");
+        }
+
+        private void end(String found) {
+            problem = found;
+            wire.close();
+        }
+
+        @Override
+        public void closed() {
+            timeout.cancel();
+            result.accept(problem);
+        }
+    }
+}

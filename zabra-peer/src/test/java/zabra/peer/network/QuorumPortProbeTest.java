@@ -1,0 +1,68 @@
+package zabra.peer.network;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+final class QuorumPortProbeTest implements ConnectionLog {
+    private final VirtualLoop loop = new VirtualLoop();
+    private final FakeWire wire = new FakeWire("server 3");
+    private final List<String> results = new ArrayList<>();
+
+    @Override
+    public void info(String message) {}
+
+    @Override
+    public void warn(String message) {}
+
+    private static void pass(FakeWire from, FakeWire to) {
+        from.output().forEach(bytes -> to.receiver()[0].bytes(bytes, bytes.length));
+    }
+
+    private void connect() {
+        new QuorumPortProbe(loop, 3, results::add).connected(wire);
+    }
+
+    private void answerAs(long sid) {
+        FakeWire far = new FakeWire("caller");
+        far.receive(new IncomingCalls(sid, loop, this).accept(far));
+        pass(wire, far);
+        pass(far, wire);
+    }
+
+    private List<String> afterItHasClosed() {
+        assertThat(wire.isOpen()).isFalse();
+        wire.end();
+        return results;
+    }
+
+    @Test
+    void theAnswerOfTheServerIsProof() {
+        connect();
+        answerAs(3);
+        assertThat(afterItHasClosed()).containsExactly("");
+    }
+
+    @Test
+    void theAnswerOfAnotherServerIsNoProof() {
+        connect();
+        answerAs(2);
+        assertThat(afterItHasClosed()).containsExactly("another server answers there");
+    }
+
+    @Test
+    void aSilentConnectionIsNoProof() {
+        connect();
+        loop.pass(60_000);
+        assertThat(afterItHasClosed()).containsExactly("no answer");
+    }
+
+    @Test
+    void aConnectionThatTheOtherSideClosesIsNoProof() {
+        connect();
+        wire.end();
+        assertThat(results).containsExactly("the connection was closed without an answer");
+    }
+}
