@@ -96,6 +96,8 @@ public final class Backup {
                             + ": this server had lost its data and is copying it from the others:"
                             + " back up another server");
         }
+        NewestLog.findLoss(snapshots, logs)
+                .ifPresent(loss -> warnings.accept(loss + ". The archive lacks those writes"));
         EpochFiles.Epochs before = EpochFiles.peek(snapshots);
         if (running && before.accepted() != before.current()) {
             throw new StorageException(

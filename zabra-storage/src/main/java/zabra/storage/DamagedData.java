@@ -19,17 +19,20 @@ public final class DamagedData {
     private DamagedData() {}
 
     /**
-     * Whether a leader's state may replace the data. The votes of the member must show an epoch, or
-     * the others would take it for a new server.
+     * Whether a leader's state may replace the data. Damaged data must be that of a member that has
+     * joined a leader.
      */
     public static boolean isReplaceable(StorageException failure, Disk snapshots)
             throws IOException {
-        if (failure.kind() != StorageException.Kind.DAMAGED) {
+        if (failure.kind() == StorageException.Kind.MISPLACED
+                || failure.kind() == StorageException.Kind.MISSING) {
             return false;
         }
         try {
             EpochFiles.Epochs epochs = EpochFiles.peek(snapshots);
-            return epochs.current() > 0 && epochs.accepted() >= epochs.current();
+            boolean needsEpoch =
+                    failure.kind() == StorageException.Kind.DAMAGED && !snapshots.exists(MARK);
+            return (epochs.current() > 0 || !needsEpoch) && epochs.accepted() >= epochs.current();
         } catch (StorageException epochsDamaged) {
             return false;
         }
@@ -60,6 +63,7 @@ public final class DamagedData {
         snapshots.syncDirectory();
         // The next start would delete the files beside that mark.
         UnfinishedCopy.finish(snapshots);
+        NewestLog.forget(snapshots);
         int last =
                 files(snapshots, logs).stream()
                         .mapToInt(name -> Integer.parseInt(NAME.matcher(name).replaceFirst("$1")))

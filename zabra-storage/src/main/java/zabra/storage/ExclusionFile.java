@@ -69,6 +69,6 @@ public final class ExclusionFile {
     public static RecoveryOptions restrict(RecoveryOptions options, Disk snapshots)
             throws IOException {
         boolean emptied = read(snapshots).filter(each -> each.own().zxid() < 0).isPresent();
-        return emptied ? new RecoveryOptions(options.trustEmpty(), false) : options;
+        return emptied ? options.withoutAutocreate() : options;
     }
 }

@@ -67,6 +67,11 @@ public final class FileSystemDisk implements Disk {
                 : new FileSystemDisk(directory, false);
     }
 
+    /** For a directory that may be missing. Each operation on a missing directory fails. */
+    public static FileSystemDisk unchecked(Path directory) {
+        return new FileSystemDisk(directory);
+    }
+
     /** Fails if this user may not even find out whether the path exists. */
     public static void checkReachable(Path path) throws AccessDeniedException {
         try {

@@ -68,6 +68,7 @@ public final class LogTruncation {
     private void remove(long zxid, List<StorageNames.Named> tooNew, Cut cut, BeforeRemoval before)
             throws IOException {
         before.run();
+        NewestLog.keepUpTo(snapshots, logs, zxid);
         for (StorageNames.Named snapshot : tooNew) {
             snapshots.delete(snapshot.name());
         }

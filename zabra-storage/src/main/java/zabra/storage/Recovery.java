@@ -1,8 +1,10 @@
 package zabra.storage;
 
 import java.io.IOException;
+import java.util.Optional;
 import zabra.protocol.JuteReader;
 import zabra.protocol.MarshallingException;
+import zabra.protocol.Zxid;
 import zabra.protocol.snapshot.StateVisitor;
 import zabra.protocol.txn.LoggedTxn;
 
@@ -94,9 +96,53 @@ public final class Recovery {
         removeLeftovers(logs);
         DamagedData.refuseUnfinished(snapshots);
         StateInstallation.complete(snapshots, logs);
+        refuseLostSnapshots();
+        Optional<String> loss = NewestLog.findLoss(snapshots, logs);
+        if (loss.isPresent() && options.needsBothDirectories()) {
+            throw withoutLog(loss.get(), snapshots);
+        }
         Recovered recovered = read(target, isInitializeAllowed());
+        if (loss.isPresent()) {
+            LostLog.write(snapshots, loss.get());
+            NewestLog.forget(snapshots);
+        }
         removeInitialize();
         return recovered;
+    }
+
+    /**
+     * The failure for a log that is lost, with what to do.
+     *
+     * @param loss see {@link NewestLog#findLoss}
+     */
+    public static StorageException withoutLog(String loss, Disk snapshots) {
+        return new StorageException(
+                StorageException.Kind.WITHOUT_LOG,
+                loss,
+                ". If dataLogDir is wrong or not mounted, correct that. Only if no server has its"
+                        + " log any more, go on without the lost writes: delete "
+                        + snapshots.describe(NewestLog.NAME)
+                        + ". See \"A lost log\" in docs/operations.md",
+                null);
+    }
+
+    /** Even with its whole log, such a member has forgotten which epochs it has accepted. */
+    private void refuseLostSnapshots() throws IOException {
+        if (options.needsBothDirectories()
+                && !options.trustEmpty()
+                && StorageNames.snapshots(snapshots).isEmpty()
+                && StorageNames.logs(logs).stream().anyMatch(log -> Zxid.epoch(log.zxid()) > 0)
+                && EpochFiles.peek(snapshots).current() == 0) {
+            throw new StorageException(
+                    StorageException.Kind.WITHOUT_SNAPSHOTS,
+                    logs.describe("")
+                            + " has the log of a member, but "
+                            + snapshots.describe("")
+                            + " has no snapshot and no epoch",
+                    ". If dataDir is wrong or not mounted, correct that. If the log is known to be"
+                            + " the whole history, set snapshot.trust.empty=true for one start",
+                    null);
+        }
     }
 
     /**

@@ -6,7 +6,20 @@ package zabra.storage;
  * @param trustEmpty logs without any snapshot are replayed from the empty tree ({@code
  *     snapshot.trust.empty})
  * @param autocreate an empty directory is a new, empty database ({@code db.autocreate})
+ * @param needsBothDirectories recovery fails if the log or the snapshots have been lost ({@code
+ *     db.autocreate=agreed})
  */
-public record RecoveryOptions(boolean trustEmpty, boolean autocreate) {
+public record RecoveryOptions(
+        boolean trustEmpty, boolean autocreate, boolean needsBothDirectories) {
     public static final RecoveryOptions DEFAULT = new RecoveryOptions(false, true);
+
+    /** As in ZooKeeper, a server goes on without a lost log. */
+    public RecoveryOptions(boolean trustEmpty, boolean autocreate) {
+        this(trustEmpty, autocreate, false);
+    }
+
+    /** The same, but an empty directory is no new database. */
+    public RecoveryOptions withoutAutocreate() {
+        return new RecoveryOptions(trustEmpty, false, needsBothDirectories);
+    }
 }

@@ -63,6 +63,9 @@ public final class Snapshots {
 
     private volatile boolean copying;
 
+    /** The last log file that was begun in this generation and this process; null for none. */
+    private volatile NewestLog newestLog;
+
     /** Gets a line when the damaged files are set aside; null if there are none. */
     private volatile Consumer<String> repair;
 
@@ -147,6 +150,7 @@ public final class Snapshots {
                     if (shown == generation.get() && repair == null) {
                         snapshots.rename(temporary, name);
                         snapshots.syncDirectory();
+                        recordNewestLog();
                         done = true;
                     }
                 } finally {
@@ -158,6 +162,30 @@ public final class Snapshots {
                     removeQuietly(temporary);
                 }
             }
+        }
+    }
+
+    /**
+     * See {@link NewestLog.Listener}. Only the first log file is recorded at once. A later one is
+     * recorded with the next snapshot, so that writes do not wait for the disk of the snapshots.
+     */
+    public void logBegun(NewestLog log) throws IOException {
+        boolean first = newestLog == null;
+        newestLog = log;
+        if (first) {
+            lock.lock();
+            try {
+                recordNewestLog();
+            } finally {
+                lock.unlock();
+            }
+        }
+    }
+
+    private void recordNewestLog() throws IOException {
+        NewestLog log = newestLog;
+        if (log != null) {
+            log.advance(snapshots);
         }
     }
 
@@ -184,6 +212,7 @@ public final class Snapshots {
         try {
             boolean done = step.run(new LogTruncation(snapshots, logs));
             if (done) {
+                newestLog = null;
                 generation.incrementAndGet();
             }
             return done;
@@ -258,6 +287,7 @@ public final class Snapshots {
             }
             StateInstallation.complete(snapshots, logs);
             verified.clear();
+            newestLog = null;
             generation.incrementAndGet();
         } finally {
             lock.unlock();

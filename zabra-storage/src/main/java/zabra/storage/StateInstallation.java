@@ -23,6 +23,7 @@ final class StateInstallation {
         }
         // Its name may only be in the memory of the operating system: nothing goes before it stays.
         snapshots.syncDirectory();
+        NewestLog.forget(snapshots);
         for (StorageNames.Named snapshot : StorageNames.snapshots(snapshots)) {
             snapshots.delete(snapshot.name());
         }

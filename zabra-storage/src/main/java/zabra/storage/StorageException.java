@@ -15,7 +15,11 @@ public final class StorageException extends RuntimeException {
         /** Snapshots among the logs or logs among the snapshots: the configuration is wrong. */
         MISPLACED,
         /** Needed files are not there. */
-        MISSING
+        MISSING,
+        /** The directory of the log lacks the file that {@link NewestLog} names. */
+        WITHOUT_LOG,
+        /** A member's log is there, but its snapshots and epochs are not. */
+        WITHOUT_SNAPSHOTS
     }
 
     /** Ends the message about a damaged log or snapshot. */
@@ -45,7 +49,7 @@ public final class StorageException extends RuntimeException {
         this(kind, message, "", cause);
     }
 
-    private StorageException(Kind kind, String problem, String advice, Throwable cause) {
+    StorageException(Kind kind, String problem, String advice, Throwable cause) {
         super(problem + advice, cause);
         this.kind = kind;
         this.problem = problem;

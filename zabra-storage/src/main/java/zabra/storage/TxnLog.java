@@ -49,6 +49,7 @@ public final class TxnLog implements Closeable {
 
     private final Disk disk;
     private final TxnLogOptions options;
+    private final Optional<NewestLog.Listener> listener;
     private final Adler32 adler = new Adler32();
     private final RecordPositions positions = new RecordPositions();
 
@@ -58,6 +59,9 @@ public final class TxnLog implements Closeable {
     private DiskFile file;
     private String fileName;
     private boolean rollDue;
+
+    /** The open file, until its first transaction is durable; otherwise null. */
+    private NewestLog unsynced;
 
     /** Where the next piece goes: the end of what was written. */
     private long position;
@@ -78,8 +82,18 @@ public final class TxnLog implements Closeable {
 
     /** Appends continue in a new file, named by the first zxid appended. */
     public TxnLog(Disk disk, TxnLogOptions options) {
+        this(disk, options, Optional.empty());
+    }
+
+    /** The same for a server, which records its newest file. */
+    public TxnLog(Disk disk, TxnLogOptions options, NewestLog.Listener listener) {
+        this(disk, options, Optional.of(listener));
+    }
+
+    private TxnLog(Disk disk, TxnLogOptions options, Optional<NewestLog.Listener> listener) {
         this.disk = disk;
         this.options = options;
+        this.listener = listener;
     }
 
     /**
@@ -98,6 +112,7 @@ public final class TxnLog implements Closeable {
             }
             if (file == null) {
                 openFile(zxid);
+                unsynced = NewestLog.of(zxid, payload.array(), payload.offset(), payload.length());
             }
             positions.appended(zxid, fileName, position + buffered);
             appendRecord(payload);
@@ -187,6 +202,7 @@ public final class TxnLog implements Closeable {
         try {
             writeBuffered();
             force();
+            reportNewFile();
             batchStart = position;
             if (position - forgottenTo >= REMEMBERED + FORGOTTEN_AT_ONCE) {
                 forget(position - REMEMBERED);
@@ -416,6 +432,18 @@ public final class TxnLog implements Closeable {
         }
     }
 
+    private void reportNewFile() throws IOException {
+        if (unsynced != null && listener.isPresent()) {
+            if (!options.forceSync()) {
+                // Otherwise a power cut could take the file, and leave its record.
+                file.sync();
+                disk.syncDirectory();
+            }
+            listener.get().begun(unsynced);
+        }
+        unsynced = null;
+    }
+
     /** An empty batch's mark at the end says that all before it was synced. */
     static void closeCleanly(DiskFile file, long end) throws IOException {
         byte[] mark = new byte[LogFormat.MARK_LENGTH];
@@ -433,6 +461,7 @@ public final class TxnLog implements Closeable {
         if (buffered > 0 || batchStart < position) {
             writeBuffered();
             force();
+            reportNewFile();
         }
         closeCleanly(file, position);
         force();

@@ -47,6 +47,7 @@ public final class UnfinishedCopy {
         }
         StateInstallation.complete(snapshots, logs);
         before.run();
+        NewestLog.forget(snapshots);
         for (StorageNames.Named log : StorageNames.logs(logs).reversed()) {
             logs.delete(log.name());
             logs.syncDirectory();

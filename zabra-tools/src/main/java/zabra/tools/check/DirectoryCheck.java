@@ -193,7 +193,7 @@ final class DirectoryCheck {
         return switch (kind) {
             case DAMAGED -> "data-damaged";
             case MISPLACED -> "data-misplaced";
-            case MISSING -> "data-missing";
+            case MISSING, WITHOUT_LOG, WITHOUT_SNAPSHOTS -> "data-missing";
         };
     }
 
