@@ -24,6 +24,7 @@ import zabra.server.config.ConfigReader;
 import zabra.server.config.DataDirException;
 import zabra.server.config.LoadedConfig;
 import zabra.server.config.ServerConfig;
+import zabra.server.data.MissingLog;
 import zabra.server.load.RootAcl;
 import zabra.server.ports.ServerLogins;
 import zabra.server.run.ServerExit;
@@ -140,6 +141,10 @@ final class ServerCommand extends Subcommand {
         loaded.settings().forEach(report::say);
         try {
             StartInputs inputs = readInputs(loaded.withFile(), this::warn);
+            Optional<StorageException> missing = MissingLog.find(inputs.config().dirs());
+            if (missing.isPresent()) {
+                return refuse(missing.get().getMessage());
+            }
             RootAcl.storedWarning(inputs.config()).ifPresent(this::warn);
             List<String> certificates =
                     ConfigSummary.certificates(inputs.config()).stream()
@@ -175,7 +180,7 @@ final class ServerCommand extends Subcommand {
 
     /**
      * People also check a file as another user or on another machine, so its directories cause only
-     * warnings, unless a restore was interrupted.
+     * warnings, unless a restore was interrupted or the log is missing.
      */
     private static StartInputs readInputs(ServerConfig config, Consumer<String> warnings)
             throws IOException {

@@ -28,7 +28,7 @@ import zabra.server.config.ConfigReader;
 import zabra.storage.DirectoryLock;
 import zabra.storage.StorageException;
 
-/** Real servers whose files have flipped bits. */
+/** Real servers whose files have flipped bits, or whose log is lost. */
 @Tag("slow")
 @Timeout(120)
 final class DamagedFilesTest {
@@ -146,6 +146,68 @@ final class DamagedFilesTest {
         for (int sid : servers.keySet()) {
             assertHasData(sid);
             assertThat(files(sid, "damaged-")).isEmpty();
+        }
+    }
+
+    @Test
+    void aMemberWithoutItsLogVotesOnlyAfterItHasCopiedTheState() throws Exception {
+        begin(3);
+        stop();
+        loseLog(3);
+        // The second start finds the same facts.
+        for (int i = 0; i < 2; i++) {
+            servers.get(3).close();
+            start(3);
+            await(() -> word(3, "safe").contains("because its transaction log is missing"));
+            assertThat(word(3, "safe")).contains("server-log-missing");
+        }
+        start(1);
+        await(() -> word(1, "safe").contains("it does not vote"));
+        assertThat(word(1, "isro")).isNotEqualTo("rw");
+
+        start(2);
+        assertHasData(3);
+        assertThat(word(3, "safe")).doesNotContain("server-log-");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void ifNoServerHasItsLogTheAdviceLetsThemGoOn(int count) throws Exception {
+        begin(count);
+        stop();
+        for (int sid = 1; sid <= count; sid++) {
+            loseLog(sid);
+        }
+        if (count == 1) {
+            assertThatThrownBy(() -> start(1))
+                    .hasMessageContaining("delete " + data(1).resolve("newestLog"));
+        }
+        for (int sid = 1; sid <= count; sid++) {
+            Files.delete(data(sid).resolve("newestLog"));
+            start(sid);
+        }
+        awaitServing(1);
+    }
+
+    @Test
+    void withoutAgreedTheStatusReportsALostLogUntilTheOperatorHasLooked() throws Exception {
+        settings.remove("db.autocreate=agreed");
+        begin(1);
+        stop();
+        loseLog(1);
+        for (int i = 0; i < 2; i++) {
+            stop();
+            start(1);
+            awaitServing(1);
+            await(() -> word(1, "safe").contains("server-log-lost"));
+        }
+        Files.delete(data(1).resolve("lostLog"));
+        await(() -> !word(1, "safe").contains("server-log-lost"));
+    }
+
+    private void loseLog(int sid) throws IOException {
+        for (String name : files(sid, "log.").keySet()) {
+            Files.delete(data(sid).resolve(name));
         }
     }
 

@@ -244,6 +244,12 @@ public final class Election {
         }
     }
 
+    /** A vote came from that server, and does not count. The server is soon asked again. */
+    public void ignore(long from, long nowMillis) {
+        settled.remove(from);
+        resending.heard(from, nowMillis);
+    }
+
     /** Whether that server votes, or would vote after a change of which this server has heard. */
     private boolean isCandidate(long other) {
         return roster.electorate().voters().contains(other);

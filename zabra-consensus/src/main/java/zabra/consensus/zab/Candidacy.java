@@ -10,13 +10,10 @@ import zabra.consensus.election.Election;
  * safe, because a leader checks the real histories of its quorum before it begins.
  */
 final class Candidacy {
-    /** One failure can be a race between two elections. */
-    private static final int FAILURES_MAX = 2;
-
     /** Below every zxid, and not {@link Election#NO_DATABASE}. */
     private static final long WITHDRAWN_ZXID = -2;
 
-    private int failures;
+    private boolean withdrawn;
     private int timeouts;
 
     /** Elections that this server has won in vain although it had withdrawn. */
@@ -25,19 +22,14 @@ final class Candidacy {
     /** Whether the last vote has led to an established epoch. */
     private boolean lastVoteSucceeded;
 
-    /** This server was elected, and no quorum connected. Returns whether it now withdraws. */
-    boolean failed() {
-        return ++failures >= FAILURES_MAX;
-    }
-
-    /** Others have elected or followed this server, but it does not hear enough of them. */
+    /** Voters that are alive have chosen this server, and no quorum of them has come. */
     void withdraw() {
-        failures = FAILURES_MAX;
+        withdrawn = true;
     }
 
     /** This server is part of an established epoch. */
     void established() {
-        failures = 0;
+        withdrawn = false;
         timeouts = 0;
         lateFailures = 0;
         lastVoteSucceeded = true;
@@ -66,12 +58,12 @@ final class Candidacy {
                 previous.peerEpoch() == epoch
                         ? previous.zxid() > WITHDRAWN_ZXID && previous.zxid() < lastLogged
                         : previous.peerEpoch() < epoch;
-        if (failures >= FAILURES_MAX && shorter && !lastVoteSucceeded) {
+        if (withdrawn && shorter && !lastVoteSucceeded) {
             // The others may be unable to begin without the history of this server.
-            failures = 0;
+            withdrawn = false;
         }
         lastVoteSucceeded = false;
-        if (failures < FAILURES_MAX) {
+        if (!withdrawn) {
             return lastLogged;
         }
         if (previous.leader() == sid && previous.zxid() <= WITHDRAWN_ZXID) {

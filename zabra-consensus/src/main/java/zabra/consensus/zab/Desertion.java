@@ -93,11 +93,23 @@ final class Desertion {
 
     /** Whether so many vote for other servers that the rest is no quorum. */
     boolean isOutvoted() {
-        Set<Long> rest = new TreeSet<>(member.roster().quorums().voters());
+        Set<Long> rest = alive();
         rest.removeAll(elsewhere);
-        rest.removeIf(voter ->
-                member.voting().election().isAbsent(voter) && learners.introducedAs(voter) == null);
         return !elsewhere.isEmpty() && !learners.isQuorum(rest);
+    }
+
+    /**
+     * Whether a quorum is alive, and has not connected. A voter that has crashed proves nothing.
+     */
+    boolean isQuorumStayingAway() {
+        return !learners.hasQuorum(LearnerState.Stage.INTRODUCED) && learners.isQuorum(alive());
+    }
+
+    private Set<Long> alive() {
+        Set<Long> alive = new TreeSet<>(member.roster().quorums().voters());
+        alive.removeIf(voter ->
+                member.voting().election().isAbsent(voter) && learners.introducedAs(voter) == null);
+        return alive;
     }
 
     /** Voters that have a leader send nothing unless they are asked. */

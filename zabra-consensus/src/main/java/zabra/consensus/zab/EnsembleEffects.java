@@ -1,6 +1,7 @@
 package zabra.consensus.zab;
 
 import java.util.List;
+import java.util.Optional;
 import zabra.consensus.Effects;
 import zabra.consensus.quorum.Memberships;
 import zabra.consensus.zab.handover.HandoverEffects;
@@ -84,6 +85,9 @@ public interface EnsembleEffects extends Effects, HandoverEffects {
 
     /** For operators: this server does not join a leader that lacks its committed history. */
     default void leaderRefused(long leader, String why) {}
+
+    /** For operators: why this server does not vote in the election that begins, if it does not. */
+    default void abstains(Optional<Abstention> why) {}
 
     /** For operators: after a restore, this server elects no leader with that one. */
     default void serverExcluded(long sid) {}

@@ -45,7 +45,7 @@ final class History implements Server.Log {
     private long committed;
     private long acceptedEpoch;
     private long currentEpoch;
-    private boolean voting;
+    private Optional<Abstention> abstention;
     private final boolean mayBegin;
     private final Optional<Exclusion> exclusion;
 
@@ -67,7 +67,7 @@ final class History implements Server.Log {
         delivered = recovered.applied();
         acceptedEpoch = recovered.acceptedEpoch();
         currentEpoch = recovered.currentEpoch();
-        voting = lastLogged >= 0;
+        abstention = recovered.abstention();
         mayBegin = recovered.mayBegin();
         exclusion = recovered.exclusion();
         window =
@@ -89,7 +89,12 @@ final class History implements Server.Log {
      * some before, and must not vote until it has the data of the others.
      */
     boolean isVoting() {
-        return voting;
+        return abstention.isEmpty();
+    }
+
+    /** Why this server must copy the state of a leader before it votes. */
+    Optional<Abstention> abstention() {
+        return abstention;
     }
 
     /** The exclusion of the last restore, as long as this history is the one that it has left. */
@@ -100,7 +105,7 @@ final class History implements Server.Log {
 
     /** Whether this server has transactions of its own that a leader could lack. */
     boolean hasData() {
-        return voting && lastLogged > 0;
+        return isVoting() && lastLogged > 0;
     }
 
     /** The last transaction in the log that is known to be committed; 0 for none. */
@@ -150,7 +155,7 @@ final class History implements Server.Log {
 
     /** Whether it may vote without data once no voter has any. */
     boolean mayBegin() {
-        return mayBegin && !voting;
+        return mayBegin && abstention.equals(Optional.of(Abstention.EMPTY));
     }
 
     /** Everything up to here survives a crash. */
@@ -366,7 +371,7 @@ final class History implements Server.Log {
 
     void admitted() {
         report(new Step.Admitted());
-        voting = true;
+        abstention = Optional.empty();
         if (lastLogged < 0) {
             lastLogged = 0;
             durable = 0;

@@ -386,7 +386,8 @@ final class JoiningLeader implements Phase {
 
     private void refuse(String why) {
         history.dispute();
-        member.refusals().refuse(leader, why);
+        member.voting().refuseLeader(why);
+        member.look("leader " + leader + " is behind this server: " + why);
     }
 
     private void askForState() {

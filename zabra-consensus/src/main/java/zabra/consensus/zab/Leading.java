@@ -458,10 +458,10 @@ final class Leading implements Phase, Leader {
             desertion.votedInEpoch(from, notification);
             if (member.failover().isOn() && desertion.hasQuorumLeftSilently()) {
                 // Otherwise this server would win the election with its longer history.
-                member.voting().candidacy().withdraw();
-                member.look(
-                        "a quorum of voters has begun an election, and nothing comes from them at"
-                                + " the quorum port, so this server lets another one lead");
+                member.voting()
+                        .withdraw(
+                                "a quorum of voters has begun an election, and nothing comes from"
+                                        + " them at the quorum port");
             }
         } else {
             desertion.voted(from, notification);
@@ -475,15 +475,11 @@ final class Leading implements Phase, Leader {
 
     /** Ends this phase before the epoch is established. */
     private void giveUp(String why) {
-        boolean withdraws =
-                !learners.hasQuorum(LearnerState.Stage.INTRODUCED)
-                        && member.voting().candidacy().failed();
-        member.look(
-                withdraws
-                        ? why
-                                + ". The voters cannot connect to this server, so it lets another"
-                                + " one lead; their logs say why"
-                        : why);
+        if (desertion.isQuorumStayingAway()) {
+            member.voting().withdraw(why + ". The voters do not reach this server's quorum port");
+        } else {
+            member.look(why);
+        }
     }
 
     private long desertedAt() {

@@ -62,10 +62,11 @@ final class Looking implements Phase {
     public void voted(long from, Notification notification) {
         if (member.voting().learnMembers(from, notification) && electing) {
             member.voting().look();
-        } else if (electing && member.roster().isVoter(from) && isChosenBy(notification)) {
+        } else if (electing && member.roster().isVoter(from) && isChosenBy(from, notification)) {
             chosenSince = Math.min(chosenSince, member.now());
             if (member.now() - chosenSince > member.ticks(2)) {
-                withdraw();
+                member.voting()
+                        .withdraw("other voters have elected this server, but it hears no quorum");
             }
         }
     }
@@ -74,11 +75,12 @@ final class Looking implements Phase {
      * Whether a voter waits for this server as its leader, or has given that up. During a change of
      * the members, rounds also rise by themselves.
      */
-    private boolean isChosenBy(Notification theirs) {
+    private boolean isChosenBy(long voter, Notification theirs) {
         Election.Vote own = member.voting().election().vote();
         long sid = member.options().sid();
         if (own.leader() != sid
-                || !member.history().isVoting()
+                || member.voting().abstention().isPresent()
+                || member.voting().ignores(voter, theirs)
                 || theirs.zxid() == Election.NO_DATABASE
                 || member.roster().now().proposed().isPresent()
                 || theirs.proposed() != null) {
@@ -89,23 +91,10 @@ final class Looking implements Phase {
                 : theirs.leader() == sid && theirs.electionEpoch() == own.round();
     }
 
-    private void withdraw() {
-        member.voting().candidacy().withdraw();
-        member.look(
-                "other voters have elected this server, but it hears no quorum, so it lets another"
-                        + " one lead");
-    }
-
     @Override
     public void decided(long elected) {
-        History history = member.history();
-        long epoch = member.voting().election().vote().peerEpoch();
         if (elected == member.options().sid()) {
             member.lead(callers.take());
-        } else if ((history.hasData() || !history.isVoting()) && epoch < history.currentEpoch()) {
-            // A quorum has accepted the current epoch of this server, and seems to have forgotten
-            // it. If this server connected, the leader would move to a higher epoch and hide that.
-            member.refusals().refuseEpoch(elected, epoch);
         } else {
             close();
             member.follow(elected);

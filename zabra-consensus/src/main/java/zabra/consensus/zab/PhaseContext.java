@@ -25,8 +25,6 @@ interface PhaseContext extends Server {
 
     ClosingLinks closingLinks();
 
-    Refusals refusals();
-
     Failover failover();
 
     @Override

@@ -21,7 +21,6 @@ final class Roles implements PhaseContext {
     private final Shutdown shutdown;
     private final ClosingLinks closingLinks = new ClosingLinks(this);
     private final NextLeader nextLeader = new NextLeader(this);
-    private final Refusals refusals = new Refusals(this);
     private final Looking first;
     private Phase phase;
     private Role role = Role.LOOKING;
@@ -118,11 +117,6 @@ final class Roles implements PhaseContext {
     @Override
     public Shutdown shutdown() {
         return shutdown;
-    }
-
-    @Override
-    public Refusals refusals() {
-        return refusals;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package zabra.consensus.zab;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import zabra.consensus.election.Election;
 import zabra.consensus.quorum.InvalidMembershipException;
@@ -23,7 +24,7 @@ final class Voting {
     private final PhaseContext member;
     private final Election election;
     private final Candidacy candidacy = new Candidacy();
-    private final RestoredQuorum restored;
+    private final VoteFilter filter;
 
     /** The last vote of each server. */
     private final Map<Long, Notification> early = new TreeMap<>();
@@ -33,7 +34,7 @@ final class Voting {
 
     Voting(PhaseContext member) {
         this.member = member;
-        restored = new RestoredQuorum(member);
+        filter = new VoteFilter(member);
         election =
                 new Election(
                         member.options().sid(),
@@ -51,6 +52,15 @@ final class Voting {
         return candidacy;
     }
 
+    /**
+     * Voters that are alive have chosen this server, and no quorum of them has come. Ends the
+     * calling phase, which must not do anything afterwards.
+     */
+    void withdraw(String why) {
+        candidacy.withdraw();
+        member.look(why + ", so this server lets another one lead");
+    }
+
     /** The round of this server's last vote. */
     long round() {
         return election.vote().round();
@@ -60,7 +70,25 @@ final class Voting {
     void established(long epoch) {
         election.refresh(epoch);
         candidacy.established();
-        member.refusals().clear();
+        filter.clear();
+    }
+
+    /** Why this server does not vote; empty if it does. */
+    Optional<Abstention> abstention() {
+        History history = member.history();
+        if (history.isVoting() && history.exclusion().isPresent() && !filter.hasHeardQuorum()) {
+            return Optional.of(Abstention.RESTORED);
+        }
+        return history.abstention();
+    }
+
+    boolean ignores(long from, Notification vote) {
+        return filter.ignores(from, vote);
+    }
+
+    /** The elected leader lacks a transaction that this server knows to be committed. */
+    void refuseLeader(String why) {
+        filter.refuse(election.vote(), why);
     }
 
     void keep(long from, Notification notification) {
@@ -137,15 +165,18 @@ final class Voting {
     /** Begins an election, with the votes that were kept. */
     void look() {
         History history = member.history();
-        long vote =
-                history.isVoting() && restored.isHeard()
-                        ? candidacy.zxid(
-                                member.options().sid(),
-                                history.lastLogged(),
-                                history.currentEpoch(),
-                                election.vote())
-                        : Election.NO_DATABASE;
-        election.look(vote, history.currentEpoch(), member.now());
+        long epoch = history.currentEpoch();
+        Optional<Abstention> abstention = abstention();
+        member.effects().abstains(abstention);
+        if (abstention.isEmpty()) {
+            long sid = member.options().sid();
+            long zxid = candidacy.zxid(sid, history.lastLogged(), epoch, election.vote());
+            election.look(zxid, epoch, member.now());
+        } else {
+            // With epoch 0, empty voters would take the ensemble for a new one.
+            long least = abstention.get() == Abstention.EMPTY ? 0 : 1;
+            election.look(Election.NO_DATABASE, Math.max(epoch, least), member.now());
+        }
         Map<Long, Notification> votes = new TreeMap<>(early);
         early.clear();
         votes.forEach(this::receive);
@@ -153,12 +184,16 @@ final class Voting {
 
     /** Passes a vote to the election. */
     void receive(long from, Notification notification) {
-        boolean waited = !restored.isHeard();
-        if (election.isElecting() && restored.ignores(from, notification)) {
-            return;
-        }
-        if (waited && restored.isHeard()) {
-            look();
+        if (election.isElecting()) {
+            boolean abstained = abstention().isPresent();
+            filter.heard(from, notification);
+            if (filter.ignores(from, notification)) {
+                election.ignore(from, member.now());
+                return;
+            }
+            if (abstained && abstention().isEmpty()) {
+                look();
+            }
         }
         election.receive(from, notification, member.now());
     }

@@ -90,9 +90,6 @@ public final class Zab implements Consensus {
 
     /** A vote came from that server. */
     public void onVote(long from, Notification notification) {
-        if (roles.refusals().ignores(notification)) {
-            return;
-        }
         roles.failover().voted(from);
         Phase phase = roles.phase();
         phase.voted(from, notification);

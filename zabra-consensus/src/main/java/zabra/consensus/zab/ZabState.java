@@ -7,15 +7,15 @@ import zabra.protocol.quorum.Exclusion;
 /**
  * What a member has on its disk when it starts.
  *
- * @param lastLogged the last transaction in log and snapshots; -1 if it must not vote, because its
- *     database is empty and nobody has allowed that
+ * @param lastLogged the last transaction in log and snapshots; -1 if there is an abstention
  * @param applied the last transaction in its tree: {@code lastLogged}, or 0 for -1
  * @param acceptedEpoch as in the file
  * @param currentEpoch as in the file
- * @param mayBegin whether a server with {@code lastLogged} -1 may begin with an empty database when
- *     every voter has said that it has no data either
+ * @param mayBegin whether an empty server may begin with an empty database when every voter has
+ *     said that it has no data either
  * @param proposed a change of the membership that is in the log, and was not known to be committed
  * @param exclusion what the last restore has left; it may have ended
+ * @param abstention why the server must copy the state of a leader before it votes
  */
 public record ZabState(
         long lastLogged,
@@ -24,9 +24,10 @@ public record ZabState(
         long currentEpoch,
         boolean mayBegin,
         Optional<Membership> proposed,
-        Optional<Exclusion> exclusion) {
+        Optional<Exclusion> exclusion,
+        Optional<Abstention> abstention) {
 
-    /** The state of a server that was never restored. */
+    /** The state of a server that was never restored, and whose files are whole or empty. */
     public ZabState(
             long lastLogged,
             long applied,
@@ -41,7 +42,8 @@ public record ZabState(
                 currentEpoch,
                 mayBegin,
                 proposed,
-                Optional.empty());
+                Optional.empty(),
+                lastLogged < 0 ? Optional.of(Abstention.EMPTY) : Optional.empty());
     }
 
     /** The state of a server that does not begin with an empty database by agreement. */

@@ -56,7 +56,7 @@ final class AfterElectionTest {
         server.lead(z(1, 2), 1);
         server.passStepwise(Recorder.TICK);
         vote(1, PeerState.LOOKING, 1, 2, 1);
-        assertThat(server.zab.lookingBecause()).isEqualTo("a voter looks for another leader");
+        assertThat(server.zab.lookingBecause()).startsWith("a voter looks for another leader");
     }
 
     @Test
@@ -85,18 +85,28 @@ final class AfterElectionTest {
     }
 
     @Test
-    void itWithdrawsWhenNobodyHasConnectedTwice() {
+    void itWithdrawsWhenAQuorumIsAliveAndDoesNotConnect() {
         server.lead(z(1, 2), 1);
+        server.zab.onReachable(1, false);
+        server.passStepwise(Recorder.SYNC_LIMIT * Recorder.TICK);
+        assertThat(server.zab.lookingBecause())
+                .contains("within 5 ticks, in state DISCOVERING", "lets another one lead");
+        assertThat(server.lastVote.zxid()).isNegative();
+    }
+
+    @Test
+    void itDoesNotWithdrawWhenItsVotersHaveCrashedAndWaitsLongerTheNextTime() {
+        server.lead(z(1, 2), 1);
+        server.zab.onReachable(1, false);
+        server.zab.onReachable(2, false);
         server.passStepwise(Recorder.SYNC_LIMIT * Recorder.TICK);
         assertThat(server.zab.lookingBecause()).endsWith("within 5 ticks, in state DISCOVERING");
         assertThat(server.lastVote.zxid()).isEqualTo(z(1, 2));
 
+        server.zab.onReachable(1, true);
         vote(1, PeerState.LOOKING, 3, 2, 1);
-        vote(2, PeerState.LOOKING, 3, 2, 1);
         server.passStepwise(Recorder.INIT_LIMIT * Recorder.TICK);
-        assertThat(server.zab.lookingBecause())
-                .contains("within initLimit", "so it lets another one lead");
-        assertThat(server.lastVote.zxid()).isNegative();
+        assertThat(server.zab.lookingBecause()).contains("within initLimit");
     }
 
     /** With five voters, one vote elects nobody. */

@@ -418,34 +418,6 @@ final class LearningTest {
     }
 
     @Test
-    void doesNotConnectToALeaderOfAnEarlierEpochAndSaysSo() {
-        follower = new Recorder(1, new ZabState(z(1, 2), z(1, 2), 3, 3));
-        follower.epochsBehind = 2;
-        follower.zab.start();
-        for (int i = 0; i < 5; i++) {
-            hearOfTheLeader();
-        }
-        assertThat(follower.asked()).containsExactly("role LOOKING", "role LOOKING");
-
-        follower.pass(Recorder.TICK);
-        hearOfTheLeader();
-        assertThat(follower.asked())
-                .containsExactly(
-                        "refused 3: it is in epoch 1, and this server was in epoch 3",
-                        "role LOOKING");
-    }
-
-    @Test
-    void anOutdatedVoteCostsNoPause() {
-        follower.epochsBehind = 1;
-        follower.zab.start();
-        hearOfTheLeader();
-        follower.epochsBehind = 0;
-        hearOfTheLeader();
-        assertThat(follower.asked()).containsExactly("role LOOKING", "role FOLLOWING", "dial 3");
-    }
-
-    @Test
     void refusesALeaderThatLacksTransactionsOfItsOwnEpoch() {
         follower = new Recorder(1, new ZabState(z(2, 9), z(2, 9), 2, 2));
         follower.follow().says(EPOCH_2_RANGES, new Trunc(z(2, 8)));
@@ -486,18 +458,5 @@ final class LearningTest {
         assertThat(follower.asked())
                 .endsWith("link3 ACKEPOCH 0x0 -1", "link3 close", "role LOOKING");
         assertThat(follower.zab.lookingBecause()).endsWith("another /app");
-    }
-
-    @Test
-    void aLeaderThatMayStillSynchronizeIsReportedLater() {
-        follower.epochsBehind = 1;
-        follower.zab.start();
-        for (int i = 0; i < 4; i++) {
-            hearOfTheLeader();
-            follower.pass(4 * Recorder.TICK);
-        }
-        assertThat(follower.asked()).containsOnly("role LOOKING");
-        hearOfTheLeader();
-        assertThat(follower.asked()).first().asString().startsWith("refused 3");
     }
 }

@@ -151,6 +151,7 @@ final class RemovedHistoryTest {
     void afterARefusalOnlyAWholeStateIsTrusted() {
         server = new Recorder(1, new ZabState(z(2, 9), z(2, 9), 2, 2));
         server.follow().says(offer(2), new Trunc(z(2, 8)));
+        server.pass(Recorder.TICK);
         server.follow(3, 2).says(offer(2), new Diff(z(2, 9)));
         assertThat(server.asked()).endsWith("link2 close", "dial 3");
     }
@@ -233,19 +234,5 @@ final class RemovedHistoryTest {
                 Recorder.checksum(logged(z(2, 1), new Txn.Delete(OpCode.DELETE, leadersPath)));
         server.follow(3, 2).says(offer(2), new Diff(z(2, 2)), leaders, txn(2, 2));
         assertThat(server.zab.role()).isEqualTo(then);
-    }
-
-    /** Otherwise it would elect them in turns, and they would never elect each other. */
-    @Test
-    void aPauseHoldsForEveryLeaderThatWasRefused() {
-        server = new Recorder(1, new ZabState(z(2, 9), z(2, 9), 2, 2));
-        server.follow().says(offer(2), new Trunc(z(2, 8)));
-        server.follow(2, 3).says(offer(2), new Trunc(z(2, 8)));
-        server.forget();
-
-        server.vote(2, PeerState.FOLLOWING, 3, 1);
-        server.vote(3, PeerState.LEADING, 3, 1);
-
-        assertThat(server.asked()).doesNotContain("dial 3");
     }
 }

@@ -140,20 +140,6 @@ final class VotingTest {
     }
 
     @Test
-    void anEstablishedEpochEndsThePauseAfterRefusals() {
-        server.zab.start();
-        server.epochsBehind = 1;
-        server.follow(3, 2);
-        server.follow(3, 2);
-        server.epochsBehind = 0;
-        RecordedLink link = server.follow(2, 3);
-        link.says(offer(1), new Diff(z(1, 2)), new NewLeader(1, null), new UpToDate());
-        server.zab.onClosed(link);
-        server.follow(3, 2);
-        assertThat(server.zab.leader()).isEqualTo(3);
-    }
-
-    @Test
     void aLeaderThatStopsVotesForTheFollowerWithTheLongestHistory() {
         server = new Recorder(3, STATE);
         RecordedLink first = server.establish(false);

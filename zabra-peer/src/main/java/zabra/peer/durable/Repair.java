@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.Set;
 import java.util.TreeSet;
 import zabra.consensus.quorum.Membership;
+import zabra.consensus.zab.Abstention;
 import zabra.storage.DamagedData;
 import zabra.storage.Disk;
 import zabra.storage.Recovery;
@@ -26,5 +27,12 @@ public final class Repair {
         others.remove(sid);
         return members.quorums().containsQuorum(others)
                 && DamagedData.isReplaceable(failure, snapshots);
+    }
+
+    /** Why the member does not vote after this failure. */
+    public static Abstention abstention(StorageException failure) {
+        return failure.kind() == StorageException.Kind.WITHOUT_LOG
+                ? Abstention.WITHOUT_LOG
+                : Abstention.DAMAGED;
     }
 }

@@ -1,8 +1,10 @@
 package zabra.peer.port;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import zabra.consensus.quorum.Memberships;
+import zabra.consensus.zab.Abstention;
 import zabra.consensus.zab.Census;
 import zabra.consensus.zab.LostLearner;
 import zabra.peer.ensemble.MemberView;
@@ -109,6 +111,9 @@ public interface PeerEvents {
 
     /** This member does not join a leader that lacks its committed history. */
     default void leaderRefused(long leader, String why) {}
+
+    /** See {@link zabra.consensus.zab.EnsembleEffects#abstains}. */
+    default void abstains(Optional<Abstention> why) {}
 
     /** See {@link zabra.consensus.zab.EnsembleEffects#serverExcluded}. */
     default void serverExcluded(long sid) {}

@@ -2,9 +2,11 @@ package zabra.peer.replica;
 
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import zabra.consensus.quorum.Memberships;
+import zabra.consensus.zab.Abstention;
 import zabra.consensus.zab.EnsembleEffects;
 import zabra.consensus.zab.Link;
 import zabra.consensus.zab.LostLearner;
@@ -461,6 +463,11 @@ public final class ZabAdapter implements EnsembleEffects {
     @Override
     public void leaderRefused(long leader, String why) {
         events.leaderRefused(leader, why);
+    }
+
+    @Override
+    public void abstains(Optional<Abstention> why) {
+        events.abstains(why);
     }
 
     @Override

@@ -47,6 +47,7 @@ public final class OwnFacts {
     private final LiveServerStatus status;
     private final Peer peer;
     private final ServerEvents events;
+    private final ServerStorage disks;
     private final DamageStats damage;
     private final LogWriter journal;
     private final Clock clock;
@@ -64,6 +65,7 @@ public final class OwnFacts {
         this.status = status;
         this.peer = peer;
         this.events = events;
+        this.disks = disks;
         this.damage = disks.stats().damage();
         this.journal = disks.journal();
         this.clock = clock;
@@ -147,6 +149,7 @@ public final class OwnFacts {
         try {
             List<Finding> found = new ArrayList<>(limits(status.capacityWarnings()));
             found.addAll(SavedCopies.check(config.dirs()));
+            LogFindings.afterLoss(config.dirs()).ifPresent(found::add);
             found.add(OpenTree.check(config, status.rootAcl(), peer.access()));
             found.addAll(OpenTree.ofRules(peer.access()));
             return new Seen(lastBackup.read(), found);
@@ -195,7 +198,9 @@ public final class OwnFacts {
         if (events.digestMismatchCount() > 0) {
             found.add(Findings.digestMismatches(events.digestMismatchCount()));
         }
-        if (damage.damagedFiles() > 0 || damage.isUnrepaired()) {
+        if (disks.lacksLog()) {
+            found.add(LogFindings.waiting());
+        } else if (damage.damagedFiles() > 0 || damage.isUnrepaired()) {
             found.add(
                     Finding.warning(
                             "server-damaged",

@@ -118,7 +118,9 @@ final class StorageKeys {
                     .means(
                             "a server without data starts with an empty database; `false`: only if"
                                 + " `dataLogDir` has a file `initialize`; `agreed`: only when every"
-                                + " voter of the ensemble has reported that it has no data");
+                                + " voter of the ensemble has reported that it has no data. With"
+                                + " `agreed`, a server that has [lost its"
+                                + " log](operations.md#a-lost-log) also neither votes nor serves");
 
     private StorageKeys() {}
 
@@ -138,7 +140,10 @@ final class StorageKeys {
                         settings.get(PREALLOCATE) << 10,
                         bytes(settings.get(LOG_SIZE)),
                         settings.get(FORCE_SYNC)),
-                new RecoveryOptions(settings.get(TRUST_EMPTY), autocreate(settings, member)),
+                new RecoveryOptions(
+                        settings.get(TRUST_EMPTY),
+                        autocreate(settings, member),
+                        settings.get(DB_AUTOCREATE) == Autocreate.AGREED),
                 settings.get(COMPRESSION),
                 settings.get(FSYNC_WARNING),
                 scrub(settings));

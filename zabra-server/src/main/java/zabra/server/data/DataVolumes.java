@@ -29,7 +29,7 @@ public final class DataVolumes {
 
     /** Warns and fails as {@link DirectoryLocks#take} would, but changes no file. */
     public static void check(DataDirs dirs, Consumer<String> warnings) throws IOException {
-        MissingLog.check(dirs, warnings);
+        MissingLog.checkUnrecorded(dirs, warnings);
         for (Path directory : directories(dirs)) {
             DirectoryLock.checkReadable(directory);
             Path existing = directory.toAbsolutePath();

@@ -36,7 +36,14 @@ public final class DirectoryLocks implements Closeable {
                             + " uses this directory. Stop it first: two servers would spoil each"
                             + " other's log");
         }
-        MissingLog.check(dirs, warnings);
+        MissingLog.checkUnrecorded(dirs, warnings);
+        MissingLog.find(dirs)
+                .ifPresent(loss ->
+                        warnings.accept(
+                                loss.problem()
+                                        + ". If dataLogDir is wrong or not mounted, stop the server"
+                                        + " and correct that. See \"A lost log\" in"
+                                        + " docs/operations.md"));
         DirectoryLocks taken = new DirectoryLocks();
         boolean done = false;
         try {

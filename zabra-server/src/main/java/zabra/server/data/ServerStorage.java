@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import zabra.consensus.quorum.Membership;
+import zabra.consensus.zab.Abstention;
 import zabra.consensus.zab.ZabState;
 import zabra.peer.durable.DurableStep;
 import zabra.peer.durable.DurableSteps;
@@ -39,6 +40,7 @@ import zabra.storage.Disk;
 import zabra.storage.EpochFiles;
 import zabra.storage.ExclusionFile;
 import zabra.storage.MembershipFiles;
+import zabra.storage.NewestLog;
 import zabra.storage.Recovery;
 import zabra.storage.ReplacedData;
 import zabra.storage.RestoreMark;
@@ -70,10 +72,9 @@ public final class ServerStorage {
     private final Scrubber scrubber;
     private final RestoreLog restores;
 
-    /** Whether the server has started without its damaged data. */
-    private boolean damaged;
+    /** Why the server has started without data; empty once it has copied a leader's state. */
+    private volatile Optional<Abstention> abstention = Optional.empty();
 
-    private volatile boolean awaitsCopy;
     private boolean writing;
     private boolean journalStopped;
 
@@ -115,9 +116,8 @@ public final class ServerStorage {
         files = new Snapshots(snapshotDisk, logDisk, config.storage().compression(), digests);
         recovered = recoverOrAwaitRepair(recovery, replaced, events);
         durable.set(recovered.lastZxid());
-        awaitsCopy = recovered.lastZxid() < 0;
         countSetAside();
-        TxnLog log = new TxnLog(logDisk, config.storage().log());
+        TxnLog log = new TxnLog(logDisk, config.storage().log(), files::logBegun);
         journal =
                 new JournalThread(
                         log,
@@ -154,22 +154,42 @@ public final class ServerStorage {
             Recovery.Recovered found = recover(recovery, state);
             events.countDigestMismatches(state.finish());
             stats.snapshotsDamaged(state.damagedSnapshots());
+            NewestLog.recordFound(snapshotDisk, logDisk);
+            if (found.lastZxid() < 0) {
+                abstention = Optional.of(Abstention.EMPTY);
+            }
             return found;
         } catch (StorageException e) {
             if (!isRepairable(e, config, snapshotDisk)) {
                 throw e;
             }
-            LOG.error(
-                    "The data of this server is damaged: {}. The server does not vote or serve"
-                        + " until it has copied the state of a leader. Without a leader it leaves"
-                        + " its snapshots and logs as they are. Check the disk",
-                    e.problem());
-            damaged = true;
+            abstention = Optional.of(Repair.abstention(e));
+            logWaiting(e);
             tree = emptyTree();
             files.expectRepair(LOG::warn);
             stats.damage().setUnrepaired(true);
             return Repair.NO_DATA;
         }
+    }
+
+    private static void logWaiting(StorageException failure) {
+        if (failure.kind() == StorageException.Kind.DAMAGED) {
+            LOG.error(
+                    "The data of this server is damaged: {}. The server does not vote or serve"
+                        + " until it has copied the state of a leader. Without a leader it leaves"
+                        + " its snapshots and logs as they are. Check the disk",
+                    failure.problem());
+        } else {
+            LOG.error(
+                    "This server does not vote or serve until it has copied the state of a leader."
+                            + " Without a leader it waits, and leaves its files as they are. {}",
+                    failure.getMessage());
+        }
+    }
+
+    /** Whether the server has started without files that it once had, and still lacks a copy. */
+    private boolean awaitsRepair() {
+        return abstention.filter(why -> why != Abstention.EMPTY).isPresent();
     }
 
     /** Whether a server starts after this failure of its recovery, and copies a leader's state. */
@@ -251,7 +271,7 @@ public final class ServerStorage {
             if (recovered.snapshotZxid() < 0) {
                 writeFirst(emptyTree());
             }
-        } else if (!member.observer() && !damaged) {
+        } else if (!member.observer() && !awaitsRepair()) {
             files.expectCopy();
             LOG.warn(
                     "No data: this server does not vote until it has copied the state of the"
@@ -273,9 +293,10 @@ public final class ServerStorage {
                         tree.lastZxid(),
                         Math.max(found.accepted(), epoch),
                         found.current(),
-                        member.mayBegin() && !damaged,
+                        member.mayBegin(),
                         proposed,
-                        ExclusionFile.read(snapshotDisk));
+                        ExclusionFile.read(snapshotDisk),
+                        abstention);
         restores.begin(state, RestoreMark.read(snapshotDisk));
         return state;
     }
@@ -286,7 +307,7 @@ public final class ServerStorage {
      */
     private Optional<Membership> proposed(EnsembleConfig member) throws IOException {
         // A damaged log may have the change.
-        long logged = damaged ? Long.MAX_VALUE : recovered.lastZxid();
+        long logged = awaitsRepair() ? Long.MAX_VALUE : recovered.lastZxid();
         return memberships.read().isPresent() || member.update().isEmpty()
                 ? RecoveredMembership.proposed(memberships, logged)
                 : ConfigUpdate.proposed(member.update().get(), member.membership());
@@ -346,7 +367,12 @@ public final class ServerStorage {
 
     /** Whether the server has started without data, and has not copied all of a leader's yet. */
     boolean awaitsCopy() {
-        return awaitsCopy;
+        return abstention.isPresent();
+    }
+
+    /** Whether the server has started without its log, and has not copied a leader's state yet. */
+    public boolean lacksLog() {
+        return abstention.equals(Optional.of(Abstention.WITHOUT_LOG));
     }
 
     public DiskStats stats() {
@@ -404,11 +430,11 @@ public final class ServerStorage {
 
     private void admitted() {
         durable.compareAndSet(-1, 0);
-        if (damaged) {
+        if (awaitsRepair()) {
             countSetAside();
             stats.damage().setUnrepaired(false);
             LOG.warn("The damaged data is replaced: this server has copied the leader's state");
         }
-        awaitsCopy = false;
+        abstention = Optional.empty();
     }
 }

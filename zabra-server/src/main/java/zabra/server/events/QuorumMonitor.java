@@ -8,6 +8,7 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import zabra.consensus.quorum.Membership;
+import zabra.consensus.zab.Abstention;
 import zabra.consensus.zab.Census;
 import zabra.consensus.zab.LostLearner;
 import zabra.consensus.zab.Role;
@@ -35,6 +36,7 @@ public final class QuorumMonitor {
     private final Set<Long> withoutData = ConcurrentHashMap.newKeySet();
     private volatile MemberView view = MemberView.LOOKING;
     private volatile String lookingBecause = "";
+    private volatile Optional<Abstention> abstention = Optional.empty();
 
     /** Replica thread only. */
     private boolean ticked;
@@ -65,6 +67,16 @@ public final class QuorumMonitor {
             lookingBecause = why;
         }
         view = now;
+    }
+
+    /** As {@link zabra.peer.port.PeerEvents#leaderRefused}. */
+    void refused(long leader, String why) {
+        lookingBecause = "leader " + leader + " is behind this server: " + why;
+    }
+
+    /** As {@link zabra.peer.port.PeerEvents#abstains}. */
+    void abstains(Optional<Abstention> why) {
+        abstention = why;
     }
 
     /** As {@link zabra.peer.port.PeerEvents#voted}. Any thread. */
@@ -166,7 +178,15 @@ public final class QuorumMonitor {
                 + membership.voters().size()
                 + " voters answer."
                 + (quorum ? state() : "")
+                + abstention.map(QuorumMonitor::describe).orElse("")
                 + String.join("", missing);
+    }
+
+    private static String describe(Abstention why) {
+        String text = " This server does not vote, because " + why.text() + ".";
+        return why == Abstention.WITHOUT_LOG
+                ? text + " See \"A lost log\" in docs/operations.md."
+                : text;
     }
 
     /** Describes the state of a member that reaches a quorum but does not serve. */

@@ -11,6 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.quorum.Memberships;
+import zabra.consensus.zab.Abstention;
 import zabra.consensus.zab.Census;
 import zabra.consensus.zab.LostLearner;
 import zabra.network.client.RareLine;
@@ -269,6 +270,12 @@ public final class ServerEvents implements PeerEvents {
     @Override
     public void leaderRefused(long leader, String why) {
         restores.refused(leader, why);
+        quorum.refused(leader, why);
+    }
+
+    @Override
+    public void abstains(Optional<Abstention> why) {
+        quorum.abstains(why);
     }
 
     @Override

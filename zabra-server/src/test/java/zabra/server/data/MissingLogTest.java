@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -20,25 +18,20 @@ final class MissingLogTest {
 
     @ParameterizedTest
     @CsvSource({
-        // The directory of the log was deleted, or is not mounted.
-        "snapshot.0 zabra.lock, '', snapshot.0",
-        // Somebody deleted log.*, or ZooKeeper's log.
-        "snapshot.0 snapshot.5 zabra.lock, zabra.lock, snapshot.5",
+        // ZooKeeper or an older release has written these files, and the log is gone.
         "snapshot.9 snapshot.10, '', snapshot.10",
         "snapshot.0 snapshot.100000005 snapshot.200000000, '', snapshot.200000000",
         // One state in two forms.
         "snapshot.5 snapshot.5.gz, '',",
-        // No writes yet, a copy from the leader, a restored snapshot, and a new ZooKeeper.
-        "snapshot.0 zabra.lock, zabra.lock,",
-        "snapshot.100000005 zabra.lock, zabra.lock,",
+        // No writes yet, a copy from the leader, and a new ZooKeeper.
+        "snapshot.0 zabra.lock, '',",
         "snapshot.100000005, '',",
         "snapshot.0 snapshot.100000000, '',",
-        // The log was moved without its lock file.
-        "snapshot.0 snapshot.5 zabra.lock, log.1,",
+        "snapshot.0 snapshot.5, log.1,",
         "zabra.lock, '',"
     })
-    void checkAndStartWarnOnlyIfALogHasExisted(String data, String log, String snapshot)
-            throws IOException {
+    void withoutARecordCheckAndStartWarnIfTheSnapshotsShowWrites(
+            String data, String log, String snapshot) throws IOException {
         DataDirs dirs = new DataDirs(volume.resolve("data"), volume.resolve("log"), true);
         create(dirs.snapshotFiles(), data);
         create(dirs.logFiles(), log);
@@ -47,43 +40,24 @@ final class MissingLogTest {
         DataVolumes.check(dirs, warnings::add);
         DirectoryLocks.take(dirs, warnings::add).close();
 
+        assertThat(MissingLog.find(dirs)).isEmpty();
         assertThat(warnings)
                 .hasSize(snapshot == null ? 0 : 2)
-                .allMatch(text -> text.contains("log is missing") && text.contains(snapshot + ","));
-    }
-
-    @ParameterizedTest
-    @CsvSource({"1, true", "-1, false"})
-    void aClientThatWroteAfterTheOnlySnapshotShowsThatALogHasExisted(long later, boolean warns)
-            throws IOException {
-        DataDirs dirs = new DataDirs(volume, volume, true);
-        create(dirs.snapshotFiles(), "snapshot.0 zabra.lock");
-        long written = 1_700_000_000_000L;
-        Files.setLastModifiedTime(
-                dirs.snapshotFiles().resolve("snapshot.0"), FileTime.fromMillis(written));
-        Files.writeString(
-                dirs.snapshotFiles().resolve("sessions.jsonl"),
-                """
-                {"session":"0x1","time":"%s","address":"10.0.0.1:5","identities":[]}
-                """
-                        .formatted(Instant.ofEpochMilli(written + later)));
-        List<String> warnings = new ArrayList<>();
-
-        DataVolumes.check(dirs, warnings::add);
-
-        assertThat(warnings).hasSize(warns ? 1 : 0);
+                .allMatch(text -> text.contains("may be missing") && text.contains(snapshot + ","));
     }
 
     @Test
-    void anUnreadableFileOfSessionsDoesNotStopTheStart() throws IOException {
-        DataDirs dirs = new DataDirs(volume, volume, true);
-        create(dirs.snapshotFiles(), "snapshot.0");
-        Files.createDirectory(dirs.snapshotFiles().resolve("sessions.jsonl"));
+    void aRecordedLogIsMissedBeforeItsDirectoryExists() throws IOException {
+        DataDirs dirs = new DataDirs(volume.resolve("data"), volume.resolve("mistyped"), true);
+        create(dirs.snapshotFiles(), "snapshot.0 snapshot.5");
+        Files.writeString(dirs.snapshotFiles().resolve("newestLog"), "log.6 1f\n");
         List<String> warnings = new ArrayList<>();
 
-        DataVolumes.check(dirs, warnings::add);
+        assertThat(MissingLog.find(dirs).orElseThrow()).hasMessageContaining("log.6");
+        assertThat(dirs.log()).doesNotExist();
+        DirectoryLocks.take(dirs, warnings::add).close();
 
-        assertThat(warnings).isEmpty();
+        assertThat(warnings).singleElement().asString().contains("log is missing", "log.6");
     }
 
     private static void create(Path directory, String names) throws IOException {

@@ -3,8 +3,10 @@ package zabra.simulator.machine;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.quorum.Memberships;
+import zabra.consensus.zab.Abstention;
 import zabra.consensus.zab.ZabState;
 import zabra.peer.Peer;
 import zabra.peer.durable.DurableStep;
@@ -40,6 +42,7 @@ import zabra.storage.EpochFiles;
 import zabra.storage.ExclusionFile;
 import zabra.storage.HistoryLocator;
 import zabra.storage.MembershipFiles;
+import zabra.storage.NewestLog;
 import zabra.storage.Recovery;
 import zabra.storage.ReplacedData;
 import zabra.storage.Snapshots;
@@ -127,7 +130,7 @@ final class ServerProcess {
         Memberships memberships = alone ? null : memberships(place, members, recovered.lastZxid());
         membership =
                 alone ? null : new LiveMembership(place.self(), memberships.current(), memberships);
-        TxnLog log = new TxnLog(logs, options.log().files());
+        TxnLog log = new TxnLog(logs, options.log().files(), snapshots::logBegun);
         ReplacedData replaced = new ReplacedData(data, logs, data, machine::trace);
         DurableSteps steps =
                 new DurableSteps(
@@ -140,7 +143,7 @@ final class ServerProcess {
                         ? null
                         : new Ensemble(
                                 place.options(options, memberships.current(), machine.preference()),
-                                state(found.epochs(), memberships),
+                                state(found, memberships),
                                 tampering.port(place.sid(), connections.port()),
                                 options.clients());
         peer = peer(ensemble, journal, saving);
@@ -160,7 +163,10 @@ final class ServerProcess {
     }
 
     /** What was on the disk; no epochs for a server alone. */
-    private record Found(Recovery.Recovered recovered, EpochFiles.Epochs epochs) {}
+    private record Found(
+            Recovery.Recovered recovered,
+            EpochFiles.Epochs epochs,
+            Optional<Abstention> abstention) {}
 
     private Found recoverOrAwaitRepair(Recovery recovery, Snapshots snapshots, EpochFiles epochs)
             throws IOException {
@@ -174,23 +180,24 @@ final class ServerProcess {
             machine.trace("is damaged: " + e.problem());
             tree = newTree();
             snapshots.expectRepair(machine::trace);
-            return withoutData(epochs);
+            return withoutData(epochs, Repair.abstention(e));
         }
     }
 
-    private Found withoutData(EpochFiles epochs) throws IOException {
+    private Found withoutData(EpochFiles epochs, Abstention why) throws IOException {
         EpochFiles.Epochs stored = epochs.load(-1);
         checks.damaged(name, stored.accepted(), stored.current());
-        return new Found(Repair.NO_DATA, stored);
+        return new Found(Repair.NO_DATA, stored, Optional.of(why));
     }
 
     private Found recover(Recovery recovery, Snapshots snapshots, EpochFiles epochs)
             throws IOException {
         RecoveredTree recovering = new RecoveredTree(name, tree);
         Recovery.Recovered recovered = recovering.from(recovery);
+        NewestLog.recordFound(data, logs);
         if (recovered.lastZxid() < 0) {
             snapshots.expectCopy();
-            return withoutData(epochs);
+            return withoutData(epochs, Abstention.EMPTY);
         }
         if (recovered.snapshotZxid() < 0 || tampering.savesWhatItFinds()) {
             snapshots.write(tree.image());
@@ -203,7 +210,7 @@ final class ServerProcess {
                 alone ? -1 : machine.epochOnDisk("acceptedEpoch"),
                 alone ? -1 : machine.epochOnDisk("currentEpoch"));
         machine.corruption().repaired();
-        return new Found(recovered, stored);
+        return new Found(recovered, stored, Optional.empty());
     }
 
     private SimulatedConnections connections(Snapshots snapshots, Network network) {
@@ -224,15 +231,16 @@ final class ServerProcess {
                 alone ? null : membership::everybody);
     }
 
-    private ZabState state(EpochFiles.Epochs stored, Memberships memberships) throws IOException {
+    private ZabState state(Found found, Memberships memberships) throws IOException {
         return new ZabState(
                 durable,
                 tree.lastZxid(),
-                stored.accepted(),
-                stored.current(),
+                found.epochs().accepted(),
+                found.epochs().current(),
                 false,
                 memberships.proposed(),
-                ExclusionFile.read(data));
+                ExclusionFile.read(data),
+                found.abstention());
     }
 
     private Peer peer(Ensemble ensemble, Journal journal, SimulatedSnapshots saving) {

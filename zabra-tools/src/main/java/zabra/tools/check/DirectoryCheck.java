@@ -18,8 +18,10 @@ import zabra.protocol.txn.LoggedTxn;
 import zabra.server.PeerLimits;
 import zabra.server.capacity.TreeCapacity;
 import zabra.server.capacity.Usage;
+import zabra.server.checklist.LogFindings;
 import zabra.server.config.DataDirs;
 import zabra.server.config.ServerConfig;
+import zabra.server.data.MissingLog;
 import zabra.server.data.OwnerProcess;
 import zabra.server.data.ServerStorage;
 import zabra.storage.DirectoryLock;
@@ -112,7 +114,12 @@ final class DirectoryCheck {
         for (int attempt = 1; ; attempt++) {
             try {
                 FileSystemDisk.checkReachable(dirs.snapshotFiles());
-                if (Files.isDirectory(dirs.snapshotFiles())) {
+                // Without a configuration, the log may be in a directory that was not named.
+                Optional<StorageException> lost =
+                        config.isPresent() ? MissingLog.find(dirs) : Optional.empty();
+                if (lost.isPresent()) {
+                    report.blocker(id(lost.get().kind()), lost.get().getMessage() + ".", "");
+                } else if (Files.isDirectory(dirs.snapshotFiles())) {
                     evaluate(open(occupant.isPresent() || attempt > 1));
                 } else {
                     missing();
@@ -168,7 +175,7 @@ final class DirectoryCheck {
     }
 
     private void reportRefused(StorageException failure) {
-        if (isRepairable(failure)) {
+        if (failure.kind() == StorageException.Kind.DAMAGED && isRepairable(failure)) {
             report.blocker(
                     id(failure.kind()),
                     failure.problem() + ".",
@@ -296,6 +303,8 @@ final class DirectoryCheck {
                         + " sessions, up to transaction "
                         + Zxid.toString(Math.max(0, recovered.lastZxid()))
                         + ".");
+        LogFindings.afterLoss(dirs)
+                .ifPresent(lost -> report.warning(lost.id(), lost.text(), lost.remedy()));
         for (String message : trial.damaged) {
             report.warning(
                     "data-snapshot-damaged",

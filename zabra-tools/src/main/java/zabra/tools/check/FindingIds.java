@@ -38,6 +38,8 @@ public final class FindingIds {
                     "server-disk-slow",
                     "server-down",
                     "server-lags",
+                    "server-log-lost",
+                    "server-log-missing",
                     "server-memory-full",
                     "server-not-serving",
                     "server-outside",
