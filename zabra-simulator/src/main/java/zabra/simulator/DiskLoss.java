@@ -7,17 +7,24 @@ import java.util.Map;
 import java.util.function.LongConsumer;
 import zabra.protocol.txn.LoggedTxn;
 import zabra.simulator.check.Checks;
+import zabra.simulator.check.Violation;
 import zabra.simulator.client.SimulatedClient;
 import zabra.simulator.machine.Machine;
 import zabra.simulator.world.Dice;
 
 /**
  * A run in which servers lose their disks: any number of them, but not all. The emptied servers
- * often start first, and begin another history. Then the usual faults go on.
+ * often start first, and begin another history. Then the usual faults go on, or the disks return.
  */
 final class DiskLoss {
     private static final long ALONE_MILLIS_MAX = 15_000;
     private static final long HEALED_MILLIS = 5_000;
+
+    private static final String DISKS_RETURN = "servers serve soon after their disks return";
+    private static final long REFUSING_MILLIS_MAX = 100_000;
+
+    /** Enough for one election that fails. */
+    private static final long SERVES_WITHIN_MILLIS = 20_000;
 
     private final Dice dice;
     private final Checks checks;
@@ -59,13 +66,39 @@ final class DiskLoss {
         }
         checks.disksLost(emptied.stream().map(Machine::name).toList());
         emptied.forEach(Machine::loseDisk);
+        List<Long> epochs = survivors.stream().map(Machine::currentEpoch).toList();
         startFirst(emptied, survivors, pass);
+        if (dice.oneIn(2) && Machine.areFirstQuorum(emptied) && !changesMembers()) {
+            pass.accept(dice.between(0L, REFUSING_MILLIS_MAX));
+            // A survivor that has joined the other history lacks what the disks bring back.
+            if (epochs.equals(survivors.stream().map(Machine::currentEpoch).toList())) {
+                returnDisks(emptied, pass);
+            }
+        }
         nemesis.start();
         pass.accept((faultyMillis - life) / 2);
         nemesis.stop();
         pass.accept(HEALED_MILLIS);
         committed.forEach((survivor, txn) ->
                 checks.lastCopy().check(survivor.name(), txn, survivor.readableDigests()));
+    }
+
+    private boolean changesMembers() {
+        return machines.getFirst().mayChangeMembers();
+    }
+
+    private void returnDisks(List<Machine> emptied, LongConsumer pass) {
+        checks.counts().checked(DISKS_RETURN);
+        emptied.forEach(Machine::regainDisk);
+        checks.disksLost(emptied.stream().map(Machine::name).toList());
+        machines.forEach(Machine::calm);
+        machines.forEach(Machine::start);
+        for (long waited = 0; !machines.stream().allMatch(Machine::isServing); waited += 100) {
+            if (waited > SERVES_WITHIN_MILLIS) {
+                throw new Violation(DISKS_RETURN, "not all serve after " + waited + " ms");
+            }
+            pass.accept(100);
+        }
     }
 
     private void startFirst(List<Machine> emptied, List<Machine> survivors, LongConsumer pass) {

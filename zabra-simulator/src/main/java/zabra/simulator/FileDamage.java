@@ -21,10 +21,17 @@ final class FileDamage {
     /** The only machine whose bits flip anywhere; null if each is damaged and repaired in turn. */
     private final Machine decaying;
 
-    FileDamage(Dice dice, List<Machine> machines) {
+    private final boolean onlyDirectories;
+
+    /**
+     * @param onlyDirectories whether no bit flips, and members only lose one directory of two
+     */
+    FileDamage(Dice dice, List<Machine> machines, boolean onlyDirectories) {
         this.dice = dice;
         this.machines = machines;
-        this.decaying = machines.size() == 1 || dice.oneIn(2) ? dice.pick(machines) : null;
+        this.onlyDirectories = onlyDirectories;
+        boolean decays = !onlyDirectories && (machines.size() == 1 || dice.oneIn(2));
+        this.decaying = decays ? dice.pick(machines) : null;
     }
 
     /**
@@ -49,11 +56,23 @@ final class FileDamage {
         String prefix = dice.oneIn(4) ? "snapshot." : "log.";
         if (decaying != null) {
             flipBit(machine, prefix);
+        } else if (onlyDirectories || dice.oneIn(4)) {
+            loseDirectory(machine);
         } else if (dice.oneIn(4) && machine.isDispensable()) {
             machine.replaceDisk();
         } else {
             machine.crash();
             machine.corruption().damage(prefix);
+        }
+    }
+
+    private void loseDirectory(Machine machine) {
+        if (!machine.hasTwoDirectories() || !machine.isDispensable()) {
+            machine.crash();
+        } else if (dice.oneIn(4)) {
+            machine.loseDataDirectory();
+        } else {
+            machine.exchangeLogVolume();
         }
     }
 

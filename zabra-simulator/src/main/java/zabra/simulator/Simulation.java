@@ -253,10 +253,7 @@ public final class Simulation {
             diskLoss.run(nemesis, options.faultyMillis(), this::runFor);
             return;
         }
-        if (options.damagesFiles()) {
-            new FileDamage(new Dice(options.seed()).named("damage"), machines)
-                    .run(options.faultyMillis(), this::runUntil);
-        }
+        damageFiles();
         runUntil(options.faultyMillis());
         trace.line("simulation", "heals");
         nemesis.stop();
@@ -283,6 +280,15 @@ public final class Simulation {
         machines.forEach(machine -> checks.settled(machine.name(), machine.tree()));
         trace.line("simulation", "is settled");
         restartAll();
+    }
+
+    private void damageFiles() {
+        Dice dice = new Dice(options.seed()).named("damage");
+        boolean mayLoseDirectories = machines.size() > 1 && !changes && pauses == null;
+        if (options.damagesFiles() || (mayLoseDirectories && dice.oneIn(8))) {
+            new FileDamage(dice, machines, !options.damagesFiles())
+                    .run(options.faultyMillis(), this::runUntil);
+        }
     }
 
     private void awaitWrites(String rule) {

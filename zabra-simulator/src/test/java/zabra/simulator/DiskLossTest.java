@@ -3,10 +3,13 @@ package zabra.simulator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import zabra.simulator.machine.Tampering;
 import zabra.storage.DelegatingDisk;
 import zabra.storage.Disk;
@@ -28,6 +31,53 @@ class DiskLossTest {
     @Test
     void aSurvivingDiskKeepsWhatItHadCommitted() {
         assertThat(firstBroken(Tampering.NONE, 100).map(Outcome::report)).isEmpty();
+    }
+
+    @Tag("slow")
+    @Test
+    void aServerThatVotesWithoutItsLogIsFound() {
+        Tampering recordsNothing =
+                new Tampering() {
+                    @Override
+                    public Disk disk(Disk disk) {
+                        return new DelegatingDisk(disk) {
+                            @Override
+                            public boolean exists(String name) throws IOException {
+                                return !name.equals("newestLog") && super.exists(name);
+                            }
+                        };
+                    }
+                };
+        new BugSearch(recordsNothing, 3, 200).by("what was synced comes back");
+    }
+
+    /** Runs in the class loader of the planted bug. */
+    public static final class FirstBrokenRule implements Supplier<String> {
+        @Override
+        public String get() {
+            return firstBroken(Tampering.NONE, 100)
+                    .map(outcome -> outcome.violation().rule())
+                    .orElse("");
+        }
+    }
+
+    @Tag("slow")
+    @Test
+    void aVerdictOnAServerInsteadOfItsHistoryIsFound(@TempDir Path directory) throws Exception {
+        String found =
+                new ChangedSource(
+                                Path.of(
+                                        "../zabra-consensus/src/main/java/zabra/consensus/zab/VoteFilter.java"))
+                        .replace(
+                                "History own = member.history();",
+                                """
+                                if (reported.containsKey(vote.leader())) {
+                                    return Verdict.REFUSED;
+                                }
+                                History own = member.history();
+                                """)
+                        .run(FirstBrokenRule.class, directory);
+        assertThat(found).isEqualTo("servers serve soon after their disks return");
     }
 
     @Test

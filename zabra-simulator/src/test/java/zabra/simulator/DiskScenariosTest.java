@@ -2,6 +2,7 @@ package zabra.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -17,7 +18,9 @@ import zabra.simulator.client.ScriptedClient;
 import zabra.simulator.machine.Machine;
 import zabra.simulator.machine.MachineOptions.WriterLimits;
 
-/** The log writer of simulated servers, with a full queue, and with crashes inside a sync. */
+/**
+ * The log writer of simulated servers, with a full queue, a lost log, and crashes inside a sync.
+ */
 @ParameterizedClass
 @ValueSource(longs = {1, 2, 3, 4, 5})
 final class DiskScenariosTest {
@@ -39,6 +42,29 @@ final class DiskScenariosTest {
         ensemble.complete(client.create("/a"));
         ensemble.run(100);
         assertThat(ensemble.branches()).doesNotContainKey(RareBranch.DISK_BEHIND);
+    }
+
+    /** The server without its log has the highest epoch, and would win the election. */
+    @Test
+    void aServerWithoutItsLogDoesNotLeadTheOthersAway() throws IOException {
+        Machine first = ensemble.leader();
+        Machine second = ensemble.follower(0);
+        Machine third = ensemble.follower(1);
+        first.kill();
+        ensemble.await("the others elect", () -> second.isLeading() || third.isLeading());
+        ensemble.serving().killAll();
+        for (String name : second.logDisk().list()) {
+            if (name.startsWith("log.")) {
+                second.logDisk().delete(name);
+            }
+        }
+        second.corruption().filesLost();
+
+        ensemble.start(first, second);
+        ensemble.run(30_000);
+        assertThat(ensemble.machines()).noneMatch(Machine::isServing);
+        ensemble.start(third);
+        ensemble.complete(ensemble.serving().connect(second).get("/a", false));
     }
 
     @Test

@@ -236,7 +236,11 @@ class PlantedEnsembleBugsTest {
                         }
                     }
                 };
-        found(silent, 3).by("healed servers serve", "healed servers agree");
+        found(silent, 3)
+                .by(
+                        "writes go on while a quorum is healthy",
+                        "healed servers serve",
+                        "healed servers agree");
     }
 
     /**

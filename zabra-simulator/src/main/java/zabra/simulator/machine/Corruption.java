@@ -96,7 +96,8 @@ public final class Corruption {
         return awaits;
     }
 
-    void diskReplaced() {
+    /** The next start may find that files are missing. */
+    public void filesLost() {
         awaitsRepair = true;
     }
 

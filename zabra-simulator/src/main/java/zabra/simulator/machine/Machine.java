@@ -68,7 +68,13 @@ public final class Machine {
     private boolean calm;
     private boolean stopping;
     private boolean dataDiskFull;
-    private RecoveryOptions recovery = RecoveryOptions.DEFAULT;
+    private RecoveryOptions recovery = new RecoveryOptions(false, true, true);
+
+    /** The disks that {@link #loseDisk} has taken; null for none. */
+    private MachineFiles lostFiles;
+
+    /** The volume of the log that is not mounted at the moment; null for none. */
+    private SimulatedDisk otherLog;
 
     public Machine(
             MachineOptions.Place place,
@@ -295,7 +301,20 @@ public final class Machine {
     public void loseDisk() {
         crash();
         trace.line(name, "loses its disk");
+        lostFiles = files;
         files = MachineFiles.empty(name, oneDirectory);
+    }
+
+    /** The machine goes down, and its lost disk turns out to have been only unmounted. */
+    public void regainDisk() {
+        crash();
+        trace.line(name, "gets its disk back");
+        files = lostFiles;
+    }
+
+    /** The current epoch on the disk; -1 if there is none. */
+    public long currentEpoch() {
+        return epochOnDisk("currentEpoch");
     }
 
     /**
@@ -304,9 +323,40 @@ public final class Machine {
      */
     public void replaceDisk() {
         loseDisk();
-        recovery = new RecoveryOptions(false, false);
-        corruption.diskReplaced();
+        awaitCopy();
+    }
+
+    private void awaitCopy() {
+        otherLog = null;
+        recovery = recovery.withoutAutocreate();
+        corruption.filesLost();
         checks.diskReplaced(name);
+    }
+
+    public boolean hasTwoDirectories() {
+        return !oneDirectory;
+    }
+
+    /** The same, but the directory of the log stays. */
+    public void loseDataDirectory() {
+        crash();
+        trace.line(name, "loses its data directory");
+        files = new MachineFiles(name, new SimulatedDisk(name), files.log());
+        awaitCopy();
+    }
+
+    /**
+     * The machine goes down, and the volume of its log is not mounted. The next call brings that
+     * volume back, and hides what the server has logged meanwhile.
+     */
+    public void exchangeLogVolume() {
+        crash();
+        trace.line(name, otherLog == null ? "loses its log" : "gets its earlier log back");
+        SimulatedDisk next = otherLog == null ? new SimulatedDisk(name + "-log") : otherLog;
+        otherLog = otherLog == null ? files.log() : null;
+        files.log().heal();
+        files = new MachineFiles(name, files.data(), next);
+        corruption.filesLost();
     }
 
     /** A command has replaced the files of the stopped server. */
