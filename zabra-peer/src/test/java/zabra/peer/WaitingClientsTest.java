@@ -146,7 +146,7 @@ final class WaitingClientsTest {
     }
 
     @Test
-    void aClientThatMustLogInIsReportedOrWaitsATickForAnUnknownSession() {
+    void aClientThatMustLogInIsReportedAndWaitsForTheLeaderIfItsSessionIsUnknown() {
         PeerOptions defaults = PeerOptions.defaults(Members.TICK);
         ScriptedLeader strict =
                 new ScriptedLeader(
@@ -163,10 +163,15 @@ final class WaitingClientsTest {
         assertThat(strict.follower.peer.replica().member().takeTouches())
                 .containsExactly(new SessionTouch(STRANGER, 4_000));
         PeerHarness.Client unknown = ask(strict, STRANGER + 1);
-        strict.follower.pass(Members.TICK - 1);
+        strict.follower.pass(3 * Members.TICK);
         assertThat(unknown.transport.closed).isFalse();
-        strict.follower.pass(1);
-        assertThat(unknown.transport.aborted).isTrue();
+        assertThat(strict.follower.peer.replica().member().takeTouches())
+                .extracting(SessionTouch::sessionId)
+                .containsExactly(STRANGER + 1);
+        for (int i = 0; i < 10; i++) {
+            strict.follower.pass(Members.TICK / 2);
+        }
+        assertThat(unknown.transport.aborted).as("the link was silent for syncLimit").isTrue();
     }
 
     @Test

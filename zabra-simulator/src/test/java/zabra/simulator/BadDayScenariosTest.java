@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import zabra.protocol.ErrorCode;
 import zabra.protocol.OpCode;
@@ -170,6 +171,61 @@ final class BadDayScenariosTest {
         ensemble.run(500);
 
         assertThat(client.isConnected()).isFalse();
+    }
+
+    /** The client gives up a connection after two thirds of its timeout, and tries again. */
+    @ParameterizedTest
+    @CsvSource({
+        "true, 3000, 20000, false",
+        "true, 8000, 4000, false",
+        "false, 8000, 4000, false",
+        "true, 8000, 4000, true",
+        "false, 8000, 4000, true"
+    })
+    void aClientThatKeepsTryingAtAServerBehindABusyLinkKeepsItsSession(
+            boolean login, int behindMillis, int sessionMillis, boolean isAhead) {
+        start(login ? new ScriptedEnsemble(seed).requiringLogin() : new ScriptedEnsemble(seed));
+        Machine behind = ensemble.follower(0);
+        ScriptedClient client = ensemble.connect(leader, sessionMillis);
+        ensemble.complete(client.createEphemeral("/lock"));
+        ensemble.run(100);
+        long session = client.sessionId();
+        ensemble.network()
+                .delayPort(behind.name(), leader.name() + ":" + QUORUM_PORT, behindMillis * 1_000L);
+        ensemble.run(1_000);
+        if (isAhead) {
+            ensemble.complete(client.set("/a"));
+        }
+
+        client.moveTo(behind.name(), sessionMillis);
+        ensemble.run(30_000);
+
+        assertThat(client.sessionId()).isEqualTo(session);
+        if (sessionMillis > 3 * behindMillis) {
+            assertThat(client.isConnected()).isTrue();
+        }
+        ensemble.network().mendAll();
+        ensemble.run(5_000);
+        ensemble.complete(client.get("/lock", false));
+    }
+
+    @Test
+    void aClientThatWaitsForABusyLinkGetsItsSessionFromTheNextLeader() {
+        start(new ScriptedEnsemble(seed).requiringLogin());
+        Machine behind = ensemble.follower(0);
+        ScriptedClient client = ensemble.connect(behind);
+        ensemble.complete(client.createEphemeral("/lock"));
+        ensemble.network().delayPort(behind.name(), leader.name() + ":" + QUORUM_PORT, 8_000_000);
+        ensemble.run(1_000);
+        client.moveTo(behind.name(), 20 * ScriptedEnsemble.TICK_MILLIS);
+        ensemble.run(100);
+
+        leader.kill();
+        ensemble.network().mendAll();
+        ensemble.run(3_000);
+
+        assertThat(client.isConnected()).isTrue();
+        ensemble.complete(client.get("/lock", false));
     }
 
     @Test

@@ -152,7 +152,7 @@ final class LeaderMoveScenariosTest {
         assertThat(answer.server()).isEqualTo(blocked.sid());
         assertThat(answer.detail()).contains(second.name() + ":2888");
 
-        ensemble.network().openPorts();
+        ensemble.network().mendAll();
         move(first, second);
     }
 
@@ -198,7 +198,7 @@ final class LeaderMoveScenariosTest {
         ensemble.run(5 * STEADY_MILLIS);
         assertThat(epoch()).isEqualTo(epoch);
 
-        ensemble.network().openPorts();
+        ensemble.network().mendAll();
         ensemble.run(STEADY_MILLIS + 5_000);
         assertThat(second.isLeading()).isTrue();
     }

@@ -5,7 +5,8 @@ import java.util.List;
 
 /**
  * Links on which this server has sent its last message. Closing a link loses what is queued on it,
- * so they stay open until the other side closes them, or until a tick after the last was added.
+ * so they stay open until the other side closes them, or until syncLimit after the last was added,
+ * because that message may wait behind data.
  */
 final class ClosingLinks {
     private final PhaseContext member;
@@ -19,7 +20,7 @@ final class ClosingLinks {
     /** Nothing is sent or read on that link any more. */
     void add(Link link) {
         links.add(link);
-        deadline = member.now() + member.ticks(1);
+        deadline = member.now() + member.options().timing().syncMillis();
     }
 
     void closed(Link link) {

@@ -167,12 +167,12 @@ final class HandoverLinksTest {
     }
 
     @Test
-    void aFollowerThatStopsClosesItsLinkATickAfterItsLastMessage() {
+    void aFollowerThatStopsClosesItsLinkSyncLimitAfterItsLastMessage() {
         server.zab.leave();
         assertThat(server.asked())
                 .startsWith("link1 " + new Leaving())
                 .doesNotContain("link1 close");
-        server.passStepwise(Recorder.TICK - 1);
+        server.passStepwise(5 * Recorder.TICK - 1);
         assertThat(server.asked()).isEmpty();
         server.passStepwise(1);
         assertThat(server.asked()).containsExactly("link1 close");
@@ -190,7 +190,7 @@ final class HandoverLinksTest {
         assertThat(server.asked()).contains("link1 " + new HandOver(2, z(1, 2), 2), "hold");
 
         server.zab.onClosed(second);
-        server.passStepwise(Recorder.TICK);
+        server.passStepwise(5 * Recorder.TICK);
         assertThat(server.asked()).containsExactly("link1 close");
     }
 

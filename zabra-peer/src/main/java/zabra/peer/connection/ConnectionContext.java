@@ -93,18 +93,8 @@ public final class ConnectionContext {
         admission = next;
     }
 
-    /**
-     * Whether this server may serve the client. If not, the client is disconnected without an
-     * answer.
-     */
-    boolean admit(ClientHandle connection, ConnectRequest request) {
-        // A client that has seen a later state must not see an earlier one. The replica checks this
-        // again when it opens the session; this check only answers sooner.
-        if (request.lastZxidSeen() > replica.lastZxid()) {
-            events.clientAhead(
-                    connection.remoteAddress(), request.lastZxidSeen(), replica.lastZxid());
-            return false;
-        }
+    /** Whether the throttle lets the client in. If not, it is disconnected without an answer. */
+    boolean admit(ConnectRequest request) {
         return throttle.test(request);
     }
 

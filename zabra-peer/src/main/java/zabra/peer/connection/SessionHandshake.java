@@ -48,7 +48,7 @@ final class SessionHandshake {
             connection.close(CloseReason.ABORTED);
             return;
         }
-        if (!context.admit(connection.handle, request)) {
+        if (!context.admit(request)) {
             connection.close(CloseReason.ABORTED);
             return;
         }

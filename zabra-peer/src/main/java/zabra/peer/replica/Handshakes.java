@@ -8,6 +8,7 @@ import zabra.peer.limits.Account;
 import zabra.peer.limits.Limit;
 import zabra.peer.limits.MemoryKind;
 import zabra.peer.port.PeerEvents;
+import zabra.protocol.Zxid;
 import zabra.protocol.quorum.QuorumMessage;
 import zabra.tree.DataTree;
 import zabra.tree.session.SessionPassword;
@@ -24,23 +25,6 @@ final class Handshakes {
     /** A client that connected while nobody was served. It waits a tick for a leader. */
     private record Early(ReplicaMessage.OpenSession open, long untilMillis) {}
 
-    /**
-     * A client that must log in, and has returned to a session that this learner does not know, or
-     * whose end may still be on the link. It waits a tick for the learner to catch up.
-     */
-    private static final class Unknown {
-        final ReplicaMessage.OpenSession open;
-        final long untilMillis;
-
-        /** If the session exists, this transaction or an earlier one has created it. */
-        long zxid = Long.MAX_VALUE;
-
-        Unknown(ReplicaMessage.OpenSession open, long untilMillis) {
-            this.open = open;
-            this.untilMillis = untilMillis;
-        }
-    }
-
     private final ServingState serving;
     private final Sessions sessions;
     private final PendingSessions pending;
@@ -54,7 +38,6 @@ final class Handshakes {
     private final PeerEvents events;
     private final int tickMillis;
     private final ArrayDeque<Early> early = new ArrayDeque<>();
-    private final ArrayDeque<Unknown> unknown = new ArrayDeque<>();
     private long nowMillis;
 
     /**
@@ -87,19 +70,19 @@ final class Handshakes {
         while (!early.isEmpty() && early.getFirst().untilMillis() <= millis) {
             early.removeFirst().open().connection().abort();
         }
-        while (!unknown.isEmpty()) {
-            Unknown first = unknown.getFirst();
-            if (first.zxid <= tree.lastZxid() && serving.mode() == ServingMode.LEARNER) {
-                answerBeforeLogin(unknown.removeFirst().open);
-            } else if (first.untilMillis <= millis) {
-                unknown.removeFirst().open.connection().abort();
-            } else {
-                break;
-            }
+        if (serving.mode() == ServingMode.LEARNER) {
+            pending.takeCaughtUp(tree.lastZxid(), this::answerBeforeLogin);
         }
     }
 
     void open(ReplicaMessage.OpenSession open) {
+        if (open.sessionId() != 0
+                && leader != null
+                && leader.isDelayed()
+                && isPasswordRight(open)) {
+            // Until this server has caught up, it may have to turn the client away.
+            sessions.reports().addUnattached(open.sessionId(), open.timeoutMillis());
+        }
         if (open.sessionId() != 0 && leader != null && waiting.mustWait()) {
             // The owner must change with the transaction that records it. Meanwhile the session
             // must not expire.
@@ -131,7 +114,7 @@ final class Handshakes {
         } else if (isNew && sessionBytes.isFull()) {
             events.limitReached(Limit.SESSIONS, connection.remoteAddress());
             connection.abort();
-        } else if (open.lastZxidSeen() > tree.lastZxid()) {
+        } else if (!hasApplied(open.lastZxidSeen())) {
             events.clientAhead(connection.remoteAddress(), open.lastZxidSeen(), tree.lastZxid());
             connection.abort();
         } else if (mode == ServingMode.READ_ONLY) {
@@ -141,6 +124,15 @@ final class Handshakes {
         } else {
             reopen(open, mode);
         }
+    }
+
+    /**
+     * Whether the tree has all that a client has seen. A ZooKeeper leader also shows the start of
+     * its epoch, which is no transaction, and stands for all transactions of the earlier epochs.
+     */
+    private boolean hasApplied(long seen) {
+        return seen <= tree.lastZxid()
+                || (Zxid.counter(seen) == 0 && Zxid.epoch(seen) <= serving.joinedEpoch());
     }
 
     private static boolean isPasswordRight(ReplicaMessage.OpenSession open) {
@@ -206,10 +198,9 @@ final class Handshakes {
             if (local || mode != ServingMode.LEARNER || (known && !leader.isDelayed())) {
                 answerBeforeLogin(open);
             } else {
-                // REVALIDATE would move the session.
-                Unknown client = new Unknown(open, nowMillis + tickMillis);
-                unknown.add(client);
-                leader.sync(0, zxid -> client.zxid = zxid);
+                // The link may still hold the creation or the end of the session. REVALIDATE would
+                // move it.
+                leader.sync(0, pending.awaitCatchUp(open));
             }
         } else if (open.connection().isOvertaken(sessions.find(sessionId), 0)) {
             open.connection().abort();
@@ -270,7 +261,7 @@ final class Handshakes {
         // The client takes the answer for a renewal, and its login may take a while.
         SessionTracker.Session session = sessions.touch(sessionId, local);
         if (serving.mode() == ServingMode.LEARNER && !local) {
-            sessions.reports().addUnattached(session);
+            sessions.reports().addUnattached(sessionId, session.timeoutMillis());
         }
         open.connection().answeredBeforeLogin(session);
         pending.answer(open, sessionId, false);

@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import zabra.peer.exchange.ClientHandle;
 import zabra.peer.exchange.OpenStep;
 import zabra.peer.exchange.OutputBatch;
@@ -22,6 +24,16 @@ import zabra.tree.session.SessionPassword;
 final class PendingSessions {
     /** Anybody can ask for an unknown session, and nothing is confirmed while the disks hang. */
     private static final int REFUSING_MAX = 1_000;
+
+    /** A client that must log in, and waits until this learner has applied that transaction. */
+    private static final class CatchingUp {
+        final ReplicaMessage.OpenSession open;
+        long zxid = ClientHandle.NOT_YET;
+
+        CatchingUp(ReplicaMessage.OpenSession open) {
+            this.open = open;
+        }
+    }
 
     /** Sessions whose createSession is proposed, but not applied yet. */
     private final Map<Long, ReplicaMessage.OpenSession> opening = new LinkedHashMap<>();
@@ -41,6 +53,9 @@ final class PendingSessions {
     /** Clients whose sessions the leader does not know. They wait for a quorum to confirm it. */
     private final Set<ReplicaMessage.OpenSession> refusing = new LinkedHashSet<>();
 
+    /** In the order of their syncs. They wait as long as the link needs, or until it ends. */
+    private final ArrayDeque<CatchingUp> catchingUp = new ArrayDeque<>();
+
     private final PeerEvents events;
 
     PendingSessions(PeerEvents events) {
@@ -57,11 +72,25 @@ final class PendingSessions {
         moving.put(open.sessionId(), open);
     }
 
+    /** The client waits for a sync. Returns what takes the answer to that sync. */
+    LongConsumer awaitCatchUp(ReplicaMessage.OpenSession open) {
+        CatchingUp client = new CatchingUp(open);
+        catchingUp.add(client);
+        return zxid -> client.zxid = zxid;
+    }
+
+    /** Removes the clients whose syncs are applied, and passes each on. */
+    void takeCaughtUp(long applied, Consumer<ReplicaMessage.OpenSession> next) {
+        while (!catchingUp.isEmpty() && catchingUp.getFirst().zxid <= applied) {
+            next.accept(catchingUp.removeFirst().open);
+        }
+    }
+
     boolean isOpening(long sessionId) {
         return opening.containsKey(sessionId);
     }
 
-    /** Visits the connected clients that wait for the creation or the move of their sessions. */
+    /** Visits the connected clients that wait for the leader, and may get their sessions. */
     void forEachWaiting(BiConsumer<Long, ReplicaMessage.OpenSession> visitor) {
         BiConsumer<Long, ReplicaMessage.OpenSession> ifConnected =
                 (sessionId, open) -> {
@@ -71,6 +100,7 @@ final class PendingSessions {
                 };
         opening.forEach(ifConnected);
         revalidating.forEach(open -> ifConnected.accept(open.sessionId(), open));
+        catchingUp.forEach(client -> ifConnected.accept(client.open.sessionId(), client.open));
         moving.forEach(open -> ifConnected.accept(open.sessionId(), open));
     }
 
@@ -152,6 +182,8 @@ final class PendingSessions {
     List<ReplicaMessage.OpenSession> takeRevalidating() {
         List<ReplicaMessage.OpenSession> taken = new ArrayList<>(refusing);
         taken.addAll(revalidating);
+        catchingUp.forEach(client -> taken.add(client.open));
+        catchingUp.clear();
         refusing.clear();
         revalidating.clear();
         newest.clear();

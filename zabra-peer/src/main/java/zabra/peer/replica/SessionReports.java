@@ -18,7 +18,7 @@ final class SessionReports {
     private final PendingSessions pending;
     private final Clock clock;
 
-    /** Sessions whose clients have just left, or have returned and are logging in. */
+    /** Sessions whose clients have just left, or have returned and have no session here yet. */
     private final LongMap<SessionTouch> unattached = new LongMap<>();
 
     private boolean reportAll;
@@ -38,15 +38,15 @@ final class SessionReports {
     }
 
     /** The next report has this session, although it has no connection here. */
-    void addUnattached(SessionTracker.Session session) {
-        unattached.put(session.id(), new SessionTouch(session.id(), session.timeoutMillis()));
+    void addUnattached(long sessionId, int timeoutMillis) {
+        unattached.put(sessionId, new SessionTouch(sessionId, timeoutMillis));
     }
 
     /** A connection of this session is closed. The next report has its last requests. */
     void addLeaving(long sessionId) {
         SessionTracker.Session session = tracker.get(sessionId);
         if (session != null && connections.get(sessionId) != null && session.takeTouch()) {
-            addUnattached(session);
+            addUnattached(sessionId, session.timeoutMillis());
         }
     }
 

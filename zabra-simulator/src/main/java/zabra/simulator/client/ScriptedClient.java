@@ -30,6 +30,11 @@ public final class ScriptedClient {
         return client.isConnected();
     }
 
+    /** 0 while it has no session. */
+    public long sessionId() {
+        return client.sessionId();
+    }
+
     public String name() {
         return client.name();
     }

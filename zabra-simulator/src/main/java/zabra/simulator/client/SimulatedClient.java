@@ -128,6 +128,11 @@ public final class SimulatedClient {
         return acknowledged;
     }
 
+    /** 0 while it has no session. */
+    long sessionId() {
+        return session == null ? 0 : session.id();
+    }
+
     public boolean isConnected() {
         return link != null && link.connection().isAccepted();
     }
@@ -230,8 +235,9 @@ public final class SimulatedClient {
         long nowMicros = world.time().nowMicros();
         var connection = new Connection(socket.remoteHost(), session, asked, lastZxid, nowMicros);
         link = new Link(world, checks, life, socket, connection, new Replies());
-        long id = session == null ? 0 : session.id();
-        link.connect(new ConnectRequest(0, lastZxid, asked, id, password, true, acceptsReadOnly));
+        link.connect(
+                new ConnectRequest(
+                        0, lastZxid, asked, sessionId(), password, true, acceptsReadOnly));
         if (habits.isEager()) {
             restore();
             activity.connecting(link);

@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import zabra.simulator.check.Check;
 import zabra.simulator.check.Checks;
 import zabra.simulator.check.Operation;
+import zabra.simulator.check.RuleCounts;
 import zabra.simulator.check.Violation;
 import zabra.simulator.world.World;
 
@@ -16,9 +17,10 @@ import zabra.simulator.world.World;
  * down, and their disks may hang or be full. The 20 ticks are the longest session timeout, within
  * which a client notices a dead connection.
  *
- * <p>The time only counts while the healthy servers stay the same, no path is cut, and no server is
- * slow. A slow server makes progress, so nothing bounds the work that waits for it. For the same
- * reason the time restarts with each reply to an earlier request, which a tenant's limit may delay.
+ * <p>The time only counts while the healthy servers stay the same, and no server or path is slow. A
+ * slow one makes progress, so nothing bounds the work that waits for it. For the same reason the
+ * time restarts with each reply to an earlier request, which a tenant's limit may delay. A cut path
+ * or a blocked port is no excuse. A write counts as excused if its time has restarted for a fault.
  */
 public final class WritesGoOn implements Check {
     /** Also for those who let clients try until they have written. */
@@ -31,6 +33,7 @@ public final class WritesGoOn implements Check {
     private record Waiting(Operation write, long sinceMillis) {}
 
     private final World world;
+    private final RuleCounts counts;
     private final List<Machine> machines;
     private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
 
@@ -41,14 +44,15 @@ public final class WritesGoOn implements Check {
     private long starts;
     private long calmSinceMillis;
 
-    private WritesGoOn(World world, List<Machine> machines) {
+    private WritesGoOn(World world, RuleCounts counts, List<Machine> machines) {
         this.world = world;
+        this.counts = counts;
         this.machines = machines;
     }
 
     /** Checks the rule from now on. The list of machines may still grow. */
     public static void watch(World world, Checks checks, List<Machine> machines) {
-        WritesGoOn rule = new WritesGoOn(world, machines);
+        WritesGoOn rule = new WritesGoOn(world, checks.counts(), machines);
         checks.add(rule);
         world.time().after(LOOK_MICROS, rule::look);
     }
@@ -72,12 +76,17 @@ public final class WritesGoOn implements Check {
     private void look() {
         world.time().after(LOOK_MICROS, this::look);
         long now = world.time().nowMillis();
-        waiting.removeIf(each -> !each.write.isOpen());
-        if (waiting.isEmpty() || !staysCalm()) {
+        if (!staysCalm()) {
             calmSinceMillis = now;
-        } else {
-            waiting.forEach(each -> check(each, now));
         }
+        for (Waiting each : waiting) {
+            if (each.write.isOpen()) {
+                check(each, now);
+            } else {
+                boolean _ = counts.checkUnless(each.sinceMillis < calmSinceMillis, RULE);
+            }
+        }
+        waiting.removeIf(each -> !each.write.isOpen());
     }
 
     private void check(Waiting one, long now) {
@@ -101,7 +110,7 @@ public final class WritesGoOn implements Check {
         starts = machines.stream().mapToLong(Machine::starts).sum();
         return healthy.equals(before)
                 && starts == startsBefore
-                && world.network().isWhole()
+                && !world.network().isSlow()
                 && machines.stream().noneMatch(Machine::isSlow)
                 && Machine.areQuorum(healthy);
     }

@@ -63,6 +63,7 @@ public final class Network {
     private final Map<String, Listening> listeners = new TreeMap<>();
     private final Set<Path> cut = new LinkedHashSet<>();
     private final Set<Path> blockedPorts = new LinkedHashSet<>();
+    private final Map<Path, Long> delayedPorts = new LinkedHashMap<>();
     private final Map<Path, Long> bytesPerSecond = new LinkedHashMap<>();
     private final Map<Path, Long> mendedMicros = new LinkedHashMap<>();
 
@@ -209,15 +210,14 @@ public final class Network {
     }
 
     /**
-     * Until {@link #openPorts}, a firewall drops all packets between a host and a port.
+     * Until {@link #mendAll}, a firewall drops all packets between a host and a port.
      *
      * @param address a host's name, a colon and a number
      */
     public void blockPort(String from, String address) {
         blockNewConnections(from, address);
         sockets().stream()
-                .filter(socket -> socket.owner().host().equals(from))
-                .filter(socket -> socket.connection().contains(">" + address + "/"))
+                .filter(socket -> isEndOf(new Path(from, address), socket))
                 .forEach(Socket::swallow);
     }
 
@@ -227,10 +227,28 @@ public final class Network {
         blockedPorts.add(new Path(from, address));
     }
 
-    /** New connections reach all ports again. */
-    public void openPorts() {
-        trace.line("network", "opens all ports");
-        blockedPorts.clear();
+    /**
+     * Until {@link #mendAll}, all that comes from that port to the host waits so long, as behind
+     * much data. The other connections between the two hosts stay fast.
+     */
+    public void delayPort(String host, String address, long micros) {
+        trace.line("network", "delays " + address + ">" + host + " by " + micros + " µs");
+        delayedPorts.put(new Path(host, address), micros);
+    }
+
+    /** How long a packet for this end waits because of {@link #delayPort}. */
+    long queueMicros(Socket to) {
+        for (Map.Entry<Path, Long> port : delayedPorts.entrySet()) {
+            if (isEndOf(port.getKey(), to)) {
+                return port.getValue();
+            }
+        }
+        return 0;
+    }
+
+    private static boolean isEndOf(Path toPort, Socket socket) {
+        return socket.owner().host().equals(toPort.from())
+                && socket.connection().contains(">" + toPort.to() + "/");
     }
 
     /** Nothing goes from one host to the other until {@link #mend}. */
@@ -263,10 +281,12 @@ public final class Network {
         return rate == null ? 0 : bytes * 1_000_000L / rate;
     }
 
-    /** All paths are whole, and fast. */
+    /** All paths are whole and fast, and new connections reach all ports. */
     public void mendAll() {
-        if (!bytesPerSecond.isEmpty()) {
+        blockedPorts.clear();
+        if (isSlow()) {
             bytesPerSecond.clear();
+            delayedPorts.clear();
             sockets().forEach(Socket::hurry);
         }
         cut.forEach(path -> mendedMicros.put(path, time.nowMicros()));
@@ -281,8 +301,9 @@ public final class Network {
         }
     }
 
-    public boolean isWhole() {
-        return cut.isEmpty() && bytesPerSecond.isEmpty();
+    /** Whether data may pile up on some path. */
+    public boolean isSlow() {
+        return !bytesPerSecond.isEmpty() || !delayedPorts.isEmpty();
     }
 
     public boolean isCut(String from, String to) {

@@ -105,7 +105,7 @@ public final class Socket {
         }
         long unthrottled = other.owner.nowMicros() + network.delay();
         long due =
-                Math.max(lastDueMicros, unthrottled)
+                Math.max(lastDueMicros, unthrottled + network.queueMicros(this))
                         + network.transferMicros(
                                 other.owner.host(), owner.host(), bytes == null ? 0 : bytes.length);
         lastDueMicros = due;
