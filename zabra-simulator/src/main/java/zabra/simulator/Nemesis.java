@@ -3,6 +3,7 @@ package zabra.simulator;
 import java.util.ArrayList;
 import java.util.List;
 import zabra.protocol.quorum.LeaderPreference;
+import zabra.simulator.machine.Ensembles;
 import zabra.simulator.machine.Machine;
 import zabra.simulator.world.Dice;
 import zabra.simulator.world.Network;
@@ -15,6 +16,7 @@ final class Nemesis {
     private final VirtualTime time;
     private final Dice dice;
     private final Dice leaderDice;
+    private final Dice portDice;
     private final Network network;
     private final List<Machine> machines;
     private final List<String> clients;
@@ -29,6 +31,7 @@ final class Nemesis {
         this.time = world.time();
         this.dice = dice.named("nemesis");
         this.leaderDice = dice.named("leader");
+        this.portDice = dice.named("ports");
         this.network = world.network();
         this.machines = machines;
         this.clients = clients;
@@ -46,6 +49,29 @@ final class Nemesis {
         if (leaderDice.oneIn(3)) {
             moveLeader(leaderDice.between(50_000L, 5_000_000L));
         }
+        if (machines.size() > 1 && portDice.oneIn(3)) {
+            time.after(portDice.between(0L, 10_000_000L), this::blockPort);
+        }
+    }
+
+    /**
+     * A firewall stands between one server and one port of another, until the network is mended.
+     */
+    private void blockPort() {
+        if (stopped) {
+            return;
+        }
+        Machine to =
+                portDice.oneIn(3)
+                        ? leaderOr(machines.getFirst(), machines)
+                        : portDice.pick(machines);
+        Machine from = portDice.pick(machines.stream().filter(each -> each != to).toList());
+        if (portDice.oneIn(2)) {
+            network.blockPort(from.name(), Ensembles.anyPort(to, portDice));
+        } else {
+            network.blockNewConnections(from.name(), Ensembles.anyPort(to, portDice));
+        }
+        time.after(portDice.between(0L, 10_000_000L), this::blockPort);
     }
 
     /** Asks any server, again and again, for any leader. The wanted one often fails meanwhile. */

@@ -73,6 +73,12 @@ final class Pauses {
     }
 
     private void recover(LongConsumer pass) {
+        awaitRest(time, machines, pass);
+        checks.undisturbed(time.nowMicros());
+    }
+
+    /** Runs until all servers have served for a while. */
+    static void awaitRest(VirtualTime time, List<Machine> machines, LongConsumer pass) {
         long deadline = time.nowMillis() + SERVES_WITHIN_MILLIS;
         for (long since = time.nowMillis(); time.nowMillis() < since + REST_MILLIS_MIN; ) {
             pass.accept(100);
@@ -80,9 +86,8 @@ final class Pauses {
                 since = time.nowMillis();
             }
             if (time.nowMillis() > deadline) {
-                throw new Violation("healed servers serve", "not all do after a pause");
+                throw new Violation("healed servers serve", "not all do after the last fault");
             }
         }
-        checks.undisturbed(time.nowMicros());
     }
 }

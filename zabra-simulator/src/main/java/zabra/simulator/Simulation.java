@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import zabra.consensus.quorum.Member;
 import zabra.consensus.quorum.Membership;
+import zabra.consensus.zab.ZabOptions;
 import zabra.simulator.application.Applications;
 import zabra.simulator.check.Checks;
 import zabra.simulator.check.Violation;
@@ -56,6 +57,9 @@ public final class Simulation {
 
     /** Null unless these are the only faults of the seed. */
     private final Pauses pauses;
+
+    /** Null if the members or the epochs change by themselves, and for a single server. */
+    private final HarmlessFaults harmless;
 
     /** Null unless the options ask for recipes. */
     private final Applications applications;
@@ -114,6 +118,7 @@ public final class Simulation {
                 Pauses.areChosen(options, machineOptions) && !changes
                         ? new Pauses(world, checks, machines, machineOptions.tickMillis())
                         : null;
+        harmless = harmless(world, machineOptions, fast);
         addClients(world, shape, addresses, candidates, machineOptions.tickMillis());
         applications =
                 options.runsRecipes()
@@ -139,6 +144,13 @@ public final class Simulation {
                         ? new RecoveryTimes(
                                 world, checks.counts(), machines, machineOptions, this::runFor)
                         : null;
+    }
+
+    private HarmlessFaults harmless(World world, MachineOptions drawn, boolean leases) {
+        return machines.size() > 1 && !changes && drawn.lastCounter() == ZabOptions.COUNTER_MAX
+                ? new HarmlessFaults(
+                        world, checks, machines, drawn.tickMillis(), leases, this::runFor)
+                : null;
     }
 
     private Operator operator(World world) {
@@ -267,6 +279,9 @@ public final class Simulation {
         trace.line("simulation", "serves");
         if (!options.tampering().neverHeals() && pauses == null) {
             Dice dice = new Dice(options.seed()).named("lasting");
+            if (harmless != null) {
+                harmless.run();
+            }
             LastingFault.run(dice, machines, this::awaitWrites);
         }
         clients.forEach(SimulatedClient::walkAway);

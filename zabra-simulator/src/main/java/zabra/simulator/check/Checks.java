@@ -101,6 +101,11 @@ public final class Checks {
         all.add(check);
     }
 
+    /** Ends a rule that holds only for a part of the run. */
+    public void remove(Check check) {
+        all.remove(check);
+    }
+
     /** The subtrees in which the servers must make reads linearizable. */
     public List<String> linearizablePaths() {
         return linearizable;

@@ -56,7 +56,7 @@ public final class Operation {
         return connection.session();
     }
 
-    Connection connection() {
+    public Connection connection() {
         return connection;
     }
 

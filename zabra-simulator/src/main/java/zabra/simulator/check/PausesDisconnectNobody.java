@@ -9,16 +9,20 @@ package zabra.simulator.check;
  * on: before that, the next leader may not know of it.
  */
 public final class PausesDisconnectNobody implements Check {
-    private static final String RULE = "a pause that ZooKeeper sits out disconnects nobody";
-
     /** For the packets and the work around a pause. */
     private static final long MARGIN_MILLIS = 200;
 
+    private final String rule;
     private final RuleCounts counts;
-
     private final long pauseMillisMax;
 
     public PausesDisconnectNobody(long pauseMillisMax, RuleCounts counts) {
+        this("a pause that ZooKeeper sits out disconnects nobody", pauseMillisMax, counts);
+    }
+
+    /** Under another name, for pauses with another cause. */
+    public PausesDisconnectNobody(String rule, long pauseMillisMax, RuleCounts counts) {
+        this.rule = rule;
         this.counts = counts;
         this.pauseMillisMax = pauseMillisMax;
     }
@@ -26,7 +30,7 @@ public final class PausesDisconnectNobody implements Check {
     /** Each reply is one occasion, because its connection has outlived the pauses so far. */
     @Override
     public void heard(Connection connection, long zxid) {
-        boolean _ = counts.checkUnless(isExempt(connection), RULE);
+        boolean _ = counts.checkUnless(isExempt(connection), rule);
     }
 
     private boolean isExempt(Connection connection) {
@@ -39,7 +43,7 @@ public final class PausesDisconnectNobody implements Check {
     public void disconnected(Connection connection, String why) {
         if (connection.hadReply() && !connection.asksToClose() && !isExempt(connection)) {
             throw new Violation(
-                    RULE,
+                    rule,
                     "%s %s, with a timeout of %d ms and pauses of up to %d ms"
                             .formatted(
                                     connection, why, connection.timeoutMillis(), pauseMillisMax));

@@ -35,6 +35,17 @@ public final class Ensembles {
         return "s" + sid + ":2888:3888";
     }
 
+    public static String quorumPort(Machine server) {
+        return server.self().endpoints().getFirst().quorumAddress().toString();
+    }
+
+    /** Its quorum port or its election port. */
+    public static String anyPort(Machine server, Dice dice) {
+        return dice.oneIn(3)
+                ? server.self().endpoints().getFirst().electionAddress().toString()
+                : quorumPort(server);
+    }
+
     /** A server that may be added to an ensemble. */
     public static Member candidate(long sid) {
         return Member.parse(sid, address(sid) + ":participant;s" + sid + ":2181");

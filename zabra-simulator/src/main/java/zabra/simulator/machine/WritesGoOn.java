@@ -17,10 +17,10 @@ import zabra.simulator.world.World;
  * down, and their disks may hang or be full. The 20 ticks are the longest session timeout, within
  * which a client notices a dead connection.
  *
- * <p>The time only counts while the healthy servers stay the same, and no server or path is slow. A
- * slow one makes progress, so nothing bounds the work that waits for it. For the same reason the
- * time restarts with each reply to an earlier request, which a tenant's limit may delay. A cut path
- * or a blocked port is no excuse. A write counts as excused if its time has restarted for a fault.
+ * <p>The time does not count while the leader, the client's server or a path is slow. They make
+ * progress, so nothing bounds the work that waits for them. For the same reason the time restarts
+ * with each reply to an earlier request, which a tenant's limit may delay. Cut paths, blocked ports
+ * and restarts are no excuse. A write counts as excused if its time has restarted for a fault.
  */
 public final class WritesGoOn implements Check {
     /** Also for those who let clients try until they have written. */
@@ -40,9 +40,8 @@ public final class WritesGoOn implements Check {
     /** The last reply of each session. */
     private final Map<Long, Long> answeredMillis = new TreeMap<>();
 
-    private List<Machine> healthy = List.of();
-    private long starts;
-    private long calmSinceMillis;
+    /** When the writes at each server last had an excuse. */
+    private final Map<String, Long> excusedMillis = new TreeMap<>();
 
     private WritesGoOn(World world, RuleCounts counts, List<Machine> machines) {
         this.world = world;
@@ -76,22 +75,32 @@ public final class WritesGoOn implements Check {
     private void look() {
         world.time().after(LOOK_MICROS, this::look);
         long now = world.time().nowMillis();
-        if (!staysCalm()) {
-            calmSinceMillis = now;
+        List<Machine> healthy = machines.stream().filter(Machine::isHealthy).toList();
+        boolean allExcused =
+                !Machine.areQuorum(healthy)
+                        || world.network().isSlow()
+                        || machines.stream().anyMatch(each -> each.isSlow() && each.isLeading());
+        for (Machine machine : machines) {
+            if (allExcused || machine.isSlow()) {
+                excusedMillis.put(machine.name(), now);
+            }
         }
         for (Waiting each : waiting) {
+            long excused = excusedMillis.getOrDefault(each.write.connection().server(), 0L);
             if (each.write.isOpen()) {
-                check(each, now);
+                check(each, now - Math.max(excused, progressMillis(each)), healthy);
             } else {
-                boolean _ = counts.checkUnless(each.sinceMillis < calmSinceMillis, RULE);
+                boolean _ = counts.checkUnless(each.sinceMillis < excused, RULE);
             }
         }
         waiting.removeIf(each -> !each.write.isOpen());
     }
 
-    private void check(Waiting one, long now) {
-        long answered = answeredMillis.getOrDefault(one.write.session().id(), 0L);
-        long millis = now - Math.max(Math.max(one.sinceMillis, answered), calmSinceMillis);
+    private long progressMillis(Waiting one) {
+        return Math.max(one.sinceMillis, answeredMillis.getOrDefault(one.write.session().id(), 0L));
+    }
+
+    private void check(Waiting one, long millis, List<Machine> healthy) {
         if (millis > boundMillis()) {
             throw new Violation(
                     RULE,
@@ -101,17 +110,5 @@ public final class WritesGoOn implements Check {
                                     millis,
                                     healthy.stream().map(Machine::name).toList()));
         }
-    }
-
-    private boolean staysCalm() {
-        List<Machine> before = healthy;
-        long startsBefore = starts;
-        healthy = machines.stream().filter(Machine::isHealthy).toList();
-        starts = machines.stream().mapToLong(Machine::starts).sum();
-        return healthy.equals(before)
-                && starts == startsBefore
-                && !world.network().isSlow()
-                && machines.stream().noneMatch(Machine::isSlow)
-                && Machine.areQuorum(healthy);
     }
 }
