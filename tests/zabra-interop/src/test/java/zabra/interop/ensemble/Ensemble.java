@@ -121,7 +121,8 @@ public final class Ensemble implements AutoCloseable {
         return joiners.get(id);
     }
 
-    private static Ensemble begin(Ensemble ensemble) {
+    /** Starts all members, and waits until they serve. */
+    static Ensemble begin(Ensemble ensemble) {
         try {
             ensemble.members.forEach(ensemble::start);
             ensemble.awaitAll();

@@ -24,7 +24,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import zabra.interop.server.Await;
-import zabra.interop.server.JavaCommand;
 import zabra.interop.server.ServerKind;
 import zabra.interop.server.ServerOptions;
 
@@ -108,17 +107,7 @@ final class FailoverTest {
 
     /** Runs the command while the clients write, and returns its output. */
     private String lead(Member asked, Member wanted, String login) throws Exception {
-        List<String> words =
-                List.of(
-                        "ensemble",
-                        "lead",
-                        Integer.toString(wanted.id()),
-                        "--server=127.0.0.1:" + asked.port(),
-                        "--auth=" + login);
-        Process command =
-                new ProcessBuilder(JavaCommand.of("zabra.cli.Main", Map.of(), 64, words))
-                        .redirectErrorStream(true)
-                        .start();
+        Process command = asked.askToLead(wanted, login);
         while (!command.waitFor(PAUSE_NANOS, TimeUnit.NANOSECONDS)) {
             work();
         }

@@ -184,6 +184,20 @@ public final class Member {
         };
     }
 
+    /** Starts {@code zabra ensemble lead} with this server as the one that is asked. */
+    Process askToLead(Member wanted, String login) throws IOException {
+        List<String> words =
+                List.of(
+                        "ensemble",
+                        "lead",
+                        Integer.toString(wanted.id()),
+                        "--server=127.0.0.1:" + port,
+                        "--auth=" + login);
+        return new ProcessBuilder(JavaCommand.of("zabra.cli.Main", Map.of(), 64, words))
+                .redirectErrorStream(true)
+                .start();
+    }
+
     /** SIGKILL, and waits for the end. */
     public void kill() {
         process.destroyForcibly();

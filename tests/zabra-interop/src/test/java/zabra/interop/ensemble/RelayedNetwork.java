@@ -109,6 +109,11 @@ final class RelayedNetwork implements Network {
         between(a, b).forEach(Relay::cut);
     }
 
+    /** Connections from one server to the quorum port of another open, and carry nothing. */
+    void cutQuorumPort(int from, int to) {
+        links.get(from * (size + 1) + to).getFirst().cut();
+    }
+
     @Override
     public void cutOff(List<Integer> some) {
         for (int inside : some) {
