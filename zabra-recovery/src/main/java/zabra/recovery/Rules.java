@@ -11,6 +11,7 @@ import zabra.recovery.Refusal.NoWayBack;
 import zabra.recovery.Request.EpochChoice;
 import zabra.storage.EpochFiles.Epochs;
 import zabra.storage.RestoreMark;
+import zabra.storage.RestoreMark.Mode;
 
 /**
  * All rules about epochs and histories in a recovery, as one function without side effects.
@@ -18,6 +19,10 @@ import zabra.storage.RestoreMark;
  */
 public final class Rules {
     private static final long EPOCH_STEP = 1000;
+
+    /** The epochs of the servers of one ensemble differ by less, unless a restore lies between. */
+    private static final long EPOCH_SPREAD = EPOCH_STEP / 2;
+
     private static final long EPOCH_MAX = 1L << 30;
     private static final Instant CLOCK_START = Instant.parse("2026-01-01T00:00:00Z");
     private static final HistoryEnd EMPTY = new HistoryEnd(0, 0);
@@ -96,7 +101,8 @@ public final class Rules {
             // A server that was left out may have accepted the epoch of the restored ones, and
             // their backups may have written it to the source. So only joined epochs count.
             long joined = data.currentEpoch() > 0 ? data.currentEpoch() : source.newestEpoch();
-            boolean undone = data.mark().equals(undone(zxid));
+            boolean undone =
+                    data.mark().filter(mark -> mark.zxid() == zxid && mark.isUndone()).isPresent();
             long used =
                     Math.max(
                             Zxid.epoch(source.zxid()),
@@ -118,7 +124,8 @@ public final class Rules {
     }
 
     private static Plan restored(Facts server, Content content, long zxid, boolean asMember) {
-        Optional<RestoreMark> mark = Optional.of(new RestoreMark(zxid, wayBack(server)));
+        Mode mode = content instanceof Content.Archive ? Mode.EXACT : Mode.NEW_EPOCH;
+        Optional<RestoreMark> mark = Optional.of(new RestoreMark(zxid, wayBack(server), mode));
         if (!asMember) {
             return new Plan(content, Optional.empty(), mark, Optional.empty());
         }
@@ -161,7 +168,7 @@ public final class Rules {
         Optional<RestoreMark> mark = data.mark().filter(each -> each.zxid() == zxid);
         if (mark.isEmpty()) {
             return leftOut(data, zxid, request);
-        } else if (mark.get().saved().equals(RestoreMark.UNDONE)) {
+        } else if (mark.get().isUndone()) {
             // An emptied server that was started early has copied the restored tree again.
             boolean wasEmptied =
                     data.exclusion().filter(each -> each.own().equals(NO_DATA)).isPresent();
@@ -173,7 +180,7 @@ public final class Rules {
         }
         return request.saved()
                 .filter(StoredData::hasSnapshot)
-                .map(saved -> backTo(saved, data, zxid))
+                .map(saved -> backTo(saved, data, mark.get()))
                 .orElseGet(() -> withoutCopy(data, zxid, request, NoWayBack.Reason.COPY_IS_GONE));
     }
 
@@ -182,7 +189,7 @@ public final class Rules {
             return withoutCopy(data, zxid, request, NoWayBack.Reason.LEFT_OUT);
         }
         return data.mark()
-                .filter(mark -> !mark.saved().equals(RestoreMark.UNDONE))
+                .filter(mark -> !mark.isUndone())
                 .<Decision>map(mark -> new Refusal.OtherRestore(mark.zxid(), zxid))
                 .orElseGet(Refusal.NotRestored::new);
     }
@@ -200,31 +207,48 @@ public final class Rules {
         return new Plan(
                 new Content.Empty(),
                 Optional.of(new Epochs(data.acceptedEpoch(), 0)),
-                undone(zxid),
+                undone(data, zxid),
                 Optional.of(new Exclusion(NO_DATA, EMPTY, 0)));
     }
 
-    private static Optional<RestoreMark> undone(long zxid) {
-        return Optional.of(new RestoreMark(zxid, RestoreMark.UNDONE));
+    private static Optional<RestoreMark> undone(StoredData data, long zxid) {
+        Mode mode =
+                data.mark()
+                        .filter(mark -> mark.zxid() == zxid)
+                        .map(RestoreMark::mode)
+                        .orElse(Mode.UNKNOWN);
+        return Optional.of(new RestoreMark(zxid, RestoreMark.UNDONE, mode));
+    }
+
+    private static boolean isExact(RestoreMark mark, StoredData saved, StoredData data) {
+        return switch (mark.mode()) {
+            case EXACT -> true;
+            case NEW_EPOCH -> false;
+            // Only an archive brings a snapshot from before the restored zxid. And a wrong new
+            // epoch
+            // would exclude the old data, so that mode needs a gap which missed elections do not
+            // explain.
+            case UNKNOWN ->
+                    data.oldestSnapshot().orElse(mark.zxid()) < mark.zxid()
+                            || Zxid.epoch(mark.zxid()) < saved.currentEpoch() + EPOCH_SPREAD;
+        };
     }
 
     /**
      * Each member gets its own log and its own current epoch back. So an election compares them as
      * it would have before the restore, whichever servers take part.
      */
-    private static Decision backTo(StoredData saved, StoredData data, long zxid) {
+    private static Decision backTo(StoredData saved, StoredData data, RestoreMark mark) {
+        long zxid = mark.zxid();
         long restored = Zxid.epoch(zxid);
-        boolean isNewEpoch = restored > saved.currentEpoch();
-        long lastOldEpoch = isNewEpoch ? restored : saved.acceptedEpoch();
-        // The restored tree has served below this epoch, and the next leader begins above it. It
-        // must be the same on a server that goes back after that leader has begun.
-        long boundary = restored + ((lastOldEpoch - restored) / EPOCH_STEP + 1) * EPOCH_STEP;
-        if (data.currentEpoch() >= boundary) {
+        boolean isExact = isExact(mark, saved, data);
+        long lastOldEpoch = isExact ? Math.max(restored, saved.acceptedEpoch()) : restored;
+        if (data.currentEpoch() >= lastOldEpoch + EPOCH_STEP) {
             return new Refusal.RestoreTooOld(zxid, data.currentEpoch());
         }
         boolean hasJoined = data.currentEpoch() > lastOldEpoch;
         // A single server has epoch files if it was once restored into an empty directory.
-        boolean hasServedAlone = isNewEpoch && data.lastZxid() > zxid;
+        boolean hasServedAlone = !isExact && data.lastZxid() > zxid;
         if (!hasJoined && (hasServedAlone || !saved.isMember())) {
             // A single server has no election that would raise its zxids.
             Content content =
@@ -232,26 +256,53 @@ public final class Rules {
                             ? new Content.SavedFiles()
                             : new Content.SavedTree(
                                     epochAfter(Math.max(saved.currentEpoch(), restored)));
-            return new Plan(content, Optional.empty(), undone(zxid), Optional.empty());
+            return new Plan(content, Optional.empty(), undone(data, zxid), Optional.empty());
         }
+        RestoredEpochs epochs =
+                isExact
+                        ? RestoredEpochs.ofExact(
+                                Math.max(data.currentEpoch(), lastOldEpoch), hasJoined)
+                        : RestoredEpochs.ofNewEpoch(restored);
         long accepted =
                 data.acceptedEpoch() > lastOldEpoch
-                        ? Math.max(boundary, data.acceptedEpoch())
+                        ? Math.max(epochs.accepted(), data.acceptedEpoch())
                         : saved.acceptedEpoch();
         long oldEpoch = saved.currentEpoch();
-        long firstDiscarded = isNewEpoch ? restored : data.currentEpoch();
-        Exclusion withRestoredTree =
-                new Exclusion(
-                        saved.end(),
-                        new HistoryEnd(firstDiscarded - 1, Long.MAX_VALUE),
-                        boundary + 1);
         return new Plan(
                 new Content.SavedFiles(),
                 Optional.of(new Epochs(Math.max(accepted, saved.acceptedEpoch()), oldEpoch)),
-                undone(zxid),
+                undone(data, zxid),
                 saved.isUnusedRestore()
                         ? saved.exclusion()
-                        : Optional.of(withRestoredTree).filter(_ -> isNewEpoch || hasJoined));
+                        : Optional.of(epochs.excludedBy(saved)));
+    }
+
+    /**
+     * The epochs in which other servers may still have the restored tree.
+     *
+     * @param end the first epoch after them
+     * @param accepted the next leader begins above this epoch, so no server excludes that leader
+     */
+    private record RestoredEpochs(long first, long end, long accepted) {
+        /** The zxid of the restore gives all servers the same epochs. */
+        static RestoredEpochs ofNewEpoch(long restored) {
+            return new RestoredEpochs(restored, restored + EPOCH_STEP + 1, restored + EPOCH_STEP);
+        }
+
+        /**
+         * An exact restore has no epochs of its own, and the old data of other servers may be newer
+         * than this server knows. So only an epoch that the server has joined since counts. The
+         * servers may have joined different epochs, and the gap below {@code accepted} allows for
+         * that.
+         */
+        static RestoredEpochs ofExact(long epoch, boolean hasJoined) {
+            long end = epoch + EPOCH_SPREAD;
+            return new RestoredEpochs(hasJoined ? epoch : end, end, epochAfter(end));
+        }
+
+        Exclusion excludedBy(StoredData saved) {
+            return new Exclusion(saved.end(), new HistoryEnd(first - 1, Long.MAX_VALUE), end);
+        }
     }
 
     // ---- rescue

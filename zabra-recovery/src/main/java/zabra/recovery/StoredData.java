@@ -1,8 +1,8 @@
 package zabra.recovery;
 
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import zabra.protocol.Zxid;
 import zabra.protocol.quorum.Exclusion;
 import zabra.protocol.quorum.HistoryEnd;
@@ -17,12 +17,13 @@ import zabra.storage.StoredHistory;
 /**
  * What the files of a server, or a saved copy of them, say.
  *
+ * @param oldestSnapshot its zxid; empty if the files have no snapshot
  * @param epochs empty for a single server, which has no epoch files
  * @param last empty if the files have no transaction
  * @param mark the record of the last restore
  */
 public record StoredData(
-        boolean hasSnapshot,
+        OptionalLong oldestSnapshot,
         boolean hasLog,
         Optional<EpochFiles.Epochs> epochs,
         Optional<LastWrite> last,
@@ -31,7 +32,7 @@ public record StoredData(
     /** A server without files. */
     public static final StoredData NONE =
             new StoredData(
-                    false,
+                    OptionalLong.empty(),
                     false,
                     Optional.empty(),
                     Optional.empty(),
@@ -41,9 +42,8 @@ public record StoredData(
     /** Damaged files count as far as they can be read, because a restore must replace them. */
     public static StoredData read(Disk snapshots, Disk logs) throws IOException {
         StoredHistory files = new StoredHistory(snapshots, logs);
-        List<StoredHistory.DataFile> all = files.snapshots();
         return new StoredData(
-                !all.isEmpty(),
+                files.snapshots().stream().mapToLong(StoredHistory.DataFile::zxid).min(),
                 !files.logs().isEmpty(),
                 EpochFiles.exist(snapshots) ? Optional.of(epochs(files)) : Optional.empty(),
                 LastWrite.in(snapshots, logs),
@@ -57,6 +57,10 @@ public record StoredData(
         } catch (StorageException damaged) {
             return new EpochFiles.Epochs(0, 0);
         }
+    }
+
+    public boolean hasSnapshot() {
+        return oldestSnapshot.isPresent();
     }
 
     public long lastZxid() {
@@ -84,7 +88,7 @@ public record StoredData(
 
     /** Whether the files are one snapshot that the server has never served. */
     public boolean isUnusedSnapshot() {
-        return hasSnapshot && !hasLog && currentEpoch() == Zxid.epoch(lastZxid());
+        return hasSnapshot() && !hasLog && currentEpoch() == Zxid.epoch(lastZxid());
     }
 
     /** Whether the server still has the tree of its last restore, and has never served it. */

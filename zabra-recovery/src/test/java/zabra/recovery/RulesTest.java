@@ -12,6 +12,7 @@ import zabra.recovery.Request.EpochChoice;
 import zabra.storage.EpochFiles.Epochs;
 import zabra.storage.LastWrite;
 import zabra.storage.RestoreMark;
+import zabra.storage.RestoreMark.Mode;
 
 final class RulesTest {
     private static final SourceFacts SOURCE = new SourceFacts(Zxid.of(3, 5), 77, 3);
@@ -22,7 +23,7 @@ final class RulesTest {
     private static StoredData member(
             long accepted, long current, long last, Optional<RestoreMark> mark) {
         return new StoredData(
-                true,
+                OptionalLong.of(last),
                 true,
                 Optional.of(new Epochs(accepted, current)),
                 Optional.of(new LastWrite(last, 0)),
@@ -38,7 +39,12 @@ final class RulesTest {
     private static StoredData after(Plan plan) {
         LastWrite last = new LastWrite(plan.mark().orElseThrow().zxid(), 0);
         return new StoredData(
-                true, false, plan.epochs(), Optional.of(last), plan.mark(), plan.exclusion());
+                OptionalLong.of(last.zxid()),
+                false,
+                plan.epochs(),
+                Optional.of(last),
+                plan.mark(),
+                plan.exclusion());
     }
 
     private static Decision back(StoredData data) {
@@ -47,7 +53,10 @@ final class RulesTest {
 
     private static StoredData served(long epoch) {
         return member(
-                epoch, epoch, Zxid.of(epoch, 1), Optional.of(new RestoreMark(RESTORED, "saved-1")));
+                epoch,
+                epoch,
+                Zxid.of(epoch, 1),
+                Optional.of(new RestoreMark(RESTORED, "saved-1", Mode.NEW_EPOCH)));
     }
 
     @Test
@@ -93,6 +102,55 @@ final class RulesTest {
         assertThat(exclusion.excludes(new HistoryEnd(3001, Zxid.of(4, 9)))).isFalse();
     }
 
+    /** The others have the old data of epoch 5, which this server has missed. */
+    @Test
+    void aServerThatHasMissedAnElectionExcludesNobodyAfterAnUnusedExactRestore() {
+        long archive = Zxid.of(5, 3);
+        StoredData restored = after((Plan) decide(OLD, new Request.Exact(archive)));
+
+        Plan plan =
+                (Plan)
+                        decide(
+                                restored,
+                                new Request.Back(
+                                        OptionalLong.of(archive), Optional.of(OLD), false));
+
+        assertThat(plan.epochs()).contains(new Epochs(4, 4));
+        assertThat(plan.exclusion().orElseThrow().excludes(new HistoryEnd(5, archive))).isFalse();
+    }
+
+    /** It has joined epoch 5 of the others, which ran during the restore. */
+    @Test
+    void aMemberThatHasWrittenInTheEpochOfAnExactRestoreIsNotTakenForASingleServer() {
+        long archive = Zxid.of(5, 3);
+        StoredData joined =
+                member(
+                        5,
+                        5,
+                        archive + 1,
+                        Optional.of(new RestoreMark(archive, "saved-1", Mode.EXACT)));
+
+        Plan plan =
+                (Plan)
+                        decide(
+                                joined,
+                                new Request.Back(
+                                        OptionalLong.of(archive), Optional.of(OLD), false));
+
+        assertThat(plan.content()).isEqualTo(new Plan.Content.SavedFiles());
+    }
+
+    @Test
+    void aRestoreByAPlanIsKnownWithoutItsStoredMode() {
+        Plan known = (Plan) back(served(2003));
+        RestoreMark old = new RestoreMark(RESTORED, "saved-1", Mode.UNKNOWN);
+
+        Plan plan = (Plan) back(member(2003, 2003, Zxid.of(2003, 1), Optional.of(old)));
+
+        assertThat(plan.epochs()).isEqualTo(known.epochs());
+        assertThat(plan.exclusion()).isEqualTo(known.exclusion());
+    }
+
     @Test
     void refusesWhatCannotBeDone() {
         assertThat(decide(served(2003), RESTORE))
@@ -114,7 +172,7 @@ final class RulesTest {
                         3000,
                         4,
                         Zxid.of(4, 9),
-                        Optional.of(new RestoreMark(RESTORED, RestoreMark.UNDONE)));
+                        Optional.of(new RestoreMark(RESTORED, RestoreMark.UNDONE, Mode.NEW_EPOCH)));
         EpochChoice planned = new EpochChoice.OfPlan(2000, Rules.treeHash(RESTORED));
 
         assertThat(decide(wentBack, new Request.NewEpoch(SOURCE, planned)))
@@ -124,7 +182,11 @@ final class RulesTest {
     @Test
     void aSingleServerWithEpochFilesGoesBackToAHigherEpoch() {
         StoredData servedAlone =
-                member(2000, 2000, RESTORED + 1, Optional.of(new RestoreMark(RESTORED, "saved-1")));
+                member(
+                        2000,
+                        2000,
+                        RESTORED + 1,
+                        Optional.of(new RestoreMark(RESTORED, "saved-1", Mode.NEW_EPOCH)));
 
         assertThat(((Plan) back(servedAlone)).content())
                 .isEqualTo(new Plan.Content.SavedTree(4000));
@@ -137,7 +199,7 @@ final class RulesTest {
                         3001,
                         2003,
                         Zxid.of(2003, 1),
-                        Optional.of(new RestoreMark(RESTORED, "saved-1")));
+                        Optional.of(new RestoreMark(RESTORED, "saved-1", Mode.NEW_EPOCH)));
         Plan plan = (Plan) back(refusedThatLeader);
 
         assertThat(plan.epochs()).contains(new Epochs(3001, 4));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -56,23 +57,33 @@ final class OperatorTest {
                         .replace(
                                 "return Zxid.of(epoch, 1 +",
                                 "return Zxid.of(Zxid.epoch(lastZxid), 1 +");
-        assertThat(search(planted)).containsAnyOf(LOSS, "takes effect");
+        assertFound(planted, LOSS + "|takes effect");
     }
 
     /** Release 0.3.0 did so: a server that had served the restored tree got a higher epoch. */
     @Test
     @Tag("soak")
     void findsThatGoingBackLetsAShorterLogWin() throws Exception {
-        String current = "(hasJoined ? boundary : saved.currentEpoch())";
+        String current = "(hasJoined ? epochs.accepted() : saved.currentEpoch())";
         ChangedSource planted =
                 new ChangedSource(RULES)
                         .replace(
                                 "long oldEpoch = saved.currentEpoch();",
-                                "long oldEpoch = isNewEpoch ? "
+                                "long oldEpoch = !isExact ? "
                                         + current
                                         + " : saved.currentEpoch();")
-                        .replace("boundary + 1", "boundary");
-        assertThat(search(planted)).contains(LOSS);
+                        .replace("restored + EPOCH_STEP + 1", "restored + EPOCH_STEP");
+        assertFound(planted, LOSS);
+    }
+
+    /** Release 0.4.0 did so: a server that had missed an election excluded the old data. */
+    @Test
+    @Tag("soak")
+    void findsThatAnInferredModeShutsAServerOut() throws Exception {
+        ChangedSource planted =
+                new ChangedSource(RULES)
+                        .replace("isExact(mark, saved, data)", "restored <= saved.currentEpoch()");
+        assertFound(planted, "after going back and its advice: no advice helps");
     }
 
     @Tag("soak")
@@ -82,28 +93,29 @@ final class OperatorTest {
             textBlock =
                     """
                     one restored server leads the others; Optional.of(newerThanReplaced); Optional.empty()
-                    going back forgets its promises; Math.max(boundary, data.acceptedEpoch()); saved.acceptedEpoch()
-                    a late server excludes the new leader; (lastOldEpoch - restored); (data.acceptedEpoch() - restored)
+                    going back forgets its promises; Math.max(epochs.accepted(), data.acceptedEpoch()); saved.acceptedEpoch()
+                    a server excludes the new leader; restored + EPOCH_STEP + 1; restored + EPOCH_STEP + 2
                     a server without its old data votes; new Exclusion(NO_DATA,; new Exclusion(EMPTY,
                     """)
     void findsABugInTheRules(String bug, String right, String wrong) throws Exception {
-        assertThat(search(new ChangedSource(RULES).replace(right, wrong))).contains("BROKEN");
+        assertFound(new ChangedSource(RULES).replace(right, wrong), "");
     }
 
-    private String search(ChangedSource planted) throws Exception {
-        String report = planted.run(Search.class, directory, SEEDS);
+    private void assertFound(ChangedSource planted, String rule) throws Exception {
+        String report = planted.run(Search.class, directory, SEEDS, rule);
         System.out.println(report);
-        return report;
+        assertThat(report).contains("BROKEN");
     }
 
-    /** Reports the first seed that breaks a rule. */
-    public record Search(int seeds) implements Supplier<String> {
+    /** Reports the first seed that breaks a rule whose message has this pattern. */
+    public record Search(int seeds, String rule) implements Supplier<String> {
         @Override
         public String get() {
             return LongStream.rangeClosed(1, seeds)
                     .mapToObj(OperatorTest::run)
                     .filter(outcome -> !outcome.isGood())
                     .map(Outcome::report)
+                    .filter(Pattern.compile(rule).asPredicate())
                     .findFirst()
                     .orElse("not found");
         }

@@ -20,7 +20,10 @@ public final class RestoreLog {
     /** The last epoch that this server has joined; 0 for none. */
     private long epoch;
 
-    /** Null unless this server has a restored state that it has never served. */
+    /**
+     * Null unless this server has a restored state without later writes. It may have a later epoch,
+     * from an election after which the others have refused its tree.
+     */
     private RestoreMark unused;
 
     /** Whether this server has gone back, and has not served since. */
@@ -31,9 +34,9 @@ public final class RestoreLog {
     /** Call it before the member starts. */
     public void begin(ZabState state, Optional<RestoreMark> mark) {
         epoch = state.currentEpoch();
-        unused = mark.filter(each -> each.isUnused(state.lastLogged(), epoch)).orElse(null);
+        unused = mark.filter(each -> each.isLast(state.lastLogged())).orElse(null);
         wentBack =
-                mark.filter(each -> each.saved().equals(RestoreMark.UNDONE)).isPresent()
+                mark.filter(RestoreMark::isUndone).isPresent()
                         && state.exclusion()
                                 .filter(each -> each.own().epoch() == epoch)
                                 .isPresent();
@@ -56,9 +59,12 @@ public final class RestoreLog {
     void excluded(long sid) {
         if (wentBack) {
             LOG.warn(
-                    "Server {} still has the restored tree, and this server has gone back. This"
-                        + " server waits for a quorum of other servers. Stop server {}, and run the"
-                        + " same zabra restore --back there. See \"Go back\" in docs/recovery.md",
+                    "Server {} still has the restored tree, as far as its epoch shows, and this"
+                        + " server has gone back. This server waits for a quorum of other servers."
+                        + " Stop server {}, and run the same zabra restore --back there. If server"
+                        + " {} has already gone back, or has the tree that you want, see \"A server"
+                        + " was left out\" in docs/recovery.md",
+                    sid,
                     sid,
                     sid);
         } else {
@@ -88,8 +94,8 @@ public final class RestoreLog {
                 "Leader {} lacks data that this server has: {}. This server keeps its data and does"
                     + " not join. If the others were restored or have gone back without this"
                     + " server, stop it, and run the same command here. If they have lost their"
-                    + " data, stop all servers. See \"A server was left out\" and \"The quorum is"
-                    + " lost for good\" in docs/recovery.md",
+                    + " data, stop all servers. For these and other cases, see \"A server was left"
+                    + " out\" and \"The quorum is lost for good\" in docs/recovery.md",
                 leader,
                 why);
     }

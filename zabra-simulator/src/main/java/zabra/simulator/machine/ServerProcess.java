@@ -335,6 +335,12 @@ final class ServerProcess {
         @Override
         public void leaderRefused(long leader, String why) {
             took(RareBranch.LEADER_REFUSED);
+            machine.trace(Warnings.REFUSES + leader);
+        }
+
+        @Override
+        public void serverExcluded(long sid) {
+            machine.trace(Warnings.EXCLUDES + sid);
         }
 
         @Override

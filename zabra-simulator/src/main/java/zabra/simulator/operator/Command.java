@@ -20,9 +20,13 @@ sealed interface Command {
     }
 
     /**
-     * @param ofExact whether the restore had the mode exact. The command does not know that
+     * @param ofExact whether the restore had the mode exact. The command line does not say that
      */
     record Back(long zxid, boolean ofExact, boolean mayEmpty) implements Command {
+        Back withReplace() {
+            return new Back(zxid, ofExact, true);
+        }
+
         @Override
         public String toString() {
             return "restore --back " + Zxid.toString(zxid) + (mayEmpty ? " --replace" : "");

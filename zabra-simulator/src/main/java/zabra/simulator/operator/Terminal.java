@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import zabra.protocol.Zxid;
 import zabra.recovery.Decision;
 import zabra.recovery.Facts;
@@ -26,6 +27,7 @@ import zabra.storage.DiskFile;
 import zabra.storage.DiskFileStreams;
 import zabra.storage.RestoreMark;
 import zabra.storage.SimulatedDisk;
+import zabra.storage.StorageException;
 import zabra.storage.StoredHistory;
 import zabra.tree.DataTree;
 
@@ -41,6 +43,10 @@ final class Terminal {
     private final OnlyPlannedLosses rule;
     private final Map<String, SimulatedDisk> savedCopies = new LinkedHashMap<>();
     private int lastCopy;
+    private @Nullable Command lastCommand;
+
+    /** The saved copy that the last restore has named. */
+    private String wayBack = RestoreMark.NOTHING;
 
     /** The writes that the server had when a command last emptied it. */
     private Set<String> givenUp = Set.of();
@@ -58,8 +64,37 @@ final class Terminal {
         return machine;
     }
 
-    Archive backup() throws IOException {
-        return new Archive(machine.disk(), machine.logDisk());
+    /** Empty if the server has no transaction. */
+    Optional<Archive> backup() throws IOException {
+        return backup(machine.disk(), machine.logDisk());
+    }
+
+    private static Optional<Archive> backup(Disk snapshots, Disk logs) throws IOException {
+        try {
+            return Optional.of(new Archive(snapshots, logs))
+                    .filter(archive -> archive.lastZxid() > 0);
+        } catch (StorageException noData) {
+            return Optional.empty();
+        }
+    }
+
+    /** The last command that has replaced the server's files, without {@code --replace}. */
+    Optional<Command> lastCommand() {
+        return Optional.ofNullable(lastCommand);
+    }
+
+    /** The saved copy from before the last restore; empty if the server has none. */
+    Optional<Archive> lastWayBack() throws IOException {
+        SimulatedDisk copy = savedCopies.get(wayBack);
+        return copy == null ? Optional.empty() : backup(copy, copy);
+    }
+
+    /** Whether the server can go back from that restore to its own data, or has done so. */
+    boolean hasDataFromBefore(long zxid) throws IOException {
+        StoredData data = data();
+        Optional<RestoreMark> mark = data.mark().filter(each -> each.zxid() == zxid);
+        return mark.isPresent()
+                && (mark.get().isUndone() ? data.hasSnapshot() : savedCopy(data).isPresent());
     }
 
     /** The writes in the server's files. */
@@ -71,6 +106,7 @@ final class Terminal {
         rule.discarded(writes(), Set.of());
         machine.replaceDisk();
         savedCopies.clear();
+        lastCommand = null;
     }
 
     void deleteSavedCopies() {
@@ -144,7 +180,12 @@ final class Terminal {
         if (!(command instanceof Command.Back)) {
             rule.restored(after);
             restoredWrites = after;
+            wayBack = plan.mark().map(RestoreMark::saved).orElse(RestoreMark.NOTHING);
         }
+        lastCommand =
+                command instanceof Command.Back(long zxid, boolean ofExact, _)
+                        ? new Command.Back(zxid, ofExact, false)
+                        : command;
         save();
         machine.replaceFiles(snapshots, logs);
     }

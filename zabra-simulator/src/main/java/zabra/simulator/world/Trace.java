@@ -2,6 +2,7 @@ package zabra.simulator.world;
 
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -23,6 +24,7 @@ public final class Trace {
     private final VirtualTime time;
     private final Consumer<String> sink;
     private final ArrayDeque<Line> tail = new ArrayDeque<>(TAIL);
+    private BiConsumer<String, String> reader = (_, _) -> {};
     private long hash = 0xcbf2_9ce4_8422_2325L;
 
     /**
@@ -35,6 +37,12 @@ public final class Trace {
 
     public void line(String who, String what) {
         line(who, what.hashCode(), () -> what);
+        reader.accept(who, what);
+    }
+
+    /** The reader gets who and what of each later line, except for the frequent kinds. */
+    public void follow(BiConsumer<String, String> next) {
+        reader = next;
     }
 
     /**

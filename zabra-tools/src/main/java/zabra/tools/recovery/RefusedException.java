@@ -67,7 +67,8 @@ final class RefusedException extends IOException {
             case Refusal.RestoreTooOld(long zxid, long epoch) ->
                     ("this server is in epoch %s, too long after the restore to %s. Nothing was"
                          + " changed. If the server has joined servers that have gone back, start"
-                         + " it as it is. Otherwise use --plan --from %s")
+                         + " it as it is. Otherwise use --plan --from %s, or the saved copy of a"
+                         + " server whose old data reaches further")
                             .formatted(epoch, Zxid.toString(zxid), source);
         };
     }
@@ -88,9 +89,11 @@ final class RefusedException extends IOException {
             return why + ". Nothing was changed";
         }
         return why
-                + ". Nothing was changed. If fewer than a quorum of the servers can go back,"
-                + " restore the saved copy of such a server on all servers, with --plan --from"
-                + " saved-N. Otherwise this command lets this server copy the tree of the others:\n"
+                + ". Nothing was changed. If this server has the tree that you want, or no server"
+                + " can go back, start it as it is. If fewer than a quorum of the servers can go"
+                + " back, restore the saved copy of such a server on all servers, with --plan"
+                + " --from saved-N. Otherwise stop all servers, and go back on the others. This"
+                + " command then lets this server copy the tree of the others:\n"
                 + "  "
                 + ShellLine.restore(server)
                         .add("--back", Zxid.toString(refusal.zxid()), "--replace");

@@ -1,5 +1,7 @@
 package zabra.interop.manual;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -49,6 +51,21 @@ final class LeftOutQuorumTest extends ServersToRestore {
         start(1, 3);
 
         assertServe(List.of("a", "b", "c", "last"), 1, 3);
+    }
+
+    @Test
+    void aServerThatHadMissedAnElectionServesAfterGoingBackFromAnExactRestore() throws Exception {
+        start(2, 3);
+        create(2, "/last");
+        stopAll();
+        shell.type(place(2), "zabra backup zoo.cfg > ../backup.zip");
+        String restored = onEach("zabra restore --replace zoo.cfg < ../backup.zip", 1, 2, 3);
+        onEach(printed("--back", restored), 1, 2, 3);
+
+        start(1, 2);
+
+        assertServe(List.of("a", "b", "c", "last"), 1, 2);
+        assertThat(log).isEmpty();
     }
 
     @Test
