@@ -11,12 +11,16 @@ import static zabra.consensus.zab.Recorder.z;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import zabra.consensus.quorum.MembershipRequest;
 import zabra.consensus.zab.Recorder.RecordedLink;
 import zabra.protocol.OpCode;
+import zabra.protocol.quorum.Exclusion;
+import zabra.protocol.quorum.HistoryEnd;
 import zabra.protocol.quorum.LearnerInfo;
 import zabra.protocol.quorum.Notification;
 import zabra.protocol.quorum.PeerState;
@@ -62,6 +66,32 @@ final class LeadingRulesTest {
         assertThat(leader.asked())
                 .endsWith("deliver 0x100000002", "serve 3 in 2", "link1 UPTODATE");
         assertThat(leader.zab.leader()).isEqualTo(3);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-1, 0, false", "0x100000002, 1, false", "0x100000001, 1, true"})
+    void thePromiseOfAnEmptyOrExcludedVoterDoesNotCount(long zxid, int epoch, boolean counts) {
+        var exclusion = new Exclusion(new HistoryEnd(2, z(2, 2)), new HistoryEnd(1, z(1, 1)), 2);
+        leader =
+                new Recorder(
+                        3,
+                        new ZabState(
+                                z(2, 2),
+                                z(2, 2),
+                                2,
+                                2,
+                                false,
+                                Optional.empty(),
+                                Optional.of(exclusion),
+                                Optional.empty()));
+        leader.zab.start();
+        // The vote for this server hides the voter's own history.
+        leader.zab.onVote(1, Notification.of(PeerState.LOOKING, 3, z(2, 2), 2, 2, ""));
+        leader.zab.onReachable(2, false);
+        RecordedLink first = leader.connect(1, 1, true);
+        leader.zab.onAcceptedEpochStored(3);
+        first.says(new AckEpoch(zxid, epoch));
+        assertThat(leader.asked().contains("current epoch 3")).isEqualTo(counts);
     }
 
     @Test
