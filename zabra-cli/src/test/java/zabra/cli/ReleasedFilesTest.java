@@ -18,7 +18,9 @@ import zabra.server.ZabraServer;
  * Files that release 18408dc wrote. A server with a limit and 30 znodes in /app was backed up,
  * exported, restored and backed up again. In {@code mixed-store}, an empty server came instead of
  * the restore. The directory {@code f83ddda} has files of that release: a server with four znodes
- * in /app, its encrypted store with a merged log, and an encrypted archive.
+ * in /app, its encrypted store with a merged log, and an encrypted archive. In {@code e032105} is a
+ * server with two znodes in /app, a limit, access rules for /locked and their record, and its store
+ * and its export.
  */
 final class ReleasedFilesTest {
     private static final String REAL_SERIES = "server-20261226T133845556Z";
@@ -139,6 +141,37 @@ final class ReleasedFilesTest {
             run(0, "import ~/export.jsonl --yes --server 127.0.0.1:" + server.clientPort());
             assertThat(client.countBelow("/app").await()).isEqualTo(29);
             assertThat(client.get("/app/binary").await().data()).containsExactly(0, -1, 10, -128);
+        }
+    }
+
+    @Test
+    void accessRulesStayInForceAndKeepTheirRecord() throws Exception {
+        copy("e032105", home.resolve("e"));
+        try (ZabraServer server = start("e/data")) {
+            String at = " -s 127.0.0.1:" + server.clientPort();
+            assertThat(run(0, "access --auth digest:super:secret" + at).out())
+                    .contains("1 block for /locked, confirmed")
+                    .containsPattern("ip:127.0.0.1 +/app +read create");
+            assertThat(run(0, "get /app/a" + at).out()).contains("one");
+            assertThat(Run.of(("get /locked" + at).split(" ")).err()).contains("not allowed");
+            assertThat(run(0, "limit --auth digest:super:secret" + at).out())
+                    .contains("batch", "500 requests/s");
+        }
+    }
+
+    @Test
+    void aStoreWithAccessRulesIsRestored() throws Exception {
+        copy("e032105", home.resolve("e"));
+        assertRestores("~/e/store", 2);
+    }
+
+    @Test
+    void aLaterExportIsImported() throws Exception {
+        copy("e032105", home.resolve("e"));
+        try (ZabraServer server = start("new");
+                ZabraClient client = connect(server)) {
+            run(0, "import ~/e/export.jsonl --yes --server 127.0.0.1:" + server.clientPort());
+            assertThat(client.countBelow("/app").await()).isEqualTo(2);
         }
     }
 

@@ -25,7 +25,7 @@ import zabra.storage.MembershipFiles;
 
 /**
  * Each release has left a sample: the data directory of a voter after two epochs, and a backup of
- * it. Every later version must open both. From f83ddda on, the log has the move of a session.
+ * it. Every later version must open both. The log of f83ddda has the move of a session.
  */
 class ReleasedMemberDataTest {
     @TempDir Path data;
@@ -35,7 +35,7 @@ class ReleasedMemberDataTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"c3034e4, 0", "80b47c2, 1", "18408dc, 3", "f83ddda, 3"})
+    @CsvSource({"c3034e4, 0", "80b47c2, 1", "18408dc, 3", "f83ddda, 3", "e032105, 0"})
     void itsDataDirectoryOpens(String release, int storedVoters) throws Exception {
         Path written = sample(release).resolve("data");
         try (Stream<Path> files = Files.walk(written)) {
@@ -59,7 +59,8 @@ class ReleasedMemberDataTest {
         "c3034e4, 0x200000007",
         "80b47c2, 0x200000007",
         "18408dc, 0x200000007",
-        "f83ddda, 0x200000003"
+        "f83ddda, 0x200000003",
+        "e032105, 0x200000003"
     })
     void itsBackupIsRestored(String release, long lastZxid) throws Exception {
         FileSystemDisk disk = new FileSystemDisk(data.resolve("version-2"), true);

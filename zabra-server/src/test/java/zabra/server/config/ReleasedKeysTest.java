@@ -25,7 +25,7 @@ class ReleasedKeysTest {
     @TempDir Path directory;
 
     @ParameterizedTest
-    @ValueSource(strings = {"c3034e4", "80b47c2", "18408dc"})
+    @ValueSource(strings = {"c3034e4", "80b47c2", "18408dc", "e032105"})
     void everySpellingKeepsItsEffect(String release) throws Exception {
         Files.writeString(directory.resolve("myid"), "1");
         Path table =
