@@ -28,6 +28,7 @@ import zabra.interop.server.ServerOptions;
  */
 public final class Member {
     private static final int END_SECONDS = 60;
+    private static final String EVENT_LOOPS = "nio.numSelectorThreads";
 
     private final int id;
     private final Path directory;
@@ -77,6 +78,10 @@ public final class Member {
         Map<String, String> properties = new TreeMap<>(options.properties());
         if (hasOwnHosts) {
             properties.put("jdk.net.hosts.file", directory.resolve("hosts").toString());
+        }
+        // On two cores a server has one event loop, but most users' servers have several.
+        if (kind == ServerKind.ZABRA && id % 2 == 1 && !options.config().containsKey(EVENT_LOOPS)) {
+            properties.putIfAbsent("zookeeper." + EVENT_LOOPS, "3");
         }
         List<String> command = new ArrayList<>(prefix);
         String config = directory.resolve("zoo.cfg").toString();
