@@ -120,15 +120,7 @@ public final class Simulation {
                         : null;
         harmless = harmless(world, machineOptions, fast);
         addClients(world, shape, addresses, candidates, machineOptions.tickMillis());
-        applications =
-                options.runsRecipes()
-                        ? new Applications(
-                                world,
-                                checks.history(),
-                                names,
-                                machineOptions.tickMillis(),
-                                checks.counts())
-                        : null;
+        applications = options.runsRecipes() ? applications(world, names, machineOptions) : null;
         operator = options.hasOperator() ? operator(world) : null;
         if (operator == null) {
             WritesGoOn.watch(world, checks, machines);
@@ -144,6 +136,11 @@ public final class Simulation {
                         ? new RecoveryTimes(
                                 world, checks.counts(), machines, machineOptions, this::runFor)
                         : null;
+    }
+
+    private Applications applications(World world, List<String> servers, MachineOptions drawn) {
+        return new Applications(
+                world, checks.history(), servers, drawn.tickMillis(), checks.counts());
     }
 
     private HarmlessFaults harmless(World world, MachineOptions drawn, boolean leases) {
