@@ -129,10 +129,12 @@ final class Handshakes {
     /**
      * Whether the tree has all that a client has seen. A ZooKeeper leader also shows the start of
      * its epoch, which is no transaction, and stands for all transactions of the earlier epochs.
+     * This server has applied those when it has served in that epoch or a later one. The epoch on
+     * its disk would not prove that, because the log may be lost.
      */
     private boolean hasApplied(long seen) {
         return seen <= tree.lastZxid()
-                || (Zxid.counter(seen) == 0 && Zxid.epoch(seen) <= serving.joinedEpoch());
+                || (Zxid.counter(seen) == 0 && Zxid.epoch(seen) <= serving.epoch());
     }
 
     private static boolean isPasswordRight(ReplicaMessage.OpenSession open) {

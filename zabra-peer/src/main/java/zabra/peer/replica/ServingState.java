@@ -45,9 +45,7 @@ final class ServingState {
     /** The last epoch in which this server submitted requests. */
     private long epoch;
 
-    private long joinedEpoch;
-
-    /** Whether the leader of the last epoch made a transaction of each move of a session. */
+    /** Whether the leader of that epoch made a transaction of each move of a session. */
     private boolean movesRecorded;
 
     private long heldSinceMillis;
@@ -70,7 +68,6 @@ final class ServingState {
         mode = alone ? ServingMode.PRIMARY : ServingMode.IDLE;
         readOnlyAllowed = !alone && ensemble.clients().readOnly();
         awaitsCopy = !alone && ensemble.state().lastLogged() < 0;
-        joinedEpoch = alone || awaitsCopy ? 0 : ensemble.state().currentEpoch();
         electionMillis = Math.max(ELECTION_MILLIS_MIN, tickMillis);
         holdMillisMax =
                 Math.max(electionMillis, alone ? 0 : ensemble.options().timing().syncMillis());
@@ -94,11 +91,6 @@ final class ServingState {
     /** The last epoch in which this server submitted requests. */
     long epoch() {
         return epoch;
-    }
-
-    /** The tree has the initial history of this epoch. 0 on a single server. */
-    long joinedEpoch() {
-        return joinedEpoch;
     }
 
     /** When held requests were last submitted again. Until then they waited for a leader. */
@@ -221,7 +213,6 @@ final class ServingState {
         parts.applier().commitDelivered();
         // A leader checks new requests against its tree, which must have all transactions.
         parts.applier().applyAll();
-        joinedEpoch = newEpoch;
         if (isHolding() && newEpoch == epoch) {
             // This leader may have proposed held requests. It commits them before it answers a
             // sync.
