@@ -1,7 +1,7 @@
 package zabra.simulator;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static zabra.consensus.zab.handover.StepDown.STEADY_MILLIS;
+import static zabra.consensus.zab.handover.Preferences.STEADY_MILLIS;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -227,6 +227,20 @@ final class LeaderMoveScenariosTest {
         ensemble.run(STEADY_MILLIS);
         assertThat(second.isLeading()).isTrue();
         assertThat(epoch()).isEqualTo(epoch + 1);
+    }
+
+    @Test
+    void aPreferredServerThatFailsAsTheLeaderWaitsTwiceAsLong() {
+        restart(second, LeaderPreference.PREFERRED);
+        ensemble.run(STEADY_MILLIS + 1_000);
+        assertThat(second.isLeading()).isTrue();
+        second.kill();
+        ensemble.await("another server leads", () -> first.isLeading() || third.isLeading());
+        restart(second, LeaderPreference.PREFERRED);
+
+        ensemble.run(2 * STEADY_MILLIS - 5_000);
+        assertThat(second.isLeading()).isFalse();
+        ensemble.await("it leads again", second::isLeading);
     }
 
     @Test

@@ -3,7 +3,6 @@ package zabra.consensus.zab;
 import java.util.List;
 import zabra.consensus.zab.handover.DiskLag;
 import zabra.consensus.zab.handover.Server;
-import zabra.protocol.quorum.LeaderPreference;
 
 /** What the phases of a member have in common. */
 interface PhaseContext extends Server {
@@ -30,11 +29,6 @@ interface PhaseContext extends Server {
     @Override
     default long sid() {
         return options().sid();
-    }
-
-    @Override
-    default LeaderPreference preference() {
-        return options().preference();
     }
 
     @Override

@@ -4,6 +4,7 @@ import java.util.List;
 import zabra.consensus.election.Election;
 import zabra.consensus.quorum.Memberships;
 import zabra.consensus.quorum.Roster;
+import zabra.consensus.zab.handover.Preferences;
 import zabra.consensus.zab.handover.Shutdown;
 import zabra.protocol.quorum.PeerState;
 import zabra.protocol.quorum.QuorumMessage.HandOver;
@@ -19,6 +20,7 @@ final class Roles implements PhaseContext {
     private final Voting voting;
     private final Failover failover;
     private final Shutdown shutdown;
+    private final Preferences preferences;
     private final ClosingLinks closingLinks = new ClosingLinks(this);
     private final NextLeader nextLeader = new NextLeader(this);
     private final Looking first;
@@ -36,6 +38,7 @@ final class Roles implements PhaseContext {
         this.replica = replica;
         this.effects = effects;
         shutdown = new Shutdown(effects);
+        preferences = new Preferences(this, options.preference());
         roster =
                 new Roster(
                         options.sid(),
@@ -120,6 +123,11 @@ final class Roles implements PhaseContext {
     }
 
     @Override
+    public Preferences preferences() {
+        return preferences;
+    }
+
+    @Override
     public Failover failover() {
         return failover;
     }
@@ -201,6 +209,9 @@ final class Roles implements PhaseContext {
     public void change(HandOver message) {
         long leader = message.successor();
         long predecessor = phase.leader() == leader ? -1 : phase.leader();
+        if (message.cause() == HandOver.Cause.PREFERENCE) {
+            preferences.countTurn(leader);
+        }
         NextLeader.Expected coming = nextLeader.take(leader);
         effects.hold();
         phase.close();

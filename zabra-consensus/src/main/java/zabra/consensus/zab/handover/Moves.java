@@ -73,7 +73,7 @@ final class Moves {
         long best = better.getFirst().sid();
         MoveAnswer verdict = check(best);
         if (verdict.verdict() == MoveVerdict.POSSIBLE) {
-            nextPreferenceAt = server.now() + StepDown.STEADY_MILLIS;
+            nextPreferenceAt = server.now() + Preferences.STEADY_MILLIS;
             probe(better, new Asked(Cause.PREFERENCE, false, answer -> report(best, answer)));
         } else {
             report(best, verdict);

@@ -1,7 +1,6 @@
 package zabra.consensus.zab.handover;
 
 import zabra.consensus.quorum.Roster;
-import zabra.protocol.quorum.LeaderPreference;
 import zabra.protocol.quorum.QuorumMessage.HandOver;
 
 /** This server, in any role, as a handover sees it. Times are monotonic milliseconds. */
@@ -47,8 +46,7 @@ public interface Server {
 
     Shutdown shutdown();
 
-    /** How much this server is wanted as the leader. */
-    LeaderPreference preference();
+    Preferences preferences();
 
     /**
      * Opens the connections for the next leader, while the present one still leads.

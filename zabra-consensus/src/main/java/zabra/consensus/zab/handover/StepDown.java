@@ -15,9 +15,6 @@ import zabra.protocol.quorum.QuorumMessage.Probed;
  * proposal at the latest.
  */
 public final class StepDown {
-    /** How long a preferred server must follow before it leads, and the time between two tries. */
-    public static final long STEADY_MILLIS = 60_000;
-
     static final long NEVER = Long.MAX_VALUE;
 
     private final Server server;

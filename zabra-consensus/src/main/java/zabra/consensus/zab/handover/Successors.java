@@ -37,7 +37,7 @@ record Successors(Server server, Leader leader, Voters voters) {
 
     /** The steady followers with a higher preference than this leader, the best first. */
     List<Learner> preferred() {
-        LeaderPreference own = server.preference();
+        LeaderPreference own = server.preferences().own();
         return inOrder(counts -> {
             Learner better = own == PREFERRED ? null : steady(counts, PREFERRED);
             return better == null && own == LAST_RESORT ? steady(counts, NORMAL) : better;
@@ -54,14 +54,13 @@ record Successors(Server server, Leader leader, Voters voters) {
         return found;
     }
 
-    /** A normal server only replaces a last resort, which should not lead for long. */
     private Learner steady(Predicate<Learner> counts, LeaderPreference wanted) {
-        long waitMillis = wanted == PREFERRED ? StepDown.STEADY_MILLIS : server.ticks(1);
         return voters.best(
                 counts.and(learner ->
                         keepsUp(learner)
                                 && learner.preference().orElse(null) == wanted
-                                && server.now() - learner.servingSince() >= waitMillis));
+                                && server.now() - learner.servingSince()
+                                        >= server.preferences().waitMillis(learner.sid(), wanted)));
     }
 
     private static LeaderPreference preference(Learner learner) {

@@ -170,8 +170,8 @@ final class FakeServer implements Server, Server.Log, Leader, HandoverEffects {
     }
 
     @Override
-    public LeaderPreference preference() {
-        return preference;
+    public Preferences preferences() {
+        return new Preferences(this, preference);
     }
 
     @Override

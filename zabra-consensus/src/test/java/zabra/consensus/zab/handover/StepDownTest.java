@@ -268,7 +268,7 @@ final class StepDownTest {
         allAnswerProbes();
         server.follower(2).preference = Optional.of(LeaderPreference.PREFERRED);
         for (int i = 0; i < 3; i++) {
-            server.now += StepDown.STEADY_MILLIS;
+            server.now += Preferences.STEADY_MILLIS;
             stepDown.checkPreference();
             answerProbes(only(3, 2, "refused"));
             waitUntilDue();
