@@ -181,8 +181,10 @@ final class SimulateCommand extends Subcommand {
         steps += outcome.steps();
         answered += outcome.answered();
         done++;
-        counts.add(outcome.counts());
-        outcome.branches().forEach(branch -> reached.merge(branch.name(), 1L, Long::sum));
+        counts.add(outcome.coverage().counts());
+        outcome.coverage()
+                .branches()
+                .forEach(branch -> reached.merge(branch.name(), 1L, Long::sum));
         if (!outcome.isGood() || seeds == 1) {
             failures += outcome.isGood() ? 0 : 1;
             report.result(() -> json(outcome), outcome::report);

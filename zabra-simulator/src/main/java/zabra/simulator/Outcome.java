@@ -17,8 +17,7 @@ import zabra.simulator.check.Violation;
  * @param transactions in history at the end
  * @param answered requests that clients got answers to
  * @param starts of server processes
- * @param branches the rare branches that servers took
- * @param counts how often each rule was checked and excused
+ * @param coverage what the run has reached
  * @param tail the end of the trace
  */
 public record Outcome(
@@ -30,9 +29,13 @@ public record Outcome(
         int transactions,
         long answered,
         long starts,
-        Set<RareBranch> branches,
-        RuleCounts counts,
+        Coverage coverage,
         List<String> tail) {
+    /**
+     * @param branches the rare branches that servers took
+     * @param counts how often each rule was checked and excused
+     */
+    public record Coverage(Set<RareBranch> branches, RuleCounts counts) {}
 
     public boolean isGood() {
         return violation == null;

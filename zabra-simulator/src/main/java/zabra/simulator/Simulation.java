@@ -238,8 +238,7 @@ public final class Simulation {
                         + acknowledgedToOperator
                         + (applications == null ? 0 : applications.completed()),
                 machines.stream().mapToLong(Machine::starts).sum(),
-                checks.branches().keySet(),
-                checks.counts(),
+                new Outcome.Coverage(checks.branches().keySet(), checks.counts()),
                 trace.tail());
     }
 

@@ -40,7 +40,7 @@ final class OperatorTest {
         for (long seed = 1; seed <= seeds; seed++) {
             Outcome outcome = run(seed);
             assertThat(outcome.isGood()).as(outcome.report()).isTrue();
-            counts.add(outcome.counts());
+            counts.add(outcome.coverage().counts());
         }
         assertThat(counts.mostlyExcused()).as(counts.table()).isEmpty();
     }

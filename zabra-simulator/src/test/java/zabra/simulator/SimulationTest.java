@@ -150,9 +150,11 @@ class SimulationTest {
                     Outcome outcome = new Simulation(mix.apply(SimulationOptions.of(seed))).run();
                     String tampering = outcome.options().tampering().getClass().getSimpleName();
                     assertThat(outcome.isGood()).as("%s %s", tampering, outcome.report()).isTrue();
-                    outcome.branches().forEach(branch -> reached.merge(branch, 1, Integer::sum));
+                    outcome.coverage()
+                            .branches()
+                            .forEach(branch -> reached.merge(branch, 1, Integer::sum));
                     synchronized (counts) {
-                        counts.add(outcome.counts());
+                        counts.add(outcome.coverage().counts());
                     }
                 });
         System.out.println(seeds + " seeds hold. Seeds for each rare branch so far: " + reached);
