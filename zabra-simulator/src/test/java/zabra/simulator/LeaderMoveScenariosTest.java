@@ -169,6 +169,32 @@ final class LeaderMoveScenariosTest {
     }
 
     @Test
+    void aProbeOfDisksThatHangStopsNoWrite() {
+        List<ScriptedClient> clients = ensemble.machines().stream().map(ensemble::connect).toList();
+        ensemble.complete(clients.getFirst().create("/a"));
+        ensemble.machines().forEach(each -> each.hangDataDisk(600_000_000));
+        for (int i = 0; i < 3; i++) {
+            assertThat(await(first.moveLeader(second.sid())).verdict())
+                    .isEqualTo(MoveVerdict.BEHIND);
+            clients.forEach(client -> ensemble.complete(client.set("/a")));
+        }
+        ensemble.machines().forEach(Machine::heal);
+        move(first, second);
+    }
+
+    @Test
+    void theLeaderStaysIfTheLogOfAnotherFollowerHangs() {
+        ScriptedClient writer = ensemble.connect(first);
+        Runnable hangs =
+                () -> {
+                    third.hangDisk(5_000_000);
+                    ensemble.complete(writer.set("/a"));
+                };
+        assertThat(refused(second, hangs))
+                .isEqualTo(new MoveAnswer(MoveVerdict.BEHIND, third.sid()));
+    }
+
+    @Test
     void theLeaderStaysIfAFollowerCannotStoreAnEpoch() {
         assertThat(refused(second, third::fillDataDisk).verdict())
                 .isEqualTo(MoveVerdict.CANNOT_WRITE);

@@ -147,6 +147,11 @@ abstract class TamperedLinks implements Tampering {
             }
 
             @Override
+            public void probeDataDisk(Consumer<String> problem) {
+                port.probeDataDisk(problem);
+            }
+
+            @Override
             public void locate(PeerLink link, long zxid) {
                 port.locate(((Tampered) link).real, zxid);
             }

@@ -117,11 +117,6 @@ public final class EpochFiles {
         }
     }
 
-    /** Writes the accepted epoch again. The file keeps its value, even if this fails. */
-    public void rewriteAccepted() throws IOException {
-        write(ACCEPTED, epochs().accepted());
-    }
-
     /** Has joined the epoch; durable when this returns. */
     public void writeCurrent(long epoch) throws IOException {
         Epochs now = epochs();

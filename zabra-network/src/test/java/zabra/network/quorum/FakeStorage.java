@@ -38,6 +38,9 @@ final class FakeStorage implements SyncStorage {
     }
 
     @Override
+    public void probe() {}
+
+    @Override
     public History history(long after, long upTo) {
         return new History() {
             private long zxid = after;

@@ -11,7 +11,7 @@ public sealed interface DurableStep {
     /** Stores the accepted epoch. This server will not follow the leader of an older one. */
     record AcceptedEpoch(long epoch) implements DurableStep {}
 
-    /** Stores the accepted epoch again, to prove that the disk works. A failure ends nothing. */
+    /** Touches no file. Its result proves that the log has caught up. */
     record Probe() implements DurableStep {}
 
     /** Stores the current epoch: the history on disk is the one with which that epoch began. */

@@ -68,7 +68,7 @@ public final class DurableSteps {
                 epochs.writeAccepted(epoch);
                 yield StepResult.DONE;
             }
-            case DurableStep.Probe _ -> probe();
+            case DurableStep.Probe _ -> StepResult.DONE;
             case DurableStep.CurrentEpoch(long epoch) -> {
                 epochs.writeCurrent(epoch);
                 yield StepResult.DONE;
@@ -100,15 +100,6 @@ public final class DurableSteps {
                 yield StepResult.DONE;
             }
         };
-    }
-
-    private StepResult probe() {
-        try {
-            epochs.rewriteAccepted();
-            return StepResult.DONE;
-        } catch (IOException e) {
-            return StepResult.REFUSED;
-        }
     }
 
     private StepResult truncate(long zxid, boolean reload, boolean savesCopy) throws IOException {

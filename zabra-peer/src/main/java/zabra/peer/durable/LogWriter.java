@@ -36,6 +36,8 @@ public final class LogWriter implements Journal {
         SYNC,
         /** Runs a durable step or another task. */
         TASK,
+        /** Answers a {@link DurableStep.Probe}, which needs no disk. */
+        PROBE,
         /** Marks the last batch as synced, and prepares the file for the next, while none waits. */
         PREPARE
     }
@@ -54,7 +56,7 @@ public final class LogWriter implements Journal {
 
     private sealed interface Entry {}
 
-    private record TaskEntry(Task task) implements Entry {}
+    private record TaskEntry(Task task, Work work) implements Entry {}
 
     /** The transactions of one flush of the replica. */
     private static final class Batch implements Entry {
@@ -145,14 +147,15 @@ public final class LogWriter implements Journal {
     @Override
     public void perform(DurableStep step) {
         flush();
-        execute(_ -> host.performed(step, steps.perform(step)));
+        Work work = step instanceof DurableStep.Probe ? Work.PROBE : Work.TASK;
+        submit(new TaskEntry(_ -> host.performed(step, steps.perform(step)), work));
     }
 
     // ---- any thread
 
     /** Runs the task after everything that was flushed. If it fails, the server must end. */
     public void execute(Task task) {
-        submit(new TaskEntry(task));
+        submit(new TaskEntry(task, Work.TASK));
     }
 
     private void submit(Entry entry) {
@@ -185,8 +188,8 @@ public final class LogWriter implements Journal {
         if (unsyncedTxns > 0) {
             return Work.SYNC;
         }
-        if (first != null) {
-            return Work.TASK;
+        if (first instanceof TaskEntry task) {
+            return task.work();
         }
         if (!waiting.isEmpty()) {
             return Work.TAKE;
@@ -211,6 +214,7 @@ public final class LogWriter implements Journal {
                 prepareDue = false;
                 ((TaskEntry) taken.remove()).task().run(log);
             }
+            case PROBE -> ((TaskEntry) taken.remove()).task().run(log);
             case PREPARE -> {
                 prepareDue = false;
                 log.markSynced();

@@ -41,6 +41,16 @@ public interface EnsemblePort {
     }
 
     /**
+     * Writes a small file beside the epochs. That happens on another thread, because the log must
+     * not wait for this disk.
+     *
+     * @param problem gets why that has failed, or the empty string. At most once, on any thread
+     */
+    default void probeDataDisk(Consumer<String> problem) {
+        problem.accept("this server has no disk");
+    }
+
+    /**
      * Searches the log on another thread, as {@link zabra.consensus.zab.Zab#onLocated} describes.
      * {@code located} follows.
      */

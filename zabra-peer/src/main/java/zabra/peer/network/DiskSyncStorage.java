@@ -11,6 +11,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import zabra.protocol.snapshot.StateImage;
 import zabra.storage.Disk;
+import zabra.storage.DurableFiles;
 import zabra.storage.HistoryLocator;
 import zabra.storage.HistoryRange;
 import zabra.storage.SnapshotStream;
@@ -21,6 +22,7 @@ import zabra.tree.DataTree;
 public final class DiskSyncStorage implements SyncStorage {
     private static final Logger LOG = LoggerFactory.getLogger(DiskSyncStorage.class);
     private static final int READ_AHEAD_BYTES = 64 << 10;
+    private static final String PROBE = "probe";
 
     private final Disk snapshots;
     private final Disk logs;
@@ -84,6 +86,12 @@ public final class DiskSyncStorage implements SyncStorage {
     /** Sets what runs when the search for a learner's history meets a damaged log. */
     public void whenDamaged(Runnable action) {
         damaged = action;
+    }
+
+    @Override
+    public void probe() throws IOException {
+        DurableFiles.replace(snapshots, PROBE, new byte[1]);
+        snapshots.delete(PROBE);
     }
 
     @Override

@@ -33,6 +33,7 @@ public final class ServerConnections implements EnsemblePort, MemberCalls {
     private final ElectionPort electionPort;
     private final QuorumPort quorumPort;
     private final VoterProbes probes;
+    private final DataDiskProbe dataDisk;
     private final IncomingCalls incomingCalls;
     private final OutgoingCalls outgoingCalls;
 
@@ -56,6 +57,7 @@ public final class ServerConnections implements EnsemblePort, MemberCalls {
         this.loop = ports.loop();
         this.encoder = ports.encoder();
         this.probes = new VoterProbes(ports);
+        this.dataDisk = new DataDiskProbe(ports);
         this.incomingCalls = new IncomingCalls(sid, loop, ports.log());
         this.outgoingCalls = new OutgoingCalls(loop, ports.quorumDialer());
         this.electionPort =
@@ -163,6 +165,11 @@ public final class ServerConnections implements EnsemblePort, MemberCalls {
     @Override
     public void probeQuorumPort(long sid, Consumer<String> problem) {
         loop.execute(() -> quorumPort.dial(sid, new QuorumPortProbe(loop, sid, problem)));
+    }
+
+    @Override
+    public void probeDataDisk(Consumer<String> problem) {
+        loop.execute(() -> dataDisk.ask(problem));
     }
 
     @Override

@@ -22,6 +22,9 @@ public interface SyncStorage {
     /** Answers the question of {@link zabra.consensus.zab.Zab#onLocated} for {@code zxid}. */
     long locate(long zxid) throws IOException;
 
+    /** Writes and deletes a file in the way in which an epoch is stored. One thread at a time. */
+    void probe() throws IOException;
+
     /** Writes the bytes that follow a SNAP, with the signature. */
     void writeState(StateImage image, OutputStream out) throws IOException;
 

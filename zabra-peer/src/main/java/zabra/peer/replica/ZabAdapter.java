@@ -55,7 +55,7 @@ public final class ZabAdapter implements EnsembleEffects {
     private final LeaseWatch leaseWatch;
     private final LeaderMoves leaderMoves;
 
-    /** Those who wait for a probe of the disk, the oldest first. */
+    /** Those who wait for a probe of the log, the oldest first. */
     private final ArrayDeque<Consumer<String>> diskProbes = new ArrayDeque<>();
 
     private final CompletableFuture<Void> resigned = new CompletableFuture<>();
@@ -167,10 +167,7 @@ public final class ZabAdapter implements EnsembleEffects {
     void performed(DurableStep step, StepResult outcome) {
         switch (step) {
             case DurableStep.AcceptedEpoch(long epoch) -> zab.onAcceptedEpochStored(epoch);
-            case DurableStep.Probe _ ->
-                    diskProbes
-                            .remove()
-                            .accept(outcome.done() ? "" : "it cannot write the file acceptedEpoch");
+            case DurableStep.Probe _ -> diskProbes.remove().accept("");
             case DurableStep.CurrentEpoch(long epoch) -> zab.onCurrentEpochStored(epoch);
             case DurableStep.Truncate(long zxid, _, _) -> {
                 transfer.truncated(zxid, outcome);
@@ -308,10 +305,18 @@ public final class ZabAdapter implements EnsembleEffects {
     @Override
     public void probe(long target, Consumer<String> problem) {
         if (target == QuorumMessage.Probe.DISK) {
+            port.probeDataDisk(found -> replica.execute(() -> probeLog(found, problem)));
+        } else {
+            port.probeQuorumPort(target, found -> replica.execute(() -> problem.accept(found)));
+        }
+    }
+
+    private void probeLog(String dataDiskProblem, Consumer<String> problem) {
+        if (dataDiskProblem.isEmpty()) {
             diskProbes.add(problem);
             journal.perform(new DurableStep.Probe());
         } else {
-            port.probeQuorumPort(target, found -> replica.execute(() -> problem.accept(found)));
+            problem.accept(dataDiskProblem);
         }
     }
 

@@ -15,9 +15,10 @@ import zabra.protocol.quorum.QuorumMessage.MoveAnswer;
 
 /** Decides which follower should lead next. */
 record Successors(Server server, Leader leader, Voters voters) {
-    /** The successors of a leader that cannot go on, the best first. */
+    /** The successors of a leader that cannot go on, the best first. All others keep up. */
     List<Learner> whenNeeded() {
-        return inOrder(this::bestWhenNeeded);
+        List<Learner> all = inOrder(this::bestWhenNeeded);
+        return all.stream().filter(each -> each.equals(all.getFirst()) || keepsUp(each)).toList();
     }
 
     private Learner bestWhenNeeded(Predicate<Learner> counts) {

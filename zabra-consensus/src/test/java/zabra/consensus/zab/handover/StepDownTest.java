@@ -299,6 +299,16 @@ final class StepDownTest {
     }
 
     @Test
+    void aLeaderThatStopsPrefersNoSuccessorThatLags() {
+        allAnswerProbes();
+        server.follower(4).owesSince = server.now - TICK;
+        resign();
+        answerProbes(only(3, 5, null));
+        waitUntilDue();
+        assertThat(server.asked()).startsWith(prepare(3, 3));
+    }
+
+    @Test
     void aLeaderThatStopsHandsOverWithoutAnyProof() {
         allAnswerProbes();
         resign();
