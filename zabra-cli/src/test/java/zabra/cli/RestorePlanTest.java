@@ -26,6 +26,7 @@ import zabra.protocol.txn.LoggedTxn;
 import zabra.protocol.txn.Txn;
 import zabra.server.ZabraServer;
 import zabra.storage.FileSystemDisk;
+import zabra.storage.NewestLog;
 import zabra.storage.Snapshots;
 import zabra.storage.TxnLog;
 import zabra.storage.TxnLogOptions;
@@ -362,6 +363,22 @@ final class RestorePlanTest {
         assertThat(succeeded(Run.of("rescue", config, "--yes", "--at", "0x100000003")))
                 .contains("zabra server " + config);
         assertThat(znodes(one)).isEqualTo(7);
+    }
+
+    @Test
+    void aMissingLogStopsRescueAndTheChecksAndIsNamedByAnExport() throws IOException {
+        FileSystemDisk disk = new FileSystemDisk(one.resolve("version-2"), false);
+        NewestLog.recordFound(disk, disk);
+        disk.delete("log.100000001");
+        String config = configOf(one);
+        String loss = "The transaction log is missing";
+
+        assertThat(refused(Run.of("rescue", config, "--dry-run"))).contains(loss, "newestLog");
+        Run checked = Run.of("server", "--check", config);
+        assertThat(checked.code()).isEqualTo(ExitCode.INVALID);
+        assertThat(checked.err()).contains(loss);
+        assertThat(Run.of("check", config).out()).contains("BLOCKING  " + loss);
+        assertThat(Run.of("export", "/", "--from", config).err()).contains(loss);
     }
 
     private String configOf(Path data) throws IOException {

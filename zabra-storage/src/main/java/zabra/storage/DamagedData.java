@@ -86,6 +86,7 @@ public final class DamagedData {
     /** The copy is complete, and is no {@link UnfinishedCopy} any more. */
     static void finish(Disk snapshots) throws IOException {
         if (snapshots.exists(MARK)) {
+            NewestLog.recordReplaced(snapshots);
             snapshots.delete(MARK);
             snapshots.syncDirectory();
         }

@@ -7,31 +7,51 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.zip.Adler32;
 import zabra.protocol.Zxid;
 
 /**
- * The file {@code newestLog} beside the snapshots. It records that a log file exists, so that a
- * start notices when the directory of the log is empty, or is another one.
+ * The file {@code newestLog} beside the snapshots. It records the newest snapshot and log file, so
+ * that a start notices when the directory of the log is empty, or is another one.
  *
- * <p>Invariant: the first transaction of the recorded file is durable. The record changes before
- * that file is truncated away. ZooKeeper and older releases do not update the record.
- *
- * @param zxid the zxid in the name of the log file
- * @param checksum of its first transaction, because a single server uses lost zxids again
+ * <p>Invariant: the first transaction of the recorded log is durable. The record changes before
+ * that log is truncated away. ZooKeeper and older releases do not update the record.
  */
-public record NewestLog(long zxid, long checksum) {
+public final class NewestLog {
     static final String NAME = "newestLog";
 
     private static final int LENGTH_MAX = 64;
+    private static final String ZXID = "([0-7]?[0-9a-f]{1,15})";
     private static final Pattern TEXT =
-            Pattern.compile("log\\.([0-7]?[0-9a-f]{1,15}) ([0-9a-f]{1,8})\n");
+            Pattern.compile("snapshot\\." + ZXID + "(?: log\\." + ZXID + " ([0-9a-f]{1,8}))?\n");
 
-    /** Is told when the first transaction of a log file is durable, before anybody else. */
-    @FunctionalInterface
-    public interface Listener {
-        void begun(NewestLog log) throws IOException;
+    /**
+     * @param log empty if the server has replaced all its files, and has logged nothing since
+     */
+    private record Recorded(long snapshot, Optional<LogStart> log) {
+        static Optional<Recorded> parse(String text) {
+            Matcher parts = TEXT.matcher(text);
+            if (!parts.matches()) {
+                return Optional.empty();
+            }
+            Optional<LogStart> log =
+                    Optional.ofNullable(parts.group(2))
+                            .map(zxid -> new LogStart(hex(zxid), hex(parts.group(3))));
+            return Optional.of(new Recorded(hex(parts.group(1)), log));
+        }
+
+        private static long hex(String digits) {
+            return Long.parseLong(digits, 16);
+        }
+
+        String text() {
+            return StorageNames.snapshot(snapshot, Snapshots.Compression.NONE)
+                    + log.map(each -> " " + each.name() + " " + Long.toHexString(each.checksum()))
+                            .orElse("")
+                    + "\n";
+        }
     }
+
+    private NewestLog() {}
 
     /** Says what is missing; empty if the directories have the recorded log, or no record. */
     public static Optional<String> findLoss(Disk snapshots, Disk logs) throws IOException {
@@ -41,35 +61,38 @@ public record NewestLog(long zxid, long checksum) {
         if (text.isEmpty() || states.isEmpty()) {
             return Optional.empty();
         }
-        Matcher parts = TEXT.matcher(text.get());
-        if (!parts.matches()) {
+        Optional<Recorded> recorded = Recorded.parse(text.get());
+        if (recorded.isEmpty()) {
             return Optional.of(
                     "The transaction log may be missing: "
                             + snapshots.describe(NAME)
                             + " should name the newest log file, but is damaged");
         }
-        NewestLog recorded =
-                new NewestLog(
-                        Long.parseLong(parts.group(1), 16), Long.parseLong(parts.group(2), 16));
         List<StorageNames.Named> files = files(logs);
-        if (recorded.isIn(logs, files, states)) {
+        long newestState = states.getFirst().zxid();
+        if (states.size() == 1 && newestState != recorded.get().snapshot()) {
+            // An older release has replaced all files by the state of a leader.
+            return Optional.empty();
+        }
+        String missing = "The transaction log is missing: " + logs.describe("");
+        if (recorded.get().log().isEmpty()) {
+            return files.isEmpty() || files.getFirst().zxid() > recorded.get().snapshot()
+                    ? Optional.empty()
+                    : Optional.of(missing + " has only the log that a leader's state has replaced");
+        }
+        LogStart log = recorded.get().log().get();
+        if (has(logs, log, files, newestState)) {
             return Optional.empty();
         }
         return Optional.of(
-                "The transaction log is missing: "
-                        + logs.describe("")
+                missing
                         + " does not have the file "
-                        + StorageNames.log(recorded.zxid)
+                        + log.name()
                         + " that this server has written"
                         + (files.isEmpty()
                                 ? ""
                                 : ". It has other log files. If a volume has come back, the newer"
                                         + " writes may be hidden below its mount point"));
-    }
-
-    /** Whether the server has recorded a log. */
-    public static boolean isRecorded(Disk snapshots) throws IOException {
-        return snapshots.exists(NAME);
     }
 
     private static List<StorageNames.Named> files(Disk logs) throws IOException {
@@ -80,75 +103,63 @@ public record NewestLog(long zxid, long checksum) {
         }
     }
 
-    private boolean isIn(Disk logs, List<StorageNames.Named> files, List<StorageNames.Named> states)
+    private static boolean has(
+            Disk logs, LogStart log, List<StorageNames.Named> files, long newestState)
             throws IOException {
-        long newestState = states.getFirst().zxid();
-        if (states.size() == 1 && newestState >= zxid) {
-            // An older release has replaced all files by the state of a leader.
+        try {
+            Optional<LogStart> found = LogStart.read(logs, log.zxid());
+            if (found.isPresent()) {
+                return found.get().equals(log);
+            }
+        } catch (StorageException damaged) {
+            // The file is there. Recovery reports the damage if it needs the file.
             return true;
         }
-        if (files.stream().anyMatch(file -> file.zxid() == zxid)) {
-            try {
-                Optional<NewestLog> found = of(logs, zxid);
-                if (found.isPresent()) {
-                    return found.get().equals(this);
-                }
-            } catch (StorageException damaged) {
-                // The file is there. Recovery reports the damage if it needs the file.
-                return true;
-            }
-        }
         Optional<StorageNames.Named> next =
-                files.stream().filter(file -> file.zxid() > zxid).findFirst();
+                files.stream().filter(file -> file.zxid() > log.zxid()).findFirst();
         if (next.isEmpty() || files.getFirst().zxid() > newestState + 1) {
             return false;
         }
-        boolean purged = files.getFirst().zxid() > zxid;
-        boolean truncated = Zxid.epoch(next.get().zxid()) > Zxid.epoch(zxid);
+        boolean purged = files.getFirst().zxid() > log.zxid();
+        boolean truncated = Zxid.epoch(next.get().zxid()) > Zxid.epoch(log.zxid());
         return purged || truncated;
     }
 
-    /**
-     * Empty if the file has no transaction.
-     *
-     * @throws StorageException if the beginning of the file is damaged
-     */
-    private static Optional<NewestLog> of(Disk logs, long zxid) throws IOException {
-        try (TxnLogReader reader = new TxnLogReader(logs, StorageNames.log(zxid))) {
-            if (!reader.isUsable()) {
-                return Optional.empty();
-            }
-            if (reader.next()) {
-                return Optional.of(of(zxid, reader.array(), reader.offset(), reader.length()));
-            }
-            LogHistory.refuseDamage(reader, reader.tail());
-            return Optional.empty();
-        } catch (NoSuchFileException purged) {
-            return Optional.empty();
-        }
+    /** Whether a later start would notice an empty directory of the log. */
+    public static boolean isRecorded(Disk snapshots) throws IOException {
+        return recorded(snapshots).isPresent();
     }
 
-    static NewestLog of(long zxid, byte[] firstTxn, int offset, int length) {
-        return new NewestLog(zxid, LogFormat.adler(new Adler32(), firstTxn, offset, length));
+    private static Optional<LogStart> recorded(Disk snapshots) throws IOException {
+        return text(snapshots).flatMap(Recorded::parse).flatMap(Recorded::log);
     }
 
-    /** Records the newest log. A server calls it after a successful recovery. */
+    /** Records the newest log, if the disk allows that. A server calls it after its recovery. */
     public static void recordFound(Disk snapshots, Disk logs) throws IOException {
-        Optional<NewestLog> newest = find(logs, Long.MAX_VALUE);
+        Optional<LogStart> newest = LogStart.newest(logs, Long.MAX_VALUE);
         if (newest.isPresent()) {
-            newest.get().advance(snapshots);
-        } else {
+            advance(snapshots, newest, false);
+        } else if (isRecorded(snapshots)) {
             forget(snapshots);
         }
     }
 
-    /** Records this log. On a full disk an older record stays, which also shows a lost log. */
-    void advance(Disk snapshots) throws IOException {
-        boolean recorded = isRecorded(snapshots);
+    /**
+     * Records the newest snapshot. On a full disk an older record stays, which also shows a lost
+     * log.
+     *
+     * @param log empty to keep the recorded one
+     * @param required whether to fail if no log is recorded afterwards
+     */
+    static void advance(Disk snapshots, Optional<LogStart> log, boolean required)
+            throws IOException {
+        Optional<LogStart> before = recorded(snapshots);
         try {
-            write(snapshots);
+            if (log.isPresent() || before.isPresent()) {
+                write(snapshots, log.or(() -> before));
+            }
         } catch (IOException e) {
-            if (!recorded) {
+            if (required && before.isEmpty()) {
                 throw e;
             }
         }
@@ -156,32 +167,27 @@ public record NewestLog(long zxid, long checksum) {
 
     /** Call it before the transactions after {@code last} are removed. */
     static void keepUpTo(Disk snapshots, Disk logs, long last) throws IOException {
-        Optional<NewestLog> newest = isRecorded(snapshots) ? find(logs, last) : Optional.empty();
+        if (recorded(snapshots).filter(log -> log.zxid() > last).isEmpty()) {
+            return;
+        }
+        Optional<LogStart> newest = LogStart.newest(logs, last);
         if (newest.isPresent()) {
-            newest.get().write(snapshots);
+            write(snapshots, newest);
         } else {
             forget(snapshots);
         }
     }
 
-    /** The newest file whose first transaction is at most {@code last}, and can be read. */
-    private static Optional<NewestLog> find(Disk logs, long last) throws IOException {
-        for (StorageNames.Named file : StorageNames.logs(logs).reversed()) {
-            try {
-                Optional<NewestLog> found =
-                        file.zxid() <= last ? of(logs, file.zxid()) : Optional.empty();
-                if (found.isPresent()) {
-                    return found;
-                }
-            } catch (StorageException damaged) {
-                // An older file also shows that the directory is the right one.
-            }
+    /** A leader's state has replaced the files. The old log may still be on another volume. */
+    static void recordReplaced(Disk snapshots) throws IOException {
+        if (!isRecorded(snapshots)) {
+            write(snapshots, Optional.empty());
         }
-        return Optional.empty();
     }
 
-    private void write(Disk snapshots) throws IOException {
-        String text = StorageNames.log(zxid) + " " + Long.toHexString(checksum) + "\n";
+    private static void write(Disk snapshots, Optional<LogStart> log) throws IOException {
+        List<StorageNames.Named> states = StorageNames.snapshots(snapshots);
+        String text = new Recorded(states.isEmpty() ? 0 : states.getFirst().zxid(), log).text();
         if (!text(snapshots).equals(Optional.of(text))) {
             DurableFiles.replace(snapshots, NAME, text.getBytes(StandardCharsets.US_ASCII));
         }

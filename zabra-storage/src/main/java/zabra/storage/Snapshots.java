@@ -6,6 +6,7 @@ import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
@@ -64,7 +65,7 @@ public final class Snapshots {
     private volatile boolean copying;
 
     /** The last log file that was begun in this generation and this process; null for none. */
-    private volatile NewestLog newestLog;
+    private volatile LogStart newestLog;
 
     /** Gets a line when the damaged files are set aside; null if there are none. */
     private volatile Consumer<String> repair;
@@ -150,7 +151,7 @@ public final class Snapshots {
                     if (shown == generation.get() && repair == null) {
                         snapshots.rename(temporary, name);
                         snapshots.syncDirectory();
-                        recordNewestLog();
+                        NewestLog.advance(snapshots, Optional.ofNullable(newestLog), false);
                         done = true;
                     }
                 } finally {
@@ -166,27 +167,23 @@ public final class Snapshots {
     }
 
     /**
-     * See {@link NewestLog.Listener}. Only the first log file is recorded at once. A later one is
-     * recorded with the next snapshot, so that writes do not wait for the disk of the snapshots.
+     * Keeps the {@link NewestLog} up to date. Only the first log file is recorded at once. A later
+     * one is recorded with the next snapshot, so that writes do not wait for the disk of the
+     * snapshots.
      */
-    public void logBegun(NewestLog log) throws IOException {
-        boolean first = newestLog == null;
-        newestLog = log;
-        if (first) {
-            lock.lock();
-            try {
-                recordNewestLog();
-            } finally {
-                lock.unlock();
+    public LogStart.Listener logListener(RecoveryOptions options) {
+        return log -> {
+            boolean first = newestLog == null;
+            newestLog = log;
+            if (first) {
+                lock.lock();
+                try {
+                    NewestLog.advance(snapshots, Optional.of(log), options.needsBothDirectories());
+                } finally {
+                    lock.unlock();
+                }
             }
-        }
-    }
-
-    private void recordNewestLog() throws IOException {
-        NewestLog log = newestLog;
-        if (log != null) {
-            log.advance(snapshots);
-        }
+        };
     }
 
     /**

@@ -49,7 +49,7 @@ public final class TxnLog implements Closeable {
 
     private final Disk disk;
     private final TxnLogOptions options;
-    private final Optional<NewestLog.Listener> listener;
+    private final Optional<LogStart.Listener> listener;
     private final Adler32 adler = new Adler32();
     private final RecordPositions positions = new RecordPositions();
 
@@ -61,7 +61,7 @@ public final class TxnLog implements Closeable {
     private boolean rollDue;
 
     /** The open file, until its first transaction is durable; otherwise null. */
-    private NewestLog unsynced;
+    private LogStart unsynced;
 
     /** Where the next piece goes: the end of what was written. */
     private long position;
@@ -86,11 +86,11 @@ public final class TxnLog implements Closeable {
     }
 
     /** The same for a server, which records its newest file. */
-    public TxnLog(Disk disk, TxnLogOptions options, NewestLog.Listener listener) {
+    public TxnLog(Disk disk, TxnLogOptions options, LogStart.Listener listener) {
         this(disk, options, Optional.of(listener));
     }
 
-    private TxnLog(Disk disk, TxnLogOptions options, Optional<NewestLog.Listener> listener) {
+    private TxnLog(Disk disk, TxnLogOptions options, Optional<LogStart.Listener> listener) {
         this.disk = disk;
         this.options = options;
         this.listener = listener;
@@ -112,7 +112,7 @@ public final class TxnLog implements Closeable {
             }
             if (file == null) {
                 openFile(zxid);
-                unsynced = NewestLog.of(zxid, payload.array(), payload.offset(), payload.length());
+                unsynced = LogStart.of(zxid, payload.array(), payload.offset(), payload.length());
             }
             positions.appended(zxid, fileName, position + buffered);
             appendRecord(payload);

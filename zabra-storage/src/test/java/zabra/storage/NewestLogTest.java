@@ -37,7 +37,7 @@ final class NewestLogTest {
 
     /** One process logs these transactions. */
     private void write(long from, long to, int dataLength) throws IOException {
-        try (TxnLog log = new TxnLog(logs, SYNCED, snapshots()::logBegun)) {
+        try (TxnLog log = new TxnLog(logs, SYNCED, snapshots().logListener(AGREED))) {
             for (long zxid = from; zxid <= to; zxid++) {
                 Histories.append(log, zxid, dataLength);
                 log.sync();
@@ -96,7 +96,7 @@ final class NewestLogTest {
         assertThat(LostLog.exists(data)).isTrue();
     }
 
-    /** The record names log.100000006. The numbers are hexadecimal. */
+    /** The record names snapshot.100000005 and log.100000006. The numbers are hexadecimal. */
     @ParameterizedTest
     @CsvSource({
         // Nothing has happened; a purge; a purge by a server that does not update the record.
@@ -119,10 +119,12 @@ final class NewestLogTest {
     })
     void theFilesShowWhetherTheLogIsLost(String states, String files, boolean lost)
             throws IOException {
+        snapshots().write(Histories.state(Zxid.of(1, 5), 0, 0));
         write(Zxid.of(1, 6), Zxid.of(1, 6), 10);
+        data = Histories.diskWith(NewestLog.NAME, Histories.bytes(data, NewestLog.NAME));
         logs = new SimulatedDisk("logs");
         for (long zxid : numbers(states)) {
-            snapshots().write(Histories.state(zxid, 0, 0));
+            data.open(StorageNames.snapshot(zxid, Snapshots.Compression.NONE)).close();
         }
         for (long zxid : numbers(files)) {
             try (TxnLog log = new TxnLog(logs, SYNCED)) {
@@ -143,7 +145,7 @@ final class NewestLogTest {
     void aLaterFileIsRecordedWithTheNextSnapshotAndNeedsNoDataDisk() throws IOException {
         Snapshots files = snapshots();
         files.write(Histories.state(0, 0, 0));
-        try (TxnLog log = new TxnLog(logs, SYNCED, files::logBegun)) {
+        try (TxnLog log = new TxnLog(logs, SYNCED, files.logListener(AGREED))) {
             Histories.append(log, 1, 10);
             log.sync();
             long operations = data.operations();
@@ -155,6 +157,44 @@ final class NewestLogTest {
         files.write(Histories.state(1, 0, 0));
         logs.delete("log.2");
         assertThat(loss()).isPresent();
+    }
+
+    @Test
+    void aLostLogIsNoticedAfterSomebodyHasDeletedTheOlderSnapshots() throws IOException {
+        begin();
+        snapshots().write(Histories.state(4, 0, 0));
+        data.delete("snapshot.0");
+        logs = new SimulatedDisk("empty");
+        assertThat(loss()).isPresent();
+    }
+
+    /** The old log may end with proposals that the leader has dropped. */
+    @Test
+    void aVolumeThatReturnsBeforeTheNextWriteIsNoticed() throws IOException {
+        begin();
+        SimulatedDisk volume = logs;
+        logs = new SimulatedDisk("empty");
+        Snapshots files = snapshots();
+        files.expectRepair(_ -> {});
+        files.install(Histories.state(3, 0, 0), true, () -> {});
+        files.admit(Histories.state(0, 0, 0));
+        assertThat(start(AGREED).lastZxid()).isEqualTo(3);
+
+        logs = volume;
+        assertThat(loss().orElseThrow()).contains("that a leader's state has replaced");
+    }
+
+    @Test
+    void withoutAnyRecordAFullDataDiskStopsOnlyTheFirstWriteWithAgreed() throws IOException {
+        begin();
+        data.delete(NewestLog.NAME);
+        data.setCapacity(0);
+        assertThat(start(AGREED).lastZxid()).isEqualTo(5);
+        try (TxnLog log =
+                new TxnLog(logs, SYNCED, snapshots().logListener(RecoveryOptions.DEFAULT))) {
+            Histories.append(log, 6, 10);
+        }
+        assertThatThrownBy(() -> write(7, 7, 10)).isInstanceOf(IOException.class);
     }
 
     @Test
@@ -219,7 +259,7 @@ final class NewestLogTest {
     /** Writes, loses whole files by truncations, and gets the state of a leader. */
     private void live(TxnLogOptions options, boolean[] hasWrite) throws IOException {
         Snapshots files = snapshots();
-        TxnLog log = new TxnLog(logs, options, files::logBegun);
+        TxnLog log = new TxnLog(logs, options, files.logListener(AGREED));
         for (long keep : new long[] {0, 1}) {
             for (long zxid = 1; zxid <= 2; zxid++) {
                 log.roll();

@@ -117,7 +117,11 @@ public final class ServerStorage {
         recovered = recoverOrAwaitRepair(recovery, replaced, events);
         durable.set(recovered.lastZxid());
         countSetAside();
-        TxnLog log = new TxnLog(logDisk, config.storage().log(), files::logBegun);
+        TxnLog log =
+                new TxnLog(
+                        logDisk,
+                        config.storage().log(),
+                        files.logListener(config.storage().recovery()));
         journal =
                 new JournalThread(
                         log,

@@ -50,7 +50,7 @@ final class MissingLogTest {
     void aRecordedLogIsMissedBeforeItsDirectoryExists() throws IOException {
         DataDirs dirs = new DataDirs(volume.resolve("data"), volume.resolve("mistyped"), true);
         create(dirs.snapshotFiles(), "snapshot.0 snapshot.5");
-        Files.writeString(dirs.snapshotFiles().resolve("newestLog"), "log.6 1f\n");
+        Files.writeString(dirs.snapshotFiles().resolve("newestLog"), "snapshot.5 log.6 1f\n");
         List<String> warnings = new ArrayList<>();
 
         assertThat(MissingLog.find(dirs).orElseThrow()).hasMessageContaining("log.6");

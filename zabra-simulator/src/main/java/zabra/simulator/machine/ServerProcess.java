@@ -130,7 +130,8 @@ final class ServerProcess {
         Memberships memberships = alone ? null : memberships(place, members, recovered.lastZxid());
         membership =
                 alone ? null : new LiveMembership(place.self(), memberships.current(), memberships);
-        TxnLog log = new TxnLog(logs, options.log().files(), snapshots::logBegun);
+        TxnLog log =
+                new TxnLog(logs, options.log().files(), snapshots.logListener(machine.recovery()));
         ReplacedData replaced = new ReplacedData(data, logs, data, machine::trace);
         DurableSteps steps =
                 new DurableSteps(

@@ -23,6 +23,7 @@ import zabra.protocol.Zxid;
 import zabra.recovery.LaterWrites;
 import zabra.recovery.SourceFacts;
 import zabra.server.config.ConfigException;
+import zabra.server.data.MissingLog;
 import zabra.storage.Backup;
 import zabra.storage.Disk;
 import zabra.storage.FileSystemDisk;
@@ -73,7 +74,7 @@ public final class Source implements Closeable {
      *
      * @param log the dataLogDir; null if it was not given
      * @param scratch where a zip archive may be unpacked
-     * @param notes is told when a read waits for a store that is away
+     * @param notes is told when a log is missing, or a read waits for a store that is away
      */
     public static Source open(
             String place, Path log, Path scratch, BackupKeys keys, Consumer<String> notes)
@@ -152,7 +153,7 @@ public final class Source implements Closeable {
             }
             case OTHER -> {
                 try {
-                    addServer(new DataLocation(path, log));
+                    addServer(new DataLocation(path, log), notes);
                 } catch (IOException e) {
                     // An empty zoo.cfg is valid if environment variables give the settings.
                     if (head.length == 0 && e.getCause() instanceof ConfigException) {
@@ -171,9 +172,9 @@ public final class Source implements Closeable {
         if (!keys.isEmpty() && ObjectStore.isStore(path)) {
             addSeries(path.toString(), notes);
         } else if (Files.isDirectory(path.resolve("version-2"))) {
-            addServer(new DataLocation(path, log));
+            addServer(new DataLocation(path, log), notes);
         } else if (absolute.endsWith("version-2")) {
-            addServer(new DataLocation(absolute.getParent(), log));
+            addServer(new DataLocation(absolute.getParent(), log), notes);
         } else if (log == null && DataLocation.holds(path, "log.")) {
             Disk disk = FileSystemDisk.forReading(path);
             addFiles(path, new StoredHistory(disk, disk));
@@ -182,7 +183,10 @@ public final class Source implements Closeable {
         }
     }
 
-    private void addServer(DataLocation location) throws IOException {
+    private void addServer(DataLocation location, Consumer<String> notes) throws IOException {
+        MissingLog.find(location.dirs())
+                .ifPresent(
+                        loss -> notes.accept(loss.problem() + ". This source lacks those writes."));
         addFiles(location.dirs().snapshotFiles(), location.history());
         cluster = location.cluster();
     }

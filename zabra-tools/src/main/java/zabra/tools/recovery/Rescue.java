@@ -21,9 +21,11 @@ import zabra.recovery.SourceFacts;
 import zabra.server.config.ConfigUpdate;
 import zabra.server.config.EnsembleConfig;
 import zabra.server.config.ServerConfig;
+import zabra.server.data.MissingLog;
 import zabra.server.ensemble.StoredMembership;
 import zabra.storage.DurableFiles;
 import zabra.storage.FileSystemDisk;
+import zabra.storage.StorageException;
 import zabra.tools.data.DataLocation;
 import zabra.tools.data.RestoreTool;
 import zabra.tools.history.Moment;
@@ -72,6 +74,10 @@ public final class Rescue {
                                         file
                                                 + " describes a standalone server, which needs no"
                                                 + " quorum"));
+        Optional<StorageException> missing = MissingLog.find(config.dirs());
+        if (missing.isPresent()) {
+            throw missing.get();
+        }
         others = OtherMembers.of(ensemble);
         checksHosts = ensemble.ports().tls().isPresent() || location.hasQuorumLogins();
         target = new RestoreTool(location, true, false);
