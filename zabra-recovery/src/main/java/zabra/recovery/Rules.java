@@ -301,7 +301,14 @@ public final class Rules {
         }
 
         Exclusion excludedBy(StoredData saved) {
-            return new Exclusion(saved.end(), new HistoryEnd(first - 1, Long.MAX_VALUE), end);
+            // The saved copy may have gone back from an earlier restore whose tree has served. Its
+            // accepted epoch then keeps the next leader above that tree, too.
+            Optional<Exclusion> earlier =
+                    saved.exclusion()
+                            .filter(each -> each.own().equals(saved.end()))
+                            .filter(each -> saved.acceptedEpoch() + 1 >= each.beforeEpoch());
+            return new Exclusion(
+                    saved.end(), new HistoryEnd(first - 1, Long.MAX_VALUE), end, earlier);
         }
     }
 

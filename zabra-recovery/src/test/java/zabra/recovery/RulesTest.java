@@ -2,6 +2,7 @@ package zabra.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
@@ -10,9 +11,11 @@ import zabra.protocol.quorum.Exclusion;
 import zabra.protocol.quorum.HistoryEnd;
 import zabra.recovery.Request.EpochChoice;
 import zabra.storage.EpochFiles.Epochs;
+import zabra.storage.ExclusionFile;
 import zabra.storage.LastWrite;
 import zabra.storage.RestoreMark;
 import zabra.storage.RestoreMark.Mode;
+import zabra.storage.SimulatedDisk;
 
 final class RulesTest {
     private static final SourceFacts SOURCE = new SourceFacts(Zxid.of(3, 5), 77, 3);
@@ -149,6 +152,41 @@ final class RulesTest {
 
         assertThat(plan.epochs()).isEqualTo(known.epochs());
         assertThat(plan.exclusion()).isEqualTo(known.exclusion());
+    }
+
+    @Test
+    void goingBackTwiceExcludesBothRestoredTreesAndNothingBetweenThem() throws IOException {
+        Plan first = (Plan) back(served(2003));
+        StoredData saved =
+                new StoredData(
+                        OLD.oldestSnapshot(),
+                        true,
+                        first.epochs(),
+                        OLD.last(),
+                        first.mark(),
+                        first.exclusion());
+        long second = Zxid.of(5000, 7);
+        StoredData data =
+                member(
+                        5001,
+                        5001,
+                        Zxid.of(5001, 1),
+                        Optional.of(new RestoreMark(second, "saved-1", Mode.NEW_EPOCH)));
+        Plan plan =
+                (Plan)
+                        decide(
+                                data,
+                                new Request.Back(
+                                        OptionalLong.of(second), Optional.of(saved), false));
+        SimulatedDisk disk = new SimulatedDisk("data");
+        new Install(disk, disk).finish(plan);
+
+        Exclusion exclusion = ExclusionFile.read(disk).orElseThrow();
+
+        assertThat(exclusion.excludes(new HistoryEnd(2003, 0))).isTrue();
+        assertThat(exclusion.excludes(new HistoryEnd(3001, 0))).isFalse();
+        assertThat(exclusion.excludes(new HistoryEnd(5001, 0))).isTrue();
+        assertThat(exclusion.excludes(new HistoryEnd(6001, 0))).isFalse();
     }
 
     @Test

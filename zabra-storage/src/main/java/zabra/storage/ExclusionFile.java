@@ -10,7 +10,8 @@ import zabra.protocol.quorum.HistoryEnd;
 
 /**
  * The file {@code exclusion} beside the snapshots. It has the five numbers of an {@link Exclusion}
- * in decimal. Only {@code zabra restore} writes it.
+ * in decimal. Only {@code zabra restore} writes it. Earlier exclusions are in {@code exclusion.1},
+ * {@code exclusion.2} and so on, which release 0.4.0 does not read.
  */
 public final class ExclusionFile {
     private static final String NAME = "exclusion";
@@ -21,22 +22,34 @@ public final class ExclusionFile {
     private ExclusionFile() {}
 
     public static boolean isName(String file) {
-        return file.equals(NAME);
+        return file.equals(NAME) || file.startsWith(NAME + ".");
     }
 
     /** Empty if the file is missing or damaged. The server then votes as ZooKeeper does. */
     public static Optional<Exclusion> read(Disk snapshots) throws IOException {
-        if (!snapshots.exists(NAME)) {
+        return read(snapshots, 0);
+    }
+
+    private static String name(int depth) {
+        return depth == 0 ? NAME : NAME + "." + depth;
+    }
+
+    private static Optional<Exclusion> read(Disk snapshots, int depth) throws IOException {
+        if (!snapshots.exists(name(depth))) {
             return Optional.empty();
         }
-        try (DiskFile file = snapshots.openForRead(NAME)) {
+        try (DiskFile file = snapshots.openForRead(name(depth))) {
             byte[] bytes = DiskFileStreams.input(file).readNBytes(LENGTH_MAX);
             Matcher text = TEXT.matcher(new String(bytes, StandardCharsets.US_ASCII));
-            return text.matches()
-                    ? Optional.of(
-                            new Exclusion(
-                                    end(text, 1), end(text, 3), Long.parseLong(text.group(5))))
-                    : Optional.empty();
+            if (!text.matches()) {
+                return Optional.empty();
+            }
+            HistoryEnd own = end(text, 1);
+            // Release 0.4.0 copies unknown files when it goes back.
+            Optional<Exclusion> earlier =
+                    read(snapshots, depth + 1).filter(each -> each.own().equals(own));
+            return Optional.of(
+                    new Exclusion(own, end(text, 3), Long.parseLong(text.group(5)), earlier));
         } catch (NumberFormatException tooLarge) {
             return Optional.empty();
         }
@@ -47,15 +60,22 @@ public final class ExclusionFile {
                 Long.parseLong(text.group(group)), Long.parseLong(text.group(group + 1)));
     }
 
-    /** The file is durable when this returns. */
+    /** The files are durable when this returns. */
     public static void write(Disk snapshots, Exclusion exclusion) throws IOException {
+        write(snapshots, exclusion, 0);
+    }
+
+    private static void write(Disk snapshots, Exclusion exclusion, int depth) throws IOException {
+        if (exclusion.earlier().isPresent()) {
+            write(snapshots, exclusion.earlier().get(), depth + 1);
+        }
         String text =
                 String.join(
                         " ",
                         text(exclusion.own()),
                         text(exclusion.after()),
                         exclusion.beforeEpoch() + "\n");
-        DurableFiles.replace(snapshots, NAME, text.getBytes(StandardCharsets.US_ASCII));
+        DurableFiles.replace(snapshots, name(depth), text.getBytes(StandardCharsets.US_ASCII));
     }
 
     private static String text(HistoryEnd end) {

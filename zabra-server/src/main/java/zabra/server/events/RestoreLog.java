@@ -71,7 +71,8 @@ public final class RestoreLog {
             LOG.warn(
                     "Server {} was not restored like this server, and has writes that this server's"
                         + " restore has not counted. This server waits for a quorum of other"
-                        + " servers. Stop server {}, and run the same zabra restore there. See \"A"
+                        + " servers. Stop server {}, and run the same zabra restore there. If the"
+                        + " restore of this server was a mistake, go back here instead. See \"A"
                         + " server was left out\" in docs/recovery.md",
                     sid,
                     sid);

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import zabra.protocol.quorum.Exclusion;
 import zabra.recovery.Decision;
 import zabra.recovery.Plan;
 import zabra.recovery.Refusal;
@@ -47,8 +48,13 @@ final class Advice {
     /** The warnings of each process, the last one first. */
     private final Map<String, List<String>> logs = new LinkedHashMap<>();
 
-    /** The exact restores during which, or during whose going back, some servers have served. */
+    /** The restores during which, or during whose going back, some servers have served. */
     private final Set<Long> interleaved = new TreeSet<>();
+
+    /**
+     * The restores from which the operator has gone back on all servers since its last incident.
+     */
+    private final Set<Long> goneBackOnAll = new TreeSet<>();
 
     Advice(
             World world,
@@ -75,13 +81,9 @@ final class Advice {
         }
     }
 
-    /** A server starts although this command has not run on all servers. */
-    void interleave(Command command) {
-        switch (command) {
-            case Command.Exact(Archive archive) -> interleaved.add(archive.lastZxid());
-            case Command.Back back when back.ofExact() -> interleaved.add(back.zxid());
-            default -> {}
-        }
+    /** A server starts although the last restore, or its going back, has not run on all servers. */
+    void interleave(long restoreZxid) {
+        interleaved.add(restoreZxid);
     }
 
     /** The operator does not look whether the servers serve, and meets the next incident. */
@@ -98,6 +100,7 @@ final class Advice {
      */
     void follow(Command wanted) throws IOException {
         counts.checked(rule(wanted));
+        goneBackOnAll.clear();
         for (int left = STEPS_MAX * machines.size(); left > 0; left--) {
             machines.forEach(Machine::start);
             if (serveWithin(PATIENCE_MILLIS)) {
@@ -174,14 +177,20 @@ final class Advice {
             // "If a quorum serves the tree that you want."
             return moveFilesAway(server);
         }
+        // "If this server's restore was a mistake, go back here."
+        if (!(command instanceof Command.Back) && !command.equals(wanted) && goBackAlone(server)) {
+            return true;
+        }
         if (runLate(excluded, command)) {
             return true;
         }
-        // "If server 2 has already gone back." That advice is for an exact restore, if servers have
-        // served between its commands.
-        return command instanceof Command.Back back
-                && interleaved.contains(back.zxid())
-                && restoreSavedCopy();
+        // "Server 2 has already gone back." The manual names two causes for this release.
+        boolean servedBetween =
+                command instanceof Command.Back back
+                        && interleaved.contains(back.zxid())
+                        && (back.ofExact() || excluded.hasServedSinceCommand());
+        boolean waitedBefore = server.data().exclusion().flatMap(Exclusion::earlier).isPresent();
+        return (servedBetween || waitedBefore) && giveUp(server);
     }
 
     /** "Leader 1 lacks data that this server has." */
@@ -190,16 +199,25 @@ final class Advice {
         if (server.data().mark().filter(mark -> mark.isLast(lastZxid)).isPresent()) {
             // "Decide which tree you want."
             Command own = server.lastCommand().orElseThrow();
-            if (own.equals(wanted) && restoreAgain(server, own)) {
-                return true;
-            }
-            return run(server, new Command.Back(lastZxid, own instanceof Command.Exact, false));
+            return (own.equals(wanted) && restoreAgain(server, own)) || goBackAlone(server);
         }
         Optional<Command> others = leader.lastCommand();
         if (others.isPresent() && runLate(server, others.get())) {
             return true;
         }
         // "If this server has already run that command."
+        return giveUp(server);
+    }
+
+    private boolean goBackAlone(Terminal server) throws IOException {
+        boolean ofExact = server.lastCommand().orElseThrow() instanceof Command.Exact;
+        return run(
+                server,
+                new Command.Back(server.data().mark().orElseThrow().zxid(), ofExact, false));
+    }
+
+    /** "Let this server copy the leader's tree. If no quorum serves, go on with all servers." */
+    private boolean giveUp(Terminal server) throws IOException {
         return machines.stream().anyMatch(Machine::isLeading)
                 ? moveFilesAway(server)
                 : restoreOneServer();
@@ -276,6 +294,10 @@ final class Advice {
 
     /** "Otherwise stop all servers, and go back on the others." */
     private boolean goBackOnAll(Command.Back command) throws IOException {
+        if (!goneBackOnAll.add(command.zxid())) {
+            // The server has since copied a tree from servers that had all gone back.
+            return false;
+        }
         terminals.stopAll();
         for (Terminal terminal : terminals.shuffled()) {
             if (terminals.type(terminal, command) instanceof Refusal.NoWayBack) {

@@ -192,7 +192,9 @@ public final class Operator {
         boolean oneAtATime = dice.oneIn(4);
         List<Machine> changed = typeOnEach(command, oneAtATime);
         if (oneAtATime || changed.size() < machines.size()) {
-            advice.interleave(command);
+            Optional<Command.Back> undo =
+                    command instanceof Command.Back back ? Optional.of(back) : terminals.back();
+            undo.ifPresent(back -> advice.interleave(back.zxid()));
         }
         boolean isBack = command instanceof Command.Back;
         if (!isBack && !changed.isEmpty() && dice.oneIn(5)) {

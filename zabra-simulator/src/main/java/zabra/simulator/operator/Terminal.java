@@ -83,6 +83,12 @@ final class Terminal {
         return Optional.ofNullable(lastCommand);
     }
 
+    /** Whether the server has logged a transaction since the last command. */
+    boolean hasServedSinceCommand() throws IOException {
+        StoredData data = data();
+        return data.exclusion().filter(each -> each.own().zxid() != data.lastZxid()).isPresent();
+    }
+
     /** The saved copy from before the last restore; empty if the server has none. */
     Optional<Archive> lastWayBack() throws IOException {
         SimulatedDisk copy = savedCopies.get(wayBack);
