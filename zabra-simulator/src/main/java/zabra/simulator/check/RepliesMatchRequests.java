@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import zabra.peer.tenant.LimitText;
 import zabra.protocol.ErrorCode;
+import zabra.protocol.JuteReader;
 import zabra.protocol.KeeperFlags;
 import zabra.protocol.OpCode;
 import zabra.protocol.Zxid;
@@ -49,8 +50,18 @@ final class RepliesMatchRequests implements Check {
         this.linearizable = linearizable;
     }
 
+    /** A read-only server also applies limits that were never committed. */
+    @Override
+    public void appending(Ledger ledger, long zxid, byte[] txn) {
+        noteLimits(LoggedTxn.read(new JuteReader().wrap(txn, 0, txn.length)));
+    }
+
     @Override
     public void delivered(long zxid, LoggedTxn txn) {
+        noteLimits(txn);
+    }
+
+    private void noteLimits(LoggedTxn txn) {
         if (txn.txn() instanceof Txn.WithData write && write.path().equals(LimitText.PATH)) {
             String text = new String(write.data().toByteArray(), StandardCharsets.UTF_8);
             limitsWatches |= text.contains("watches=");
