@@ -224,10 +224,9 @@ public final class Rules {
         return switch (mark.mode()) {
             case EXACT -> true;
             case NEW_EPOCH -> false;
-            // Only an archive brings a snapshot from before the restored zxid. And a wrong new
-            // epoch
-            // would exclude the old data, so that mode needs a gap which missed elections do not
-            // explain.
+            // Only an archive brings a snapshot from before the restored zxid. A wrong guess for a
+            // new epoch would exclude the old data, so that mode needs a gap which missed
+            // elections do not explain.
             case UNKNOWN ->
                     data.oldestSnapshot().orElse(mark.zxid()) < mark.zxid()
                             || Zxid.epoch(mark.zxid()) < saved.currentEpoch() + EPOCH_SPREAD;
