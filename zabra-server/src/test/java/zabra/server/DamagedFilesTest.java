@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -203,6 +204,25 @@ final class DamagedFilesTest {
         }
         Files.delete(data(1).resolve("lostLog"));
         await(() -> !word(1, "safe").contains("server-log-lost"));
+    }
+
+    @Test
+    void anOldLogThatComesBackIsNotReplayedOnAnotherHistory() throws Exception {
+        settings.remove("db.autocreate=agreed");
+        begin(1);
+        stop();
+        Path old = Files.move(data(1).resolve("log.1"), directory.resolve("old"));
+        start(1);
+        try (WireClient client = WireClient.open(ports.getFirst())) {
+            assertThat(client.create("/other", "data")).isZero();
+        }
+        stop();
+        // This start writes a snapshot of the new history.
+        start(1);
+        stop();
+        Files.move(old, data(1).resolve("log.1"), StandardCopyOption.REPLACE_EXISTING);
+
+        assertThatThrownBy(() -> start(1)).hasMessageContaining("Keep both logs");
     }
 
     private void loseLog(int sid) throws IOException {

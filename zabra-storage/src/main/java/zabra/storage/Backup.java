@@ -97,7 +97,8 @@ public final class Backup {
                             + " back up another server");
         }
         NewestLog.findLoss(snapshots, logs)
-                .ifPresent(loss -> warnings.accept(loss + ". The archive lacks those writes"));
+                .ifPresent(loss ->
+                        warnings.accept(loss.problem() + ". The archive lacks those writes"));
         EpochFiles.Epochs before = EpochFiles.peek(snapshots);
         if (running && before.accepted() != before.current()) {
             throw new StorageException(

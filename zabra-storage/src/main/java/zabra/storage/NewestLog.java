@@ -19,6 +19,7 @@ import zabra.protocol.Zxid;
 public final class NewestLog {
     static final String NAME = "newestLog";
 
+    private static final String PAGE = " \"A lost log\" in docs/operations.md";
     private static final int LENGTH_MAX = 64;
     private static final String ZXID = "([0-7]?[0-9a-f]{1,15})";
     private static final Pattern TEXT =
@@ -53,8 +54,12 @@ public final class NewestLog {
 
     private NewestLog() {}
 
-    /** Says what is missing; empty if the directories have the recorded log, or no record. */
-    public static Optional<String> findLoss(Disk snapshots, Disk logs) throws IOException {
+    /**
+     * Says what is missing, and what to do; empty if the directories have the recorded log, or no
+     * record.
+     */
+    public static Optional<StorageException> findLoss(Disk snapshots, Disk logs)
+            throws IOException {
         // A running server creates the log before the record, so the record is read first.
         Optional<String> text = text(snapshots);
         List<StorageNames.Named> states = StorageNames.snapshots(snapshots);
@@ -64,9 +69,11 @@ public final class NewestLog {
         Optional<Recorded> recorded = Recorded.parse(text.get());
         if (recorded.isEmpty()) {
             return Optional.of(
-                    "The transaction log may be missing: "
-                            + snapshots.describe(NAME)
-                            + " should name the newest log file, but is damaged");
+                    lost(
+                            "The transaction log may be missing: "
+                                    + snapshots.describe(NAME)
+                                    + " should name the newest log file, but is damaged",
+                            snapshots));
         }
         List<StorageNames.Named> files = files(logs);
         long newestState = states.getFirst().zxid();
@@ -74,25 +81,51 @@ public final class NewestLog {
             // An older release has replaced all files by the state of a leader.
             return Optional.empty();
         }
-        String missing = "The transaction log is missing: " + logs.describe("");
-        if (recorded.get().log().isEmpty()) {
-            return files.isEmpty() || files.getFirst().zxid() > recorded.get().snapshot()
-                    ? Optional.empty()
-                    : Optional.of(missing + " has only the log that a leader's state has replaced");
-        }
-        LogStart log = recorded.get().log().get();
-        if (has(logs, log, files, newestState)) {
+        Optional<LogStart> log = recorded.get().log();
+        boolean present =
+                log.isPresent()
+                        ? has(logs, log.get(), files, newestState)
+                        : files.isEmpty() || files.getFirst().zxid() > recorded.get().snapshot();
+        if (present) {
             return Optional.empty();
         }
+        String missing = "The transaction log is missing: " + logs.describe("");
+        if (files.isEmpty()) {
+            return Optional.of(
+                    lost(
+                            missing
+                                    + " has no log file. This server had written "
+                                    + log.orElseThrow().name()
+                                    + ", and its newest snapshot ends at "
+                                    + Zxid.toString(newestState),
+                            snapshots));
+        }
         return Optional.of(
-                missing
-                        + " does not have the file "
-                        + log.name()
-                        + " that this server has written"
-                        + (files.isEmpty()
-                                ? ""
-                                : ". It has other log files. If a volume has come back, the newer"
-                                        + " writes may be hidden below its mount point"));
+                new StorageException(
+                        StorageException.Kind.WITHOUT_LOG,
+                        missing
+                                + " has log files, but "
+                                + log.map(each ->
+                                                "not the "
+                                                        + each.name()
+                                                        + " that this server has written")
+                                        .orElse("a leader's state has replaced them"),
+                        ". If a volume has come back, the newer writes may be hidden below its"
+                                + " mount point. Keep both logs, and see"
+                                + PAGE,
+                        null));
+    }
+
+    private static StorageException lost(String problem, Disk snapshots) {
+        return new StorageException(
+                StorageException.Kind.WITHOUT_LOG,
+                problem,
+                ". If dataLogDir is wrong or not mounted, correct that. If the log is lost for"
+                        + " good, and no quorum has a log, stop all servers, delete "
+                        + snapshots.describe(NAME)
+                        + ", and go on from the server with the newest data. See"
+                        + PAGE,
+                null);
     }
 
     private static List<StorageNames.Named> files(Disk logs) throws IOException {
@@ -134,8 +167,16 @@ public final class NewestLog {
         return text(snapshots).flatMap(Recorded::parse).flatMap(Recorded::log);
     }
 
-    /** Records the newest log, if the disk allows that. A server calls it after its recovery. */
+    /**
+     * Records the newest log, if the disk allows that. A server calls it when it has decided to go
+     * on with what it has recovered. If the recorded log is not there, a {@link LostLog} says so.
+     */
     public static void recordFound(Disk snapshots, Disk logs) throws IOException {
+        Optional<StorageException> loss = findLoss(snapshots, logs);
+        if (loss.isPresent()) {
+            LostLog.write(snapshots, loss.get().problem());
+            forget(snapshots);
+        }
         Optional<LogStart> newest = LogStart.newest(logs, Long.MAX_VALUE);
         if (newest.isPresent()) {
             advance(snapshots, newest, false);

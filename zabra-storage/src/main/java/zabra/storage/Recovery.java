@@ -96,40 +96,21 @@ public final class Recovery {
         removeLeftovers(logs);
         DamagedData.refuseUnfinished(snapshots);
         StateInstallation.complete(snapshots, logs);
-        refuseLostSnapshots();
-        Optional<String> loss = NewestLog.findLoss(snapshots, logs);
-        if (loss.isPresent() && options.needsBothDirectories()) {
-            throw withoutLog(loss.get(), snapshots);
+        if (options.needsBothDirectories()) {
+            refuseLostSnapshots();
+            Optional<StorageException> loss = NewestLog.findLoss(snapshots, logs);
+            if (loss.isPresent()) {
+                throw loss.get();
+            }
         }
         Recovered recovered = read(target, isInitializeAllowed());
-        if (loss.isPresent()) {
-            LostLog.write(snapshots, loss.get());
-            NewestLog.forget(snapshots);
-        }
         removeInitialize();
         return recovered;
     }
 
-    /**
-     * The failure for a log that is lost, with what to do.
-     *
-     * @param loss see {@link NewestLog#findLoss}
-     */
-    public static StorageException withoutLog(String loss, Disk snapshots) {
-        return new StorageException(
-                StorageException.Kind.WITHOUT_LOG,
-                loss,
-                ". If dataLogDir is wrong or not mounted, correct that. Only if no server has its"
-                        + " log any more, go on without the lost writes: delete "
-                        + snapshots.describe(NewestLog.NAME)
-                        + ". See \"A lost log\" in docs/operations.md",
-                null);
-    }
-
     /** Even with its whole log, such a member has forgotten which epochs it has accepted. */
     private void refuseLostSnapshots() throws IOException {
-        if (options.needsBothDirectories()
-                && !options.trustEmpty()
+        if (!options.trustEmpty()
                 && StorageNames.snapshots(snapshots).isEmpty()
                 && StorageNames.logs(logs).stream().anyMatch(log -> Zxid.epoch(log.zxid()) > 0)
                 && EpochFiles.peek(snapshots).current() == 0) {

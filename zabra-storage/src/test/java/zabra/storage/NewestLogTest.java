@@ -22,7 +22,7 @@ final class NewestLogTest {
     private SimulatedDisk logs = new SimulatedDisk("logs");
 
     private Optional<String> loss() throws IOException {
-        return NewestLog.findLoss(data, logs);
+        return NewestLog.findLoss(data, logs).map(StorageException::getMessage);
     }
 
     private Recovery.Recovered start(RecoveryOptions options) throws IOException {
@@ -181,7 +181,7 @@ final class NewestLogTest {
         assertThat(start(AGREED).lastZxid()).isEqualTo(3);
 
         logs = volume;
-        assertThat(loss().orElseThrow()).contains("that a leader's state has replaced");
+        assertThat(loss().orElseThrow()).contains("a leader's state has replaced them");
     }
 
     @Test

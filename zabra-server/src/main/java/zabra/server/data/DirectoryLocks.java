@@ -41,9 +41,8 @@ public final class DirectoryLocks implements Closeable {
                 .ifPresent(loss ->
                         warnings.accept(
                                 loss.problem()
-                                        + ". If dataLogDir is wrong or not mounted, stop the server"
-                                        + " and correct that. See \"A lost log\" in"
-                                        + " docs/operations.md"));
+                                        + ". Check dataLogDir and its volume, and see \"A lost"
+                                        + " log\" in docs/operations.md"));
         DirectoryLocks taken = new DirectoryLocks();
         boolean done = false;
         try {

@@ -10,7 +10,6 @@ import zabra.protocol.Zxid;
 import zabra.server.config.DataDirs;
 import zabra.storage.FileSystemDisk;
 import zabra.storage.NewestLog;
-import zabra.storage.Recovery;
 import zabra.storage.StorageException;
 import zabra.storage.StoredHistory;
 
@@ -23,9 +22,9 @@ public final class MissingLog {
         if (!canList(dirs)) {
             return Optional.empty();
         }
-        FileSystemDisk snapshots = FileSystemDisk.forReading(dirs.snapshotFiles());
-        return NewestLog.findLoss(snapshots, FileSystemDisk.unchecked(dirs.logFiles()))
-                .map(loss -> Recovery.withoutLog(loss, snapshots));
+        return NewestLog.findLoss(
+                FileSystemDisk.forReading(dirs.snapshotFiles()),
+                FileSystemDisk.unchecked(dirs.logFiles()));
     }
 
     /**

@@ -156,7 +156,13 @@ public final class ServerStorage {
                     () -> replaced.save("The file \"copying\" marks the data as incomplete"));
             RecoveredState state = new RecoveredState(tree, config.tree().tree().digest());
             Recovery.Recovered found = recover(recovery, state);
-            events.countDigestMismatches(state.finish());
+            long mismatches = state.finish();
+            Optional<StorageException> loss = NewestLog.findLoss(snapshotDisk, logDisk);
+            if (mismatches > 0 && loss.isPresent()) {
+                // The snapshot and this log are of two histories. That tree has never existed.
+                throw loss.get();
+            }
+            events.countDigestMismatches(mismatches);
             stats.snapshotsDamaged(state.damagedSnapshots());
             NewestLog.recordFound(snapshotDisk, logDisk);
             if (found.lastZxid() < 0) {

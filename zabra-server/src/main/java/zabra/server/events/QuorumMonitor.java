@@ -163,7 +163,8 @@ public final class QuorumMonitor {
                     missing.add(
                             about(
                                     other,
-                                    "it does not vote: it has no data, or waits after a restore"));
+                                    "it does not vote: it has no data or no log, or waits after a"
+                                            + " restore"));
                 }
             } else {
                 missing.add(about(other, other.problem()));

@@ -146,8 +146,8 @@ class QuorumMonitorTest {
         watch.voted(3, false);
         assertThat(watch.whyIdle())
                 .endsWith(
-                        "Server 3 (10.0.0.3:3888): it does not vote: it has no data, or waits after"
-                                + " a restore.");
+                        "Server 3 (10.0.0.3:3888): it does not vote: it has no data or no log, or"
+                                + " waits after a restore.");
         watch.voted(3, true);
         assertThat(watch.whyIdle()).doesNotContain("Server 3");
     }

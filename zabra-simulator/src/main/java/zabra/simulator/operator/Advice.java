@@ -230,7 +230,7 @@ final class Advice {
         return true;
     }
 
-    /** "It does not vote: it has no data, or waits after a restore." */
+    /** "It does not vote: it has no data or no log, or waits after a restore." */
     private boolean onNoQuorum(Command wanted) throws IOException {
         List<Machine> withData = new ArrayList<>();
         for (Terminal terminal : terminals.all()) {

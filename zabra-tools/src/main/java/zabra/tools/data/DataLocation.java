@@ -143,6 +143,13 @@ public record DataLocation(Path place, Path log) {
             return false;
         }
         Path given = dirs.logFiles().equals(dirs.snapshotFiles()) ? snapshots : dirs.logFiles();
+        if (Files.notExists(given) && given.toAbsolutePath().normalize().equals(noted.get())) {
+            throw new IOException(
+                    "the directory of the transaction log is missing: "
+                            + noted.get()
+                            + ". Mount its volume. If the log is lost for good, create that"
+                            + " directory, and see \"A lost log\" in docs/operations.md");
+        }
         if (!Files.isDirectory(given) || !given.toRealPath().equals(noted.get())) {
             throw new IOException(
                     "the server of "
