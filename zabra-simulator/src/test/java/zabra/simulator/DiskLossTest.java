@@ -36,18 +36,7 @@ class DiskLossTest {
     @Tag("slow")
     @Test
     void aServerThatVotesWithoutItsLogIsFound() {
-        Tampering recordsNothing =
-                new Tampering() {
-                    @Override
-                    public Disk disk(Disk disk) {
-                        return new DelegatingDisk(disk) {
-                            @Override
-                            public boolean exists(String name) throws IOException {
-                                return !name.equals("newestLog") && super.exists(name);
-                            }
-                        };
-                    }
-                };
+        Tampering recordsNothing = PlantedMemberBugsTest.forgetting("newestLog"::equals);
         new BugSearch(recordsNothing, 3, 200).by("what was synced comes back");
     }
 

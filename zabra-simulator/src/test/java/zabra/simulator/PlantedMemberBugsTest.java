@@ -82,7 +82,7 @@ class PlantedMemberBugsTest {
     }
 
     /** A disk that loses these files when the process ends. */
-    private static Tampering forgetting(Predicate<String> files) {
+    static Tampering forgetting(Predicate<String> files) {
         return new Tampering() {
             @Override
             public Disk disk(Disk disk) {
