@@ -12,7 +12,7 @@ import zabra.interop.server.Await;
 final class PartialRestoreTest extends ServersToRestore {
     /** The servers then know that the transactions after the moment were committed. */
     private void beginAnotherEpoch() throws Exception {
-        start(1, 2, 3);
+        startAndAwaitAll();
         create(1, "/d");
         assertServe(List.of("a", "b", "c", "d"), 1, 2, 3);
         stopAll();

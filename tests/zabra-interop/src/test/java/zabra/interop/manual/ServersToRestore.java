@@ -40,7 +40,7 @@ abstract class ServersToRestore extends ThreeServers {
         appender.start();
         logger.addAppender(appender);
         logger.setLevel(Level.WARN);
-        start(1, 2, 3);
+        startAndAwaitAll();
         try (ZabraClient client = client(1)) {
             first = Zxid.toString(client.create("/a", null).await().stat().czxid());
             second = Zxid.toString(client.create("/b", null).await().stat().czxid());

@@ -13,6 +13,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 import zabra.client.ZabraClient;
+import zabra.interop.server.Await;
+import zabra.interop.server.FourLetterWord;
 import zabra.interop.server.JavaCommand;
 import zabra.interop.server.OwnPorts;
 import zabra.interop.server.ServerKind;
@@ -140,6 +142,17 @@ abstract class ThreeServers {
                         + place(sid).resolve("data")
                         + "\n"
                         + lines);
+    }
+
+    /** A server that joined after the first writes could get a snapshot, and lack their log. */
+    void startAndAwaitAll() throws Exception {
+        start(1, 2, 3);
+        for (ZabraServer server : running.values()) {
+            Await.until(
+                    "all servers serve",
+                    TIMEOUT,
+                    () -> FourLetterWord.ask(server.clientPort(), "srvr").contains("Mode:"));
+        }
     }
 
     void start(int... sids) throws Exception {
