@@ -53,7 +53,9 @@ final class RepliesMatchRequests implements Check {
     /** A read-only server also applies limits that were never committed. */
     @Override
     public void appending(Ledger ledger, long zxid, byte[] txn) {
-        noteLimits(LoggedTxn.read(new JuteReader().wrap(txn, 0, txn.length)));
+        if (new String(txn, StandardCharsets.ISO_8859_1).contains(LimitText.PATH)) {
+            noteLimits(LoggedTxn.read(new JuteReader().wrap(txn, 0, txn.length)));
+        }
     }
 
     @Override
