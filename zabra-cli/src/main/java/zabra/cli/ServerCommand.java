@@ -73,7 +73,7 @@ final class ServerCommand extends Subcommand {
             names = "--set",
             paramLabel = "KEY=VALUE",
             description = "Set a key of zoo.cfg, overriding the file. May be repeated.")
-    private final List<String> overrides = new ArrayList<>();
+    private List<String> overrides = new ArrayList<>();
 
     @Option(
             names = "--until-eof",

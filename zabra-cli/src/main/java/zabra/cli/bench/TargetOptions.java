@@ -16,7 +16,7 @@ final class TargetOptions {
             names = {"-c", "--connect"},
             paramLabel = "HOST:PORT",
             description = "The same as --server. May be repeated.")
-    private final List<String> connect = new ArrayList<>();
+    private List<String> connect = new ArrayList<>();
 
     @Option(
             names = "--session-timeout",

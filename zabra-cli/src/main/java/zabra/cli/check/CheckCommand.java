@@ -84,7 +84,7 @@ public final class CheckCommand extends Subcommand {
             names = "--set",
             paramLabel = "KEY=VALUE",
             description = "Set a key of zoo.cfg, overriding the file. May be repeated.")
-    private final List<String> overrides = new ArrayList<>();
+    private List<String> overrides = new ArrayList<>();
 
     @Option(
             names = "--offline",
@@ -106,7 +106,7 @@ public final class CheckCommand extends Subcommand {
             split = ",",
             description =
                     "Treat these unknown findings as warnings, because you have checked them.")
-    private final Set<String> accepted = new TreeSet<>();
+    private Set<String> accepted = new TreeSet<>();
 
     /** It checks what clients see, so it has no local access. */
     @Mixin

@@ -64,7 +64,7 @@ public final class StatusCommand extends Subcommand {
             description =
                     "Do not count these warnings and unknown findings. The key status.accept does"
                             + " the same for everybody.")
-    private final Set<String> accepted = new TreeSet<>();
+    private Set<String> accepted = new TreeSet<>();
 
     /** The server of a zoo.cfg may be stopped or frozen, so the command must work without it. */
     @Mixin

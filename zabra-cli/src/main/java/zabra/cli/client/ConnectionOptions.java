@@ -74,7 +74,7 @@ public final class ConnectionOptions {
             description =
                     "Log in, for example with digest:super:PASSWORD. Other users of this machine"
                             + " can see the password in the list of processes.")
-    private final List<String> auth = new ArrayList<>();
+    private List<String> auth = new ArrayList<>();
 
     @Option(
             names = "--auth-file",

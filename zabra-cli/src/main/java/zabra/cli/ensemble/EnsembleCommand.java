@@ -73,7 +73,7 @@ public final class EnsembleCommand extends Subcommand {
             description =
                     "The number of a member, or the line of a new server as zoo.cfg has it, in"
                             + " quotes. A zoo.cfg at the end is the same as --local.")
-    private final List<String> words = new ArrayList<>();
+    private List<String> words = new ArrayList<>();
 
     /** This command finds the zoo.cfg among its words. */
     @Mixin

@@ -36,7 +36,7 @@ final class SearchOptions {
             paramLabel = "PATH",
             converter = PathConverter.class,
             description = "Only changes of this znode and below it. May be repeated.")
-    private final List<String> paths = new ArrayList<>();
+    private List<String> paths = new ArrayList<>();
 
     @Option(
             names = "--since",
@@ -57,7 +57,7 @@ final class SearchOptions {
             paramLabel = "ID",
             converter = SessionIdConverter.class,
             description = "Only this session, such as 0x100007a3c2f0001. May be repeated.")
-    private final Set<Long> sessions = new HashSet<>();
+    private Set<Long> sessions = new HashSet<>();
 
     @Option(
             names = "--kind",
@@ -65,7 +65,7 @@ final class SearchOptions {
             split = ",",
             description =
                     "Only these kinds: create, delete, set, acl, reconfig, open, close, error.")
-    private final Set<Change.Kind> kinds = new HashSet<>();
+    private Set<Change.Kind> kinds = new HashSet<>();
 
     @Option(
             names = {"-f", "--follow"},

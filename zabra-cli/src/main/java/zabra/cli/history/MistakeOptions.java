@@ -37,7 +37,7 @@ final class MistakeOptions {
             description =
                     "Take back the run of deletes that begins at this zxid, the deletes of the"
                             + " session with this id, or all candidates. May be repeated.")
-    private final List<String> accidents = new ArrayList<>();
+    private List<String> accidents = new ArrayList<>();
 
     @Option(
             names = "--session",
