@@ -33,7 +33,7 @@ public final class PeerLimits {
         List<String> warnings = new ArrayList<>();
         RequestConfig requests = config.requests();
         String risk = " for a heap of " + (heapBytes >> 20) + " MiB: clients could fill it. ";
-        long budget = MemoryLimits.budgetOf(heapBytes, lanes(config));
+        long budget = MemoryLimits.budgetOf(heapBytes, lanes(config, heapBytes));
         if (requests.memory().budgetBytes() > budget) {
             warnings.add("memory.budgetBytes is too large" + risk + "The default is " + budget);
         }
@@ -123,19 +123,25 @@ public final class PeerLimits {
         return memory(config, ServerEnvironment.system()).storedBytesMax();
     }
 
-    static int lanes(ServerConfig config) {
+    static long heapBytes(ServerEnvironment environment) {
+        return Math.min(environment.heapBytes(), Runtime.getRuntime().maxMemory());
+    }
+
+    static int lanes(ServerConfig config, long heapBytes) {
         return EventLoops.count(
-                config.connections().eventLoops(), Runtime.getRuntime().availableProcessors());
+                config.connections().eventLoops(),
+                Runtime.getRuntime().availableProcessors(),
+                heapBytes);
     }
 
     static MemoryLimits memory(ServerConfig config, ServerEnvironment environment) {
         RequestConfig requests = config.requests();
         MemoryConfig memory = requests.memory();
-        long heap = Math.min(environment.heapBytes(), Runtime.getRuntime().maxMemory());
+        long heap = heapBytes(environment);
         long budget =
                 memory.budgetBytes() > 0
                         ? Math.min(memory.budgetBytes(), heap)
-                        : MemoryLimits.budgetOf(heap, lanes(config));
+                        : MemoryLimits.budgetOf(heap, lanes(config, heap));
         // A leader closes the link if identities are longer than a packet. UTF-8 can double them.
         long identitiesMax = ((long) requests.frameBytesMax() + requests.recordBytesExtra()) / 2;
         return new MemoryLimits(

@@ -140,7 +140,7 @@ public final class ZabraServer implements AutoCloseable {
                 new X509AuthProvider(config.auth().x509SuperUser(), config.auth().altNamePattern());
         Acls acls = AuthProviders.acls(config.auth(), x509, disks.tree(), lock, events::meant);
         peer = newPeer(lock, acls, memory);
-        loops = new EventLoops(peer, PeerLimits.lanes(config));
+        loops = new EventLoops(peer, PeerLimits.lanes(config, PeerLimits.heapBytes(environment)));
         parts.push(loops::stop);
         if (member != null) {
             parts.push(member::stop);

@@ -37,6 +37,8 @@ import zabra.peer.stats.LaneStats;
  * else NIO.
  */
 public final class EventLoops {
+    /** The default number of loops takes at most a 64th of the heap from the memory budget. */
+    private static final long HEAP_BYTES_PER_LOOP = 128L << 20;
 
     private final MultiThreadIoEventLoopGroup group;
     private final MultiThreadIoEventLoopGroup acceptor;
@@ -95,12 +97,15 @@ public final class EventLoops {
     /**
      * The number of event loops. One core is left for the replica and log threads. With a loop on
      * each core, the threads displace each other, and every wake-up finds fewer ready sockets,
-     * which makes each of them more expensive.
+     * which makes each of them more expensive. The heap bounds the number, so that a server holds
+     * about the same tree on a machine with many cores.
      *
      * @param wanted by the configuration; 0 if it does not say
      */
-    public static int count(int wanted, int cores) {
-        return wanted > 0 ? wanted : Math.max(1, cores - 1);
+    public static int count(int wanted, int cores, long heapBytes) {
+        return wanted > 0
+                ? wanted
+                : Math.clamp(heapBytes / HEAP_BYTES_PER_LOOP, 1, Math.max(1, cores - 1));
     }
 
     /** Turns off Netty's leak detection in the whole JVM. Only the launcher may call this. */

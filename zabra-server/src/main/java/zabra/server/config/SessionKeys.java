@@ -42,7 +42,8 @@ final class SessionKeys {
             KEYS.prefixed("nio.numSelectorThreads", whole(0, 1024, ""), CLIENTS.eventLoops())
                     .means(
                             "threads that serve the clients' sockets and answer reads; 0: one less"
-                                    + " than there are cores, at least one");
+                                    + " than there are cores, but at most one for each 128 MiB of"
+                                    + " heap, and at least one");
 
     static final Applied<Boolean> LOCAL_SESSIONS =
             KEYS.plain("localSessionsEnabled", trueOrFalse(), false)
