@@ -8,6 +8,7 @@ import zabra.server.config.ServerConfig;
 import zabra.server.data.DataVolumes;
 import zabra.server.data.DirectoryIdentity;
 import zabra.server.data.DiskFactory;
+import zabra.server.ensemble.LoopbackPorts;
 import zabra.server.ensemble.StoredMembership;
 import zabra.server.ports.ServerLogins;
 import zabra.server.run.ServerExit;
@@ -37,6 +38,7 @@ public record StartInputs(ServerConfig config, ServerLogins logins) {
         StartInputs inputs = read(config, FileSystemDisk::new, warnings, warnings);
         if (inputs.config.ensemble().isPresent()) {
             SharedPorts.check(inputs.config.ensemble().get());
+            LoopbackPorts.warning(inputs.config.ensemble().get()).ifPresent(warnings);
         }
         return inputs;
     }

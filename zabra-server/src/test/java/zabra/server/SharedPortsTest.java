@@ -1,10 +1,12 @@
 package zabra.server;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -60,5 +62,15 @@ final class SharedPortsTest {
             throws Exception {
         ServerConfig config = config(first, second, everywhere);
         assertThatCode(() -> StartInputs.check(config, _ -> {})).doesNotThrowAnyException();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 1", "true, 0"})
+    void theChecksWarnOfPortsThatOnlyThisMachineReaches(boolean everywhere, int count)
+            throws Exception {
+        List<String> warnings = new ArrayList<>();
+        StartInputs.check(
+                config("127.0.1.1:2888:3888", "192.0.2.2:2888:3888", everywhere), warnings::add);
+        assertThat(warnings).filteredOn(text -> text.contains("loopback")).hasSize(count);
     }
 }

@@ -36,6 +36,11 @@ public final class MembershipFiles {
      */
     public record Stored(String file, long version, String current, Optional<String> next) {}
 
+    /** The name of the file that has this version of the members. */
+    public static String name(long version) {
+        return PREFIX + Long.toHexString(version);
+    }
+
     /** Reads the files; empty if there are none. */
     public Optional<Stored> read() throws IOException {
         List<Long> versions = versions();
@@ -43,7 +48,7 @@ public final class MembershipFiles {
             return Optional.empty();
         }
         long version = versions.getLast();
-        String file = PREFIX + Long.toHexString(version);
+        String file = name(version);
         return Optional.of(
                 new Stored(
                         disk.describe(file),
@@ -88,7 +93,7 @@ public final class MembershipFiles {
      * @param next the text of the proposed membership, with its version
      */
     public void write(long version, String current, Optional<String> next) throws IOException {
-        String file = PREFIX + Long.toHexString(version);
+        String file = name(version);
         if (!disk.exists(file)) {
             write(file, current);
         }
@@ -99,7 +104,7 @@ public final class MembershipFiles {
         }
         List<Long> versions = versions();
         for (long old : versions.subList(0, Math.max(0, versions.size() - VERSIONS_KEPT))) {
-            disk.delete(PREFIX + Long.toHexString(old));
+            disk.delete(name(old));
         }
         disk.syncDirectory();
     }

@@ -58,7 +58,8 @@ public final class EnsembleMember {
      */
     private static final long WINDOW_BYTES_MAX = 4L << 20;
 
-    private final boolean leaderServes;
+    private final EnsembleConfig member;
+    private final QuorumMonitor monitor;
     private final Ensemble ensemble;
     private final QuorumNetwork network;
 
@@ -74,8 +75,7 @@ public final class EnsembleMember {
             Clock clock,
             Fatal fatal)
             throws IOException {
-        EnsembleConfig member = config.ensemble().orElseThrow();
-        leaderServes = member.leaderServes();
+        member = config.ensemble().orElseThrow();
         disks.tree()
                 .describeEnsemble(
                         member.membership().text(),
@@ -98,14 +98,15 @@ public final class EnsembleMember {
                                 .orElse(QuorumSasl.OFF),
                         disks.syncStorage(member.historyShare(), treeLock),
                         fatal::end);
-        events.watch(
+        monitor =
                 new QuorumMonitor(
                         clock,
                         config.sessions().tickMillis(),
                         member.sid(),
                         live::current,
-                        network::contacts),
-                live);
+                        network::contacts);
+        StoredMembership.overrideNote(config, configured).ifPresent(monitor::addStartNote);
+        events.watch(monitor, live);
         ensemble =
                 new Ensemble(
                         zabOptions(config, member, memory),
@@ -224,6 +225,16 @@ public final class EnsembleMember {
      */
     public void start(Peer peer) throws QuorumBindException {
         network.start(peer.ensemble());
+        // The start must not wait for the names of other servers.
+        Thread.ofPlatform().daemon().name("zabra-resolver-start").start(this::checkOwnAddress);
+    }
+
+    private void checkOwnAddress() {
+        LoopbackPorts.warning(member)
+                .ifPresent(warning -> {
+                    LOG.warn("{}", warning);
+                    monitor.addStartNote(warning);
+                });
     }
 
     /** Listens for the other servers at other addresses. */
@@ -233,7 +244,7 @@ public final class EnsembleMember {
 
     /** Handles a role change: with {@code leaderServes=no} a leader refuses clients. */
     public void changed(MemberView view, ClientListener listener) {
-        boolean alone = !leaderServes && view.role() == Role.LEADING;
+        boolean alone = !member.leaderServes() && view.role() == Role.LEADING;
         if (alone && view.serving()) {
             LOG.info("Clients connect to other servers, because this one leads (leaderServes=no)");
         }

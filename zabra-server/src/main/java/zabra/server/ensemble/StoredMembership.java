@@ -71,6 +71,27 @@ public final class StoredMembership {
         return config.withEnsemble(Optional.of(ensemble.withMembership(current)));
     }
 
+    /**
+     * Tells an operator why the voters in the configuration have no effect. ZooKeeper would use
+     * them.
+     *
+     * @param chosen the result of {@link #choose}
+     */
+    static Optional<String> overrideNote(ServerConfig chosen, Membership configured) {
+        Membership stored = chosen.ensemble().orElseThrow().membership();
+        if (stored.hasSameMembers(configured)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "The members in "
+                        + chosen.dirs()
+                                .snapshotFiles()
+                                .resolve(MembershipFiles.name(stored.version()))
+                        + " override the server.N lines of the configuration. If the missing"
+                        + " servers are lost for good, zabra rescue lets one server go on:"
+                        + " see \"The quorum is lost for good\" in docs/recovery.md.");
+    }
+
     private static Membership parse(MembershipFiles.Stored stored) throws StartException {
         try {
             return RecoveredMembership.current(stored);

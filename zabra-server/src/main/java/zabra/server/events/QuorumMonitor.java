@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import zabra.consensus.quorum.Membership;
 import zabra.consensus.zab.Abstention;
@@ -34,6 +35,8 @@ public final class QuorumMonitor {
     private final WarningBackoff fewFollowers;
 
     private final Set<Long> withoutData = ConcurrentHashMap.newKeySet();
+    private final List<String> startNotes = new CopyOnWriteArrayList<>();
+    private final Membership membersAtStart;
     private volatile MemberView view = MemberView.LOOKING;
     private volatile String lookingBecause = "";
     private volatile Optional<Abstention> abstention = Optional.empty();
@@ -53,9 +56,18 @@ public final class QuorumMonitor {
             Supplier<List<Contact>> contacts) {
         this.sid = sid;
         this.members = members;
+        this.membersAtStart = members.get();
         this.contacts = contacts;
         this.idle = new WarningBackoff(clock, (long) FIRST_TICKS * tickMillis);
         this.fewFollowers = new WarningBackoff(clock, FOLLOWERS_MILLIS);
+    }
+
+    /**
+     * Adds a possible cause of a missing quorum that the start has found. The text is shown until
+     * the members change. Any thread.
+     */
+    public void addStartNote(String sentences) {
+        startNotes.add(" " + sentences);
     }
 
     /** As {@link zabra.peer.port.PeerEvents#memberChanged}. */
@@ -180,7 +192,10 @@ public final class QuorumMonitor {
                 + " voters answer."
                 + (quorum ? state() : "")
                 + abstention.map(QuorumMonitor::describe).orElse("")
-                + String.join("", missing);
+                + String.join("", missing)
+                + (!quorum && membership.hasSameMembers(membersAtStart)
+                        ? String.join("", startNotes)
+                        : "");
     }
 
     private static String describe(Abstention why) {

@@ -24,6 +24,10 @@ class StoredMembershipTest {
     @TempDir Path directory;
 
     private Membership chosen() throws Exception {
+        return choose().ensemble().orElseThrow().membership();
+    }
+
+    private ServerConfig choose() throws Exception {
         Files.writeString(directory.resolve("myid"), "1");
         Path file =
                 Files.writeString(
@@ -35,10 +39,7 @@ class StoredMembershipTest {
                                 + CONFIGURED);
         ServerConfig config =
                 ConfigReader.of(Map.of(), new Properties()).read(file, List.of()).config();
-        return StoredMembership.choose(config, FileSystemDisk::new, _ -> {}, _ -> {})
-                .ensemble()
-                .orElseThrow()
-                .membership();
+        return StoredMembership.choose(config, FileSystemDisk::new, _ -> {}, _ -> {});
     }
 
     private void store(String version, String servers) throws IOException {
@@ -67,5 +68,17 @@ class StoredMembershipTest {
                 .isInstanceOf(StartException.class)
                 .hasMessageContaining("names other servers than the configuration")
                 .hasMessageContaining("delete that file");
+    }
+
+    @Test
+    void theNoteNamesTheFileThatOverridesTheConfiguration() throws Exception {
+        Membership configured = chosen();
+        store("100000000", CONFIGURED);
+        assertThat(StoredMembership.overrideNote(choose(), configured)).isEmpty();
+        store("20000000a", CONFIGURED + "server.3=c:2888:3888");
+        assertThat(StoredMembership.overrideNote(choose(), configured).orElseThrow())
+                .contains(
+                        directory.resolve("version-2/zoo.cfg.dynamic.20000000a").toString(),
+                        "zabra rescue");
     }
 }

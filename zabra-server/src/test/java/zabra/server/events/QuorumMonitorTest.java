@@ -151,4 +151,12 @@ class QuorumMonitorTest {
         watch.voted(3, true);
         assertThat(watch.whyIdle()).doesNotContain("Server 3");
     }
+
+    @Test
+    void showsTheNotesOfTheStartOnlyWhileTooFewVotersAnswer() {
+        watch.addStartNote("A cause.");
+        assertThat(watch.whyIdle()).endsWith("no answer yet. A cause.");
+        contacts = List.of(REFUSING, new Contact(3, "10.0.0.3:3888", true, ""));
+        assertThat(watch.whyIdle()).doesNotContain("A cause.");
+    }
 }
