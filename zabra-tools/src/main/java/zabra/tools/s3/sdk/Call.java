@@ -87,8 +87,7 @@ final class Call {
     }
 
     /**
-     * Runs the work in a virtual thread, because only there an interrupt closes the socket. So the
-     * SDK's timeout also ends an upload that the store has stopped reading.
+     * Runs the work in a virtual thread, because only there an interrupt closes the socket.
      *
      * @throws ExecutionException with the failure of the SDK
      */

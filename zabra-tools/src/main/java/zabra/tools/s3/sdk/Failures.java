@@ -32,6 +32,15 @@ record Failures(String where, String region, Supplier<List<String>> secrets) {
     private static final int CAUSES_MAX = 20;
     private static final Pattern REGION = Pattern.compile("<Region>([\\w-]{1,40})</Region>");
 
+    private static final int TOO_LARGE = 413;
+    private static final String SIZE_ADVICE =
+            ". The store or a proxy may limit the size of a request. A backup uploads objects of"
+                    + " about 8 MiB, so allow 16 MiB";
+
+    /** Java's words for a connection that the server closes during an upload. */
+    private static final Pattern CUT_UPLOAD =
+            Pattern.compile("Error writing (request body )?to server");
+
     /** Those from 520 on come from Cloudflare, in front of a store. */
     private static final Set<Integer> PASSING_STATUSES =
             Set.of(408, 429, 500, 502, 503, 504, 509, 520, 521, 522, 523, 524);
@@ -96,6 +105,9 @@ record Failures(String where, String region, Supplier<List<String>> secrets) {
                                 failure instanceof SdkException own
                                         ? own.rawMessage()
                                         : FailureText.of(failure));
+        if (CUT_UPLOAD.matcher(String.valueOf(reason)).find()) {
+            return where + ": the connection was closed during an upload" + SIZE_ADVICE;
+        }
         return where + ": " + printable(String.valueOf(reason));
     }
 
@@ -127,7 +139,7 @@ record Failures(String where, String region, Supplier<List<String>> secrets) {
                     "VirtualHostDomainRequired" ->
                     ". Set ZABRA_S3_ADDRESSING=host";
             case "RequestTimeTooSkewed" -> ". Correct the clock of this machine";
-            default -> "";
+            default -> error.sdkHttpResponse().statusCode() == TOO_LARGE ? SIZE_ADVICE : "";
         };
     }
 }

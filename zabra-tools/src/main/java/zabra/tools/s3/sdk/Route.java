@@ -1,6 +1,7 @@
 package zabra.tools.s3.sdk;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -12,6 +13,9 @@ import software.amazon.awssdk.services.s3.S3Client;
 
 /** One way to a bucket: its connections, and the region in the signature. */
 record Route(Transport transport, String region) {
+    /** The transport ends a silent request. This ends one with less than 40 kbit/s for 8 MiB. */
+    private static final Duration ATTEMPT_TIMEOUT = Duration.ofMinutes(30);
+
     /**
      * The ways to try, the best first. With an endpoint in a variable, Zabra 0.3.0 ignored the
      * profile's region, and 0.2.0 also {@code AWS_DEFAULT_REGION} and the proxy variables. These
@@ -55,7 +59,7 @@ record Route(Transport transport, String region) {
                                 software.amazon.awssdk.endpoints.EndpointUrl.fromUri(
                                         transport.endpoint().forSdk()))
                         .build();
-        return Call.configure(S3Client.builder(), transport.timeout())
+        return Call.configure(S3Client.builder(), ATTEMPT_TIMEOUT)
                 .httpClient(transport.client())
                 .credentialsProvider(keys)
                 .endpointOverride(transport.endpoint().server().forSdk())

@@ -20,7 +20,7 @@ import zabra.network.tls.TlsContext;
  * ranges of addresses in {@code NO_PROXY}.
  *
  * @param tls empty to trust Java's authorities
- * @param timeout for one attempt of a request, with its answer
+ * @param timeout how long an upload may make no progress, and how long a request for keys may take
  */
 record Transport(
         Endpoint endpoint,
@@ -50,7 +50,7 @@ record Transport(
     }
 
     SdkHttpClient client() {
-        return UrlConnectionHttpClient.create(this::open);
+        return new UploadTimeout(UrlConnectionHttpClient.create(this::open), timeout);
     }
 
     private HttpURLConnection open(URI uri) {

@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import zabra.tools.s3.Bucket;
@@ -88,6 +90,57 @@ final class TransportTest {
             Thread.currentThread().interrupt();
             assertThatThrownBy(() -> bucket.get("k")).hasMessage("interrupted");
             assertThat(Thread.interrupted()).isTrue();
+        }
+    }
+
+    @Test
+    void anUploadThatIsRefusedUnreadNamesTheSize(@TempDir Path home) throws IOException {
+        try (ServerSocket store = listen()) {
+            Thread.ofVirtual().start(() -> refuseAll(store));
+            Bucket bucket = bucket(store, home, Duration.ofMinutes(1));
+            assertThatThrownBy(() -> bucket.put("k", new byte[16 << 20]))
+                    .hasMessageContainingAll("may limit the size", "8 MiB");
+        }
+    }
+
+    private static void refuseAll(ServerSocket store) {
+        while (!store.isClosed()) {
+            try (Socket socket = store.accept()) {
+                socket.getInputStream().skipNBytes(4096);
+                socket.getOutputStream()
+                        .write(
+                                "HTTP/1.1 413 Too Large\r\nContent-Length: 0\r\n\r\n"
+                                        .getBytes(US_ASCII));
+            } catch (IOException e) {
+                // The test has ended, or the client has given up this attempt.
+            }
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void anUploadThatMakesProgressOutlastsTheTimeout(@TempDir Path home) throws Exception {
+        int mebibytes = 48;
+        Duration timeout = Duration.ofSeconds(3);
+        try (ServerSocket store = listen()) {
+            store.setReceiveBufferSize(64 << 10);
+            Bucket bucket = bucket(store, home, timeout);
+            FutureTask<Boolean> upload =
+                    new FutureTask<>(() -> {
+                        bucket.put("k", new byte[mebibytes << 20]);
+                        return true;
+                    });
+            Thread.ofVirtual().start(upload);
+            try (Socket socket = store.accept()) {
+                for (int i = 0; i < mebibytes; i++) {
+                    socket.getInputStream().skipNBytes(1 << 20);
+                    // The slow link needs one and a half timeouts for the whole upload.
+                    LockSupport.parkNanos(timeout.toNanos() * 3 / 2 / mebibytes);
+                }
+                socket.getOutputStream()
+                        .write("HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n".getBytes(US_ASCII));
+                assertThat(upload.get()).isTrue();
+            }
         }
     }
 }
