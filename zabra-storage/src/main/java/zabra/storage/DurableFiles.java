@@ -106,7 +106,14 @@ public final class DurableFiles {
      * @return false for a directory on a file system that has no sync of directories
      */
     public static boolean sync(Path path) throws IOException {
-        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
+        // Windows opens no directory, and syncs only a file that is open for writing.
+        boolean windows = path.getFileSystem().getSeparator().equals("\\");
+        if (windows && Files.isDirectory(path)) {
+            return false;
+        }
+        try (FileChannel channel =
+                FileChannel.open(
+                        path, windows ? StandardOpenOption.WRITE : StandardOpenOption.READ)) {
             channel.force(true);
             return true;
         } catch (FileSystemException | ClosedChannelException e) {

@@ -2,9 +2,12 @@ package zabra.testkit;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -23,24 +26,43 @@ final class JavaSearch {
                     ".gradle/jdks",
                     ".sdkman/candidates/java");
 
+    /** Where installers put their JDKs on Windows, below {@code %ProgramFiles%}. */
+    private static final List<String> WINDOWS_DIRECTORIES =
+            List.of("Java", "Eclipse Adoptium", "Microsoft", "Amazon Corretto", "Zulu", "BellSoft");
+
     private JavaSearch() {}
 
     static Path find() throws IOException {
         String chosen = System.getProperty("zabra.java.home", System.getenv("ZABRA_JAVA_HOME"));
         return firstSuitable(
-                chosen == null || chosen.isEmpty() ? usualHomes() : List.of(Path.of(chosen)));
+                chosen == null || chosen.isEmpty()
+                        ? usualHomes(System.getenv())
+                        : home(chosen).stream().toList());
     }
 
-    private static List<Path> usualHomes() throws IOException {
+    /** On Windows, a variable often has quotes, or other characters that no path may have. */
+    private static Optional<Path> home(String value) {
+        try {
+            return Optional.of(Path.of(value.replaceFirst("^\"(.*)\"$", "$1")));
+        } catch (InvalidPathException e) {
+            return Optional.empty();
+        }
+    }
+
+    static List<Path> usualHomes(Map<String, String> variables) throws IOException {
         List<Path> homes = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"))));
-        new TreeMap<>(System.getenv())
+        List<Path> directories = new ArrayList<>();
+        DIRECTORIES.forEach(
+                name -> directories.add(Path.of(System.getProperty("user.home")).resolve(name)));
+        new TreeMap<>(variables)
                 .forEach((name, value) -> {
                     if (name.matches("JAVA\\w*_HOME\\w*")) {
-                        homes.add(Path.of(value));
+                        home(value).ifPresent(homes::add);
+                    } else if (name.equalsIgnoreCase("ProgramFiles")) {
+                        WINDOWS_DIRECTORIES.forEach(each -> directories.add(Path.of(value, each)));
                     }
                 });
-        for (String name : DIRECTORIES) {
-            Path directory = Path.of(System.getProperty("user.home")).resolve(name);
+        for (Path directory : directories) {
             if (Files.isDirectory(directory) && Files.isReadable(directory)) {
                 try (Stream<Path> found = Files.list(directory)) {
                     found.sorted().forEach(homes::add);
@@ -61,7 +83,8 @@ final class JavaSearch {
             Matcher version =
                     VERSION.matcher(Files.isReadable(release) ? Files.readString(release) : "");
             if (version.find() && Integer.parseInt(version.group(1)) >= Host.JAVA_MIN) {
-                return home.resolve("bin/java");
+                Path windows = home.resolve("bin/java.exe");
+                return Files.exists(windows) ? windows : home.resolve("bin/java");
             }
         }
         throw new IllegalStateException(

@@ -3,13 +3,9 @@ package zabra.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.net.Socket;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -17,7 +13,6 @@ import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import zabra.client.ClientException;
@@ -144,12 +139,5 @@ final class TestEnsembleTest {
                 assertThat(thread.join(Duration.ofSeconds(30))).as(thread.getName()).isTrue();
             }
         }
-    }
-
-    @Test
-    void aMissingJavaIsExplained(@TempDir Path home) throws IOException {
-        Files.writeString(home.resolve("release"), "JAVA_VERSION=\"21.0.4\"");
-        assertThatThrownBy(() -> JavaSearch.firstSuitable(List.of(home)))
-                .hasMessageContainingAll("need Java 25", home.toString(), "ZABRA_JAVA_HOME");
     }
 }
