@@ -30,7 +30,8 @@ java_places() {
     while read -r name; do
         [[ ! $name =~ ^JAVA[0-9A-Z_]*_HOME(_[0-9A-Z_]+)?$ ]] || printf '%s\n' "${!name}"
     done < <(compgen -v)
-    printf '%s\n' /usr/lib/jvm/* /usr/java/* /opt/java/* "${HOME:-}"/.jdks/* "${HOME:-}"/.sdkman/candidates/java/*
+    printf '%s\n' /usr/lib/jvm/* /usr/java/* /opt/java/* "${HOME:-}"/.jdks/* "${HOME:-}"/.sdkman/candidates/java/* \
+        /Library/Java/JavaVirtualMachines/*/Contents/Home /opt/homebrew/opt/openjdk*/libexec/openjdk.jdk/Contents/Home
 }
 
 # java_major JDK: the 25 of 25.0.3; 0 where it says none.

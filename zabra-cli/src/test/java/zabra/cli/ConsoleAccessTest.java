@@ -1,6 +1,7 @@
 package zabra.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThatCode;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -8,7 +9,9 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.netty.pkitesting.X509Bundle;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -335,6 +338,9 @@ class ConsoleAccessTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aLoginIsBoundToItsAddressOnlyIfThatIsAnIdentity(boolean ipIdentity) throws Exception {
+        assumeThatCode(() -> new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.2")).close())
+                .as("needs the address 127.0.0.2, which macOS lacks")
+                .doesNotThrowAnyException();
         ConsoleCaller page = start("console.ipIdentity=" + ipIdentity);
         page.logIn("digest", "ann", "secret");
         ConsoleCaller moved =

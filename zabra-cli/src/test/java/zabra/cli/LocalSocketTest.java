@@ -1,6 +1,7 @@
 package zabra.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,14 +43,12 @@ final class LocalSocketTest {
     @Test
     void refusesAnotherUser(@TempDir Path data) throws Exception {
         int own = (int) Files.getAttribute(data, "unix:uid");
+        assumeTrue(own == 0, "needs root, who may become another user");
         try (ZabraServer _ = TestServer.start(data, "preAllocSize=0", "admin.enableServer=false")) {
             Path socket = LocalAccess.places(LocalAccess.TEMPORARY, data).getFirst();
             Files.setPosixFilePermissions(socket, PosixFilePermissions.fromString("rw-rw-rw-"));
             assertThat(ask(socket, own)).isEqualTo("answered");
-            // Only root can become another user.
-            if (own == 0) {
-                assertThat(ask(socket, 65534)).isEqualTo("refused");
-            }
+            assertThat(ask(socket, 65534)).isEqualTo("refused");
         }
     }
 
@@ -66,12 +65,11 @@ final class LocalSocketTest {
     }
 
     @Test
-    @EnabledOnOs(OS.LINUX)
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs namespaces of processes")
     void refusesItsOwnUserFromOutsideItsContainer(@TempDir Path data) throws Exception {
-        // Only root can make a namespace of processes, and not in every container.
-        if (new ProcessBuilder("unshare", "--pid", "--fork", "true").start().waitFor() != 0) {
-            return;
-        }
+        assumeTrue(
+                new ProcessBuilder("unshare", "--pid", "--fork", "true").start().waitFor() == 0,
+                "needs root, who may make a namespace of processes");
         Process server =
                 new ProcessBuilder(
                                 "unshare",

@@ -19,7 +19,7 @@ import zabra.server.ZabraServer;
 
 /** Real processes, because only they have a standard output that can fail. */
 @Tag("slow")
-@EnabledOnOs(OS.LINUX)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs /dev/full")
 final class LostOutputTest {
     private static final Redirect FULL = Redirect.to(new File("/dev/full"));
 

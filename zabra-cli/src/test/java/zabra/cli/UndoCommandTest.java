@@ -36,7 +36,7 @@ final class UndoCommandTest extends UndoFixture {
     }
 
     @Test
-    @EnabledOnOs(OS.LINUX)
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs a terminal of Linux")
     void onATerminalItAsksEvenWithYes() throws Exception {
         create(app, "");
         loop(List.of(next(""), next(""), ""));

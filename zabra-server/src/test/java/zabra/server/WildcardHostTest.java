@@ -1,6 +1,7 @@
 package zabra.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThatCode;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -18,8 +19,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import zabra.protocol.JuteWriter;
 import zabra.protocol.quorum.InitialMessage;
@@ -74,8 +73,10 @@ final class WildcardHostTest {
 
     /** ZooKeeper leaves such a file. All servers have the same ports, as on separate machines. */
     @Test
-    @EnabledOnOs(OS.LINUX)
     void aServerWithoutAKnownHostIsCalledBack() throws Exception {
+        assumeThatCode(() -> new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.2")).close())
+                .as("needs the address 127.0.0.2, which macOS lacks")
+                .doesNotThrowAnyException();
         configure(3, line(1, "127.0.0.3", 1) + line(2, "0.0.0.0", 1) + line(3, "127.0.0.2", 1));
         int port = start(3).ensemble().orElseThrow().self().endpoints().getFirst().electionPort();
         try (ServerSocket second = new ServerSocket(port, 1, InetAddress.ofLiteral("127.0.0.1"));

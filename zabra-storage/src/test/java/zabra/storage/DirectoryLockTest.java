@@ -216,7 +216,7 @@ class DirectoryLockTest {
     }
 
     @Test
-    @EnabledOnOs(OS.LINUX)
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs /proc")
     void withoutLocksAServerOfThisMachineIsStillFound() throws Exception {
         Process first = holder();
         try {
@@ -230,7 +230,7 @@ class DirectoryLockTest {
     }
 
     @Test
-    @EnabledOnOs(OS.LINUX)
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs /dev/full")
     void aFullDiskDoesNotKeepAServerFromItsLock() throws IOException {
         List<String> warnings = new ArrayList<>();
         // A write to this device fails with ENOSPC.

@@ -166,7 +166,7 @@ final class DurableFilesTest {
 
     /** The directories of procfs answer a sync with EINVAL. */
     @Test
-    @EnabledOnOs(OS.LINUX)
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs /proc")
     void onlyADirectoryMayLackASync() throws IOException {
         assertThat(DurableFiles.sync(Path.of("/proc"))).isFalse();
         assertThatThrownBy(() -> DurableFiles.sync(Path.of("/proc/version")))

@@ -43,7 +43,7 @@ final class FileSystemDiskTest extends DiskContract {
         Path file = directory.resolve("a/b/secret");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("---------"));
         // The superuser may open everything.
-        assumeFalse(Files.isReadable(file));
+        assumeFalse(Files.isReadable(file), "root may read every file");
         assertThatThrownBy(() -> disk.open("secret"))
                 .hasMessageContaining(file.toString())
                 .hasMessageContaining("permissions");

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import zabra.protocol.Slice;
 
-@EnabledOnOs(OS.LINUX)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs posix_fadvise")
 class PageCacheTest {
     private static final int SIZE = 8 << 20;
 

@@ -45,7 +45,7 @@ final class ChannelTransportTest {
 
     @BeforeEach
     void connect() throws IOException {
-        assumeTrue(Epoll.isAvailable());
+        assumeTrue(Epoll.isAvailable(), "needs epoll");
         group = new Loop();
         try (ServerSocket port = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             channel =

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 final class ClientHandlerTest {
     @Test
     void aFailureOfEpollIsNoInternalError() {
-        assumeTrue(Epoll.isAvailable());
+        assumeTrue(Epoll.isAvailable(), "needs epoll");
         IOException failure = Errors.newIOException("epoll_ctl", Errors.ERRNO_ENOENT_NEGATIVE);
 
         assertThat(ClientHandler.isSocketFailure(new UncheckedIOException(failure))).isTrue();

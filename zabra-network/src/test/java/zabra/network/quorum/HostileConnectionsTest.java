@@ -2,6 +2,7 @@ package zabra.network.quorum;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assumptions.assumeThatCode;
 import static zabra.network.quorum.ElectionConnectionsTest.introduce;
 import static zabra.network.quorum.ElectionConnectionsTest.readVote;
 import static zabra.network.quorum.ElectionConnectionsTest.sendVote;
@@ -205,6 +206,9 @@ class HostileConnectionsTest {
 
     @Test
     void allAddressesAreListenedOnWhereThatIsWanted() throws IOException {
+        assumeThatCode(() -> new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.2")).close())
+                .as("needs the address 127.0.0.2, which macOS lacks")
+                .doesNotThrowAnyException();
         Server one = ensemble.start(1, TestEnsemble.everywhere());
         try (Socket call =
                 new Socket(InetAddress.ofLiteral("127.0.0.2"), one.network().electionPort())) {

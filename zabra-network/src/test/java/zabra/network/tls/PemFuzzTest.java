@@ -106,7 +106,8 @@ public final class PemFuzzTest {
     }
 
     private static byte[] encrypted(byte[] key) throws Exception {
-        String algorithm = "PBEWithHmacSHA256AndAES_128";
+        // JDK 27 names SHA-1 in the parameters that it encodes below, whatever they were.
+        String algorithm = "PBEWithHmacSHA1AndAES_128";
         Cipher cipher = Cipher.getInstance(algorithm);
         cipher.init(
                 Cipher.ENCRYPT_MODE,

@@ -17,7 +17,7 @@ import zabra.storage.SimulatedDisk;
 import zabra.storage.Snapshots;
 
 /** On threads of its own: what a thread gave up it does not get back. */
-@EnabledOnOs(OS.LINUX)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux's scheduler")
 class ThreadUrgencyTest {
     @Test
     void aPromptThreadKeepsItsShareAndAsksForShortSlices() throws Exception {
