@@ -39,7 +39,7 @@ jobs:
         with:
           micromamba-version: 2.9.0-0
       # Root can open every file, so this test needs an ordinary user.
-      - run: mvn -B -Pfast -Dtest=FileSystemDiskTest -pl zabra-storage -am test
+      - run: mvn -B -Dtest=FileSystemDiskTest -Dsurefire.failIfNoSpecifiedTests=false -pl zabra-storage -am test
       # Several tests and stages need root. Maven must still use the repository that is cached.
       - run: sudo --preserve-env env "PATH=$PATH" "MAVEN_OPTS=-Dmaven.repo.local=$HOME/.m2/repository" .ci/run
       - if: always()
@@ -84,6 +84,7 @@ jobs:
             25
           cache: maven
       - run: mvn -B --no-transfer-progress --fail-at-end verify
+      - run: mvn -B --no-transfer-progress --fail-at-end verify -Pslow
       - run: mvn -B --no-transfer-progress verify -Psoak '-Dtest=LongRacesTest#holdsOnThisProcessor' -pl :zabra-threads -am
       - run: mvn -B --no-transfer-progress verify -Pinterop -pl :zabra-interop -am
       - run: .ci/tutorial
@@ -94,6 +95,45 @@ jobs:
           path: |
             */target/surefire-reports
             tests/*/target/surefire-reports
+
+  # The README's two commands, as an ordinary user. Raise the newest JDK with each release of Java.
+  first-start:
+    name: ${{ matrix.name }}
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - { name: macOS, runner: macos-15, java: "25" }
+          - { name: newest JDK, runner: ubuntu-24.04, java: "27" }
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+        with:
+          distribution: temurin
+          java-version: ${{ matrix.java }}
+          cache: maven
+      - run: .ci/smoke
+      - run: mvn -B --no-transfer-progress --fail-at-end verify
+      - run: mvn -B --no-transfer-progress --fail-at-end verify -Pslow
+
+  # Only the test kit and the client are meant for Windows.
+  windows:
+    runs-on: windows-2025
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@b6effb05e454b25005698d916606bdc6ffcbf961 # v5.7.0
+        with:
+          distribution: temurin
+          java-version: "25"
+          cache: maven
+      - run: mvn -B --no-transfer-progress verify -pl zabra-testkit -am "-Dtest=zabra/testkit/*Test" "-Dsurefire.failIfNoSpecifiedTests=false"
 
   install:
     if: github.event_name == 'schedule' || inputs.soak

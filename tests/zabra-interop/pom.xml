@@ -14,8 +14,8 @@
     <description>Tests against Apache ZooKeeper's client and server</description>
 
     <properties>
-        <!-- These tests take longer than all others together, so they run only in the profiles below. -->
-        <skipTests>true</skipTests>
+        <!-- These tests take longer than all others together, so only the profiles below build them. -->
+        <maven.test.skip>true</maven.test.skip>
     </properties>
 
     <dependencies>
@@ -133,6 +133,7 @@
                             <goal>copy</goal>
                         </goals>
                         <configuration>
+                            <skip>${maven.test.skip}</skip>
                             <outputDirectory>${project.build.directory}/old-client</outputDirectory>
                             <artifactItems>
                                 <artifactItem>
@@ -237,7 +238,7 @@
             <id>interop</id>
             <properties>
                 <maven.test.skip>false</maven.test.skip>
-                <skipTests>false</skipTests>
+                <test.groups.excluded>soak</test.groups.excluded>
             </properties>
             <build>
                 <plugins>
@@ -271,9 +272,15 @@
             </build>
         </profile>
         <profile>
+            <id>lint</id>
+            <properties>
+                <maven.test.skip>false</maven.test.skip>
+            </properties>
+        </profile>
+        <profile>
             <id>soak</id>
             <properties>
-                <skipTests>false</skipTests>
+                <maven.test.skip>false</maven.test.skip>
             </properties>
         </profile>
         <profile>
@@ -286,7 +293,7 @@
             <properties>
                 <!-- The scripts in bench name their measurements, whose clients need the full compiler. -->
                 <test.jvm.flags/>
-                <skipTests>false</skipTests>
+                <maven.test.skip>false</maven.test.skip>
             </properties>
         </profile>
     </profiles>

@@ -7,8 +7,8 @@ import java.io.IOException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 final class FormattingTest {
-    @Tag("slow")
     @Test
     void everySourceIsFormatted() throws IOException {
         assertThat(SourceFormat.check(Repository.ofWorkingDirectory(), false))
