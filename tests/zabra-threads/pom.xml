@@ -21,6 +21,19 @@
         <test.jvm.flags>-XX:TieredStopAtLevel=1 -XX:ActiveProcessorCount=1</test.jvm.flags>
     </properties>
 
+    <dependencyManagement>
+        <dependencies>
+            <!-- Lincheck's own version cannot read the classes of JDK 27, and a race with the JDK's locks hangs. -->
+            <dependency>
+                <groupId>org.ow2.asm</groupId>
+                <artifactId>asm-bom</artifactId>
+                <version>9.11.1</version>
+                <type>pom</type>
+                <scope>import</scope>
+            </dependency>
+        </dependencies>
+    </dependencyManagement>
+
     <dependencies>
         <dependency>
             <groupId>io.zabra</groupId>

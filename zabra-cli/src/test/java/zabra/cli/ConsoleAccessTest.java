@@ -338,10 +338,10 @@ class ConsoleAccessTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aLoginIsBoundToItsAddressOnlyIfThatIsAnIdentity(boolean ipIdentity) throws Exception {
+        ConsoleCaller page = start("console.ipIdentity=" + ipIdentity);
         assumeThatCode(() -> new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.2")).close())
                 .as("needs the address 127.0.0.2, which macOS lacks")
                 .doesNotThrowAnyException();
-        ConsoleCaller page = start("console.ipIdentity=" + ipIdentity);
         page.logIn("digest", "ann", "secret");
         ConsoleCaller moved =
                 new ConsoleCaller(
