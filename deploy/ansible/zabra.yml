@@ -1,7 +1,7 @@
 # Installs Zabra on Debian or Ubuntu, replaces ZooKeeper's package, or updates Zabra. It stops one server at a time, the
 # leader last, and ends at the first failure. It never changes an existing zoo.cfg. docs/install.md has an inventory.
 #
-#   ansible-playbook -i inventory zabra.yml -e zabra_package=$PWD/zabra_0.5.0_amd64.deb
+#   ansible-playbook -i inventory.yml zabra.yml -e zabra_package=$PWD/zabra_0.5.0_amd64.deb
 - name: Look at all servers
   hosts: zabra
   become: true
@@ -10,6 +10,11 @@
   vars:
     client_port: "{{ zabra_client_port | default(2181) }}"
   tasks:
+    - name: Refuse a dry run
+      when: ansible_check_mode
+      ansible.builtin.fail:
+        msg: This playbook does not support --check, because its steps need the new package on the servers.
+
     - name: Ask for the state
       ansible.builtin.shell: |
         if [[ ! -e /etc/zookeeper/conf/zoo.cfg ]]; then state=new
@@ -33,6 +38,20 @@
     - name: Configure a new server
       when: state.stdout == 'new'
       block:
+        # Debian and Ubuntu often give the machine's own name the address 127.0.1.1.
+        - name: Make sure that the server would not listen on a loopback address
+          when:
+            - groups.zabra | length > 1
+            - not (zabra_config | default({})).quorumListenOnAllIPs | default(false) | bool
+          ansible.builtin.shell: |
+            name={{ zabra_address | default(inventory_hostname) | quote }}
+            address=$({ getent ahostsv4 "$name" || getent ahosts "$name"; } | sed 's/ .*//; q')
+            case $address in 127.* | ::1)
+              echo "On this machine $name is $address, where the other servers cannot reach it." \
+                "Correct /etc/hosts, or set zabra_address, or set quorumListenOnAllIPs to true in zabra_config." >&2
+              exit 1
+            esac
+          changed_when: false
         - name: Make the group
           ansible.builtin.group: {name: zookeeper, system: true}
         - name: Make the user
@@ -74,7 +93,8 @@
       changed_when: false
 
     - name: Install the package, which restarts a running server
-      ansible.builtin.command: apt-get install --yes --allow-downgrades {{ work }}/zabra.deb
+      # Automatic updates may hold the lock of dpkg.
+      ansible.builtin.command: apt-get -o DPkg::Lock::Timeout=600 install --yes --allow-downgrades {{ work }}/zabra.deb
       environment: {DEBIAN_FRONTEND: noninteractive, LC_ALL: C}
       register: apt
       changed_when: "'Setting up zabra' in apt.stdout"
