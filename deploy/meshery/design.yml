@@ -537,7 +537,9 @@ components:
             configMap:
               name: zabra
       volumeClaimTemplates:
-      - metadata:
+      - apiVersion: v1
+        kind: PersistentVolumeClaim
+        metadata:
           name: data
         spec:
           accessModes:

@@ -296,7 +296,9 @@ spec:
           configMap:
             name: zabra
   volumeClaimTemplates:
-    - metadata:
+    - apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
         name: data
       spec:
         accessModes:

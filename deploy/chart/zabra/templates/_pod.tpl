@@ -331,7 +331,10 @@ spec:
         {{- end }}
   {{- if $values.storage.persistent }}
   volumeClaimTemplates:
-    - metadata:
+    {{- /* The API server adds apiVersion and kind. Without them here, Argo CD can see a difference for ever. */}}
+    - apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
         name: data
         {{- with $values.storage.annotations }}
         annotations:

@@ -149,7 +149,9 @@ spec:
           configMap:
             name: zabra
   volumeClaimTemplates:
-    - metadata:
+    - apiVersion: v1
+      kind: PersistentVolumeClaim
+      metadata:
         name: data
       spec:
         accessModes:

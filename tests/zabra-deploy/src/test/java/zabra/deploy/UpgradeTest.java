@@ -49,6 +49,23 @@ final class UpgradeTest {
     }
 
     @Test
+    void aClaimTemplateHasTheTypeThatTheApiServerAdds() {
+        JsonNode claim =
+                Deploy.find(Chart.render(Chart.NEW_CLUSTER, ""), "StatefulSet", "zabra")
+                        .at("/spec/volumeClaimTemplates/0");
+        assertThat(claim.path("apiVersion").asText()).isEqualTo("v1");
+        assertThat(claim.path("kind").asText()).isEqualTo("PersistentVolumeClaim");
+    }
+
+    @Test
+    void bitnamisLayoutKeepsScalingAndWarnsIfTheChartSeesNoCluster() {
+        List<JsonNode> objects = Chart.render(Chart.NEW_CLUSTER, "layout: bitnami");
+        assertThat(objects.toString()).contains("reconfigEnabled=true", "set scaling to false");
+        assertThat(Chart.render(Chart.NEW_CLUSTER, "layout: bitnami\nscaling: false").toString())
+                .doesNotContain("zabra.io/warning");
+    }
+
+    @Test
     void theChartHasTheVersionOfTheProduct() throws IOException {
         assertThat(
                         Deploy.objects(Deploy.path("chart/zabra/Chart.yaml"))
