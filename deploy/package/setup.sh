@@ -94,7 +94,7 @@ tell_of_takeover() {
         /tmp/*) echo "zabra: that is a directory for temporary files. Move it, and set dataDir, before it is emptied" ;;
     esac
     # As the service would start: the check runs the environment files.
-    if ! said=$(chroot --userspec=zookeeper / env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin USER=zookeeper \
+    if ! said=$(timeout -k 10 120 chroot --userspec=zookeeper / env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin USER=zookeeper \
         ZOOCFGDIR="$conf" ZOO_LOG_DIR=/var/log/zookeeper /usr/lib/zabra/bin/zabra server --check "$conf/zoo.cfg" 2>&1) ||
         echo "$said" | grep -q 'could not start the server'; then
         echo "zabra: the server may not start. The check of its configuration says:"
@@ -122,7 +122,8 @@ resume() {
 
 # stop_server: one that runs without systemd, however it was started.
 stop_server() {
-    timeout 60 /usr/lib/zabra/bin/zabra stop --wait "$(setting dataDir)" >/dev/null 2>&1 || true
+    timeout 60 /usr/lib/zabra/bin/zabra stop --wait "$(setting dataDir)" >/dev/null 2>&1 || [ $? != 124 ] ||
+        echo "zabra: the server of $(setting dataDir) was asked to stop, but still runs after 60 seconds" >&2
 }
 
 # forget_training: what `zabra aot` made is of the jars that were there, and belongs to no package.
@@ -134,7 +135,7 @@ train() {
     [ -z "${ZABRA_NO_AOT:-}" ] || return 0
     echo "zabra: making the AOT cache, which takes about 20 seconds. ZABRA_NO_AOT=1 skips this"
     # A cache for a heap of more than 32 GB would not fit a smaller one.
-    said=$(cd / && env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin ZK_SERVER_HEAP=512 nice timeout 300 /usr/lib/zabra/bin/zabra aot 2>&1) || {
+    said=$(cd / && env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin ZK_SERVER_HEAP=512 nice timeout -k 10 300 /usr/lib/zabra/bin/zabra aot 2>&1) || {
         echo "zabra: there is no AOT cache, so the server starts slower. Run \"zabra aot\" to try again:"
         echo "$said"
     }

@@ -3,6 +3,7 @@ package zabra.cli.data;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -13,8 +14,10 @@ import picocli.CommandLine.Parameters;
 import zabra.cli.terminal.Subcommand;
 import zabra.json.JsonObject;
 import zabra.server.config.DataDirs;
+import zabra.server.config.EnsembleConfig;
 import zabra.storage.DirectoryLock;
 import zabra.tools.data.DataLocation;
+import zabra.tools.dev.ProcessEnd;
 
 /** Tells the server of a data directory to stop. */
 @Command(
@@ -27,6 +30,12 @@ import zabra.tools.data.DataLocation;
             "  zabra stop --wait /var/lib/zookeeper"
         })
 public final class StopCommand extends Subcommand {
+    /** The time for a stop after {@code member.stopWaitSeconds}, as in {@code zkServer.sh}. */
+    private static final Duration STOP_TIME = Duration.ofMinutes(2);
+
+    /** Assumed if the configuration is unknown. It is the chart's default. */
+    private static final int ASSUMED_STOP_WAIT_SECONDS = 600;
+
     @Parameters(
             paramLabel = "zoo.cfg|DATADIR",
             description = "The server's configuration, or only its dataDir.")
@@ -48,10 +57,31 @@ public final class StopCommand extends Subcommand {
         }
         report.say("Asked process " + pid + " to stop");
         if (wait) {
-            server.get().onExit().join();
+            Duration limit = STOP_TIME.plusSeconds(stopWaitSeconds());
+            if (!ProcessEnd.await(server.get(), limit)) {
+                throw new IOException(
+                        "process "
+                                + pid
+                                + " still runs after "
+                                + limit.toSeconds()
+                                + " seconds. Run this command again, or: kill -9 "
+                                + pid);
+            }
         }
         report.jsonResult(new JsonObject().put("pid", pid).put("waited", wait));
         return 0;
+    }
+
+    private int stopWaitSeconds() {
+        try {
+            return new DataLocation(place, null)
+                    .config()
+                    .ensemble()
+                    .map(EnsembleConfig::stopWaitSeconds)
+                    .orElse(0);
+        } catch (IOException noUsableConfiguration) {
+            return ASSUMED_STOP_WAIT_SECONDS;
+        }
     }
 
     /** Fails unless exactly one process can be meant. */

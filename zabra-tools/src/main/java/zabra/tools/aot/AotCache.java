@@ -8,12 +8,14 @@ import java.net.InetSocketAddress;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import zabra.bench.BenchException;
 import zabra.storage.DurableFiles;
 import zabra.tools.dev.EnsembleLayout;
 import zabra.tools.dev.FreePorts;
+import zabra.tools.dev.ProcessEnd;
 import zabra.tools.dev.ServerFiles;
 
 /** Builds the JVM's AOT cache from the classes that servers load under all kinds of request. */
@@ -124,7 +126,7 @@ public final class AotCache {
                 Files.newDirectoryStream(target.getParent(), "zabra-*.aot")) {
             for (Path each : all) {
                 if (!each.equals(target)) {
-                    Files.delete(each); // It belongs to older jars.
+                    Files.delete(each); // It belongs to other jars or another Java.
                 }
             }
         }
@@ -134,7 +136,7 @@ public final class AotCache {
     private static void cleanUp(Path directory) {
         List<ProcessHandle> servers = ProcessHandle.current().descendants().toList();
         servers.forEach(ProcessHandle::destroyForcibly);
-        servers.forEach(server -> server.onExit().join());
+        servers.forEach(server -> ProcessEnd.await(server, Duration.ofSeconds(10)));
         try {
             delete(directory);
         } catch (IOException | UncheckedIOException e) {
