@@ -31,7 +31,7 @@ final class LauncherTest {
     /** The layout of a release, in a folder with a blank. */
     @BeforeEach
     void install() throws IOException {
-        home = directory.resolve("my zabra");
+        home = directory.toRealPath().resolve("my zabra");
         for (String each : List.of("bin", "lib", "jre/bin")) {
             Files.createDirectories(home.resolve(each));
         }
@@ -219,7 +219,7 @@ final class LauncherTest {
                         .orElseThrow()
                         .substring(property.length());
         Files.writeString(Path.of(cache), "");
-        assertThat(server()).contains("-XX:AOTCache=" + cache);
+        assertThat(server()).contains("-XX:AOTCache=" + cache, "-XX:+VerifySharedSpaces");
         environment.put("JAVA_TOOL_OPTIONS", "-Xshare:off");
         assertThat(server()).doesNotContain("-XX:AOTCache=" + cache);
 
@@ -232,6 +232,12 @@ final class LauncherTest {
             Files.writeString(file, "-Xss1m -Xshare:off\n");
             assertThat(server()).as(prefix).doesNotContain("-XX:AOTCache=" + cache);
         }
+
+        environment.clear();
+        Files.writeString(home.resolve("jre/release"), "JAVA_VERSION=\"25.0.4\"\n");
+        assertThat(server())
+                .as("another Java")
+                .anyMatch(line -> line.startsWith("-Dzabra.aot.missing="));
     }
 
     @Test
