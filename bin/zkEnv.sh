@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # The settings of the scripts that are named as ZooKeeper's, for scripts that read them, too: `. zkEnv.sh`.
 #
-#   ZOOCFGDIR         the directory of the configuration: ../conf; /etc/zookeeper/conf or /etc/zookeeper without that
+#   ZOOCFGDIR         the directory of the configuration: the first of ../conf, ../etc/zookeeper, /etc/zookeeper/conf and /etc/zookeeper
 #   ZOOCFG            the file in it (zoo.cfg)
 #   ZOO_LOG_DIR       where `zkServer.sh start` has a server log: ../logs; /var/log/zookeeper where it came as a package.
 #                     One in the foreground logs there only where this is set
@@ -16,9 +16,11 @@
 
 ZOOBINDIR=${ZOOBINDIR:-$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")}
 ZOOKEEPER_PREFIX=$ZOOBINDIR/..
+# Environment files that were written for ZooKeeper may use this name.
+ZOOBIN=${ZOOBIN:-$ZOOBINDIR}
 
 if [ -z "${ZOOCFGDIR:-}" ]; then
-    for ZOOCFGDIR in "$ZOOKEEPER_PREFIX/conf" /etc/zookeeper/conf /etc/zookeeper; do
+    for ZOOCFGDIR in "$ZOOKEEPER_PREFIX"/{conf,etc/zookeeper} /etc/zookeeper/conf /etc/zookeeper; do
         [ ! -d "$ZOOCFGDIR" ] || break
     done
 fi
@@ -68,4 +70,6 @@ zabra_merge_flags() {
         flags+=${JMXHOSTNAME:+-Djava.rmi.server.hostname=$JMXHOSTNAME }
     fi
     SERVER_JVMFLAGS=$flags${SERVER_JVMFLAGS:-}
+    # This tells bin/zabra that the flags are complete.
+    export ZABRA_ENV_READ=yes
 }

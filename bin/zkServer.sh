@@ -6,9 +6,7 @@
 # FILE is a zoo.cfg, by its path or in the directory of the configuration. zkEnv.sh has the variables.
 set -uo pipefail
 
-self=$(readlink -f "${BASH_SOURCE[0]}")
-ZOOBINDIR=$(dirname "$self")
-given=("$@")
+ZOOBINDIR=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")
 
 if [ "${1:-}" = --config ]; then
     [ -d "${2:-}" ] || {
@@ -17,6 +15,11 @@ if [ "${1:-}" = --config ]; then
     }
     ZOOCFGDIR=$2
     shift 2
+fi
+# print-cmd must find out which variables the environment files change.
+zabra_inherited=$'\n'
+if [ "${1:-}" = print-cmd ]; then
+    for zabra_name in $(compgen -e); do zabra_inherited+=$zabra_name=${!zabra_name:-}$'\n'; done
 fi
 . "$ZOOBINDIR/zkEnv.sh"
 
@@ -32,17 +35,6 @@ setting() {
     sed -n "s/^[[:space:]]*$1[[:space:]]*[=:][[:space:]]*//p" "$config" 2>/dev/null | tail -n 1 | sed 's/[[:space:]]*$//'
 }
 
-# What root starts would own files that the server's user cannot write later: it runs as the one who owns the data.
-as_owner() {
-    local owner data
-    [[ $(id -u) = 0 && -z $zabra_unreadable ]] && command -v setpriv >/dev/null || return 0
-    data=$(setting dataDir)
-    owner=$(stat -L -c %U "$data" 2>/dev/null)
-    case $owner in '' | root | UNKNOWN) return 0 ;; esac
-    echo "Running as $owner, who owns $data" >&2
-    ZABRA_ENV_READ=yes exec setpriv --reuid "$owner" --regid "$(id -g "$owner")" --init-groups "$self" "${given[@]}"
-}
-
 has_config() {
     [ ! -f "$config" ] || [ ! -r "$config" ] || return 0
     if [ -e "$config" ]; then
@@ -53,14 +45,26 @@ has_config() {
     return 1
 }
 
-# A server finds logback.xml, and the files that it includes, in the directory of the configuration.
+# Completes a server's flags and class path. Every verb that starts a server, or prints its command, calls this.
 prepare() {
-    has_config || return
     if [ -n "$zabra_unreadable" ]; then
         echo "User $(id -un) cannot read $zabra_unreadable, which may require logins. Make the file readable, or remove it." >&2
         return 1
     fi
+    zabra_merge_flags
+    # A server finds logback.xml, and the files that it includes, in the directory of the configuration.
     CLASSPATH=$ZOOCFGDIR${CLASSPATH:+:$CLASSPATH}
+}
+
+output_file() {
+    echo "$ZOO_LOG_DIR/zookeeper-${USER:-$(id -un)}-server-$(uname -n).out"
+}
+
+# The server's own line: server.1=HOST:2888:3888;HOST:2181;HOST:2281
+own_line() {
+    local key
+    key=server\\.$(cat "$(setting dataDir)/myid" 2>/dev/null)
+    setting "$key" | grep . || config=$(setting dynamicConfigFile) setting "$key"
 }
 
 pid_file() {
@@ -70,16 +74,12 @@ pid_file() {
 # address: where clients find the server, into host and port; port is empty where the configuration does not tell. ssl is
 # true where they need TLS.
 address() {
-    local own line plain secure=""
+    local line plain secure=""
     port=$(setting clientPort)
     host=$(setting clientPortAddress)
     ssl=false
     if [ -z "$port" ]; then
-        # At the end of the server's own line: server.1=HOST:2888:3888;HOST:2181;HOST:2281
-        own=server\\.$(cat "$(setting dataDir)/myid" 2>/dev/null)
-        line=$(setting "$own")
-        [ -n "$line" ] || line=$(config=$(setting dynamicConfigFile) && setting "$own")
-        [[ "$line;;" =~ ^[^\;]*\;([^\;]*)\;([^\;]*) ]]
+        [[ "$(own_line);;" =~ ^[^\;]*\;([^\;]*)\;([^\;]*) ]]
         plain=${BASH_REMATCH[1]} secure=${BASH_REMATCH[2]}
         if [ -z "$plain" ] && [ -n "$secure" ]; then
             host=$(setting secureClientPortAddress)
@@ -99,9 +99,21 @@ address() {
     case $host in '' | 0.0.0.0) host=localhost ;; esac
 }
 
-# within SECONDS COMMAND...: runs the command, with that limit if the machine has the program timeout.
+# within SECONDS COMMAND...: runs the command, and ends it after that time.
 within() {
-    if command -v timeout >/dev/null; then timeout "$@"; else "${@:2}"; fi
+    if command -v timeout >/dev/null; then
+        timeout "$@"
+        return
+    fi
+    local turns pid
+    "${@:2}" &
+    pid=$!
+    for ((turns = $1 * 10; turns > 0; turns--)); do
+        kill -0 $pid 2>/dev/null || break
+        sleep 0.1
+    done
+    [ $turns -gt 0 ] || kill $pid
+    wait $pid
 }
 
 # is_open: whether something listens at this address.
@@ -146,11 +158,136 @@ running() {
     echo "$pid"
 }
 
+# has_ended PID: an ended process keeps its number until its parent collects it. In a container that may never happen.
+has_ended() {
+    kill -0 "$1" 2>/dev/null || return 0
+    if [ -r "/proc/$1/status" ]; then
+        # The process keeps its ports and locks until its last thread has ended.
+        [ "$(grep -csE '^(State:.Z|Threads:.[01]$)' "/proc/$1/status")" = 2 ]
+    else
+        [[ $(ps -o stat= -p "$1" 2>/dev/null) == Z* ]]
+    fi
+}
+
+# --- The user of a server that root starts: see decision 0171 ----------------------------------------
+
+# unwritable PATH: names the path if the owner can neither write nor create it.
+unwritable() {
+    local path=$1
+    while [ ! -e "$path" ]; do path=$(dirname "$path"); done
+    "${as_owner[@]}" test -w "$path" || echo "cannot write $1"
+}
+
+# Names the files that the owner cannot use. Those in version-2 show who has run the server so far.
+file_problems() {
+    local directory newest
+    for directory in "$(setting dataDir)" "$(setting dataLogDir)"; do
+        [ -n "$directory" ] || continue
+        directory+=/version-2
+        unwritable "$directory"
+        newest=$(ls -t "$directory"/log.* 2>/dev/null | sed -n 1p)
+        [ -z "$newest" ] || unwritable "$newest"
+        # shellcheck disable=SC2016
+        "${as_owner[@]}" sh -c 'for file in "$0"/log.* "$0"/snapshot.* "$0"/*Epoch "$0"/zabra.lock; do
+            [ -r "$file" ] || [ ! -e "$file" ] || echo "cannot read $file"; done' "$directory"
+    done
+    [ "$verb" != start-foreground ] || return 0
+    unwritable "$(pid_file)"
+    # If the whole directory is closed, start() chooses another one, or the check reports it.
+    [ -n "$(unwritable "$ZOO_LOG_DIR")" ] || unwritable "$(output_file)"
+}
+
+# Names the server's ports that only root may open.
+port_problems() {
+    local first port
+    first=$(cat /proc/sys/net/ipv4/ip_unprivileged_port_start 2>/dev/null) || first=1024
+    for port in $(
+        {
+            grep -v '^[[:space:]]*[#!]' "$config"
+            echo "${JVMFLAGS:-} ${SERVER_JVMFLAGS:-}" | tr ' ' '\n'
+            env | grep ^ZABRA_SET_
+        } | grep -iE '(client|server|http|https|health.|console.|jmxremote.)port[[:space:]]*[=:]' | sed 's/.*[=:]//' | tr -d '\r'
+        own_line | sed 's/\[[^]]*\]//g' | tr ':;|' '   '
+    ); do
+        [[ ! $port =~ ^[1-9][0-9]*$ ]] || [ "$port" -ge "$first" ] || echo "cannot open port $port"
+    done
+}
+
+# check_problem [COMMAND...]: prints why the server's own check fails under that command. The check needs Java and the jars,
+# and reads the keys, the JAAS file and the settings of the log.
+check_problem() {
+    local said
+    if said=$(within 60 "$@" "$ZOOBINDIR/zabra" server --check --set config.strict=false "$config" 2>&1 </dev/null); then
+        printf '%s\n' "$said" | sed -n 's/.*could not start the server here: //p'
+    elif [ $? != 124 ]; then
+        # A check that has run out of time says nothing about the user.
+        printf '%s\n' "$said" | tail -n 1
+    fi
+}
+
+# Prints why root can run this server and the owner cannot. Prints nothing if the owner can.
+owner_problem() (
+    prepare
+    problem=$(file_problems; port_problems)
+    if [ -z "$problem" ]; then
+        # This user has run the server before, and a server in the foreground can do without a log file.
+        if [ "$verb" = start-foreground ] && "${as_owner[@]}" test -O "$(setting dataDir)/version-2/zabra.lock"; then
+            unset ZOO_LOG_DIR
+        fi
+        problem=$(check_problem "${as_owner[@]}")
+        [[ -z $problem || $problem != "$(check_problem env)" ]] || problem=
+    fi
+    echo "${problem%%$'\n'*}"
+)
+
+# A server of root makes files that the owner of the data cannot write later. So that owner runs it, if the owner can.
+change_user() {
+    local owner data as_owner problem
+    [[ $(id -u) = 0 && -z $zabra_unreadable ]] && command -v setpriv >/dev/null || return 0
+    data=$(setting dataDir)
+    owner=$(stat -L -c %U "$data" 2>/dev/null)
+    case $owner in '' | root | UNKNOWN) return 0 ;; esac
+    as_owner=(setpriv --reuid "$owner" --regid "$(id -g "$owner")" --init-groups)
+    problem=$(owner_problem)
+    if [ -n "$problem" ]; then
+        echo "Running as root. User $owner owns $data, but cannot run this server: $problem" >&2
+        return 0
+    fi
+    echo "Running as $owner, who owns $data" >&2
+    if [ "$verb" = restart ]; then
+        # The old server may be root's.
+        stop || exit
+        verb=start
+    fi
+    ZABRA_ENV_READ=yes exec "${as_owner[@]}" "$ZOOBINDIR/zkServer.sh" "$verb" "$config"
+}
+
+# --- Verbs -------------------------------------------------------------------------------------------
+
+# Whether dataDir is missing, and the flags forbid to make it. Its volume may not be mounted.
+lacks_data_directory() {
+    local flags="${JVMFLAGS:-} $SERVER_JVMFLAGS" data
+    data=$(setting dataDir)
+    [[ ${flags##*-Dzookeeper.datadir.autocreate=} == false* && -n $data && ! -d $data ]]
+}
+
+start_foreground() {
+    local directory
+    # A flag such as -Xloggc may name a file there, because ZooKeeper's script makes this directory for every verb.
+    directory=$(dirname "$(pid_file)")
+    [[ "${JVMFLAGS:-} $SERVER_JVMFLAGS" != *"$directory/"* ]] || lacks_data_directory || mkdir -p "$directory"
+    exec "$ZOOBINDIR/zabra" server "$config"
+}
+
 start() {
     local pid log port host ssl free= turns=10
     printf 'Starting zookeeper ... '
     if pid=$(running); then
         echo "already running as process $pid."
+        return 1
+    fi
+    if lacks_data_directory; then
+        echo "FAILED TO START: $(setting dataDir) is missing. Mount it, or run zkServer-initialize.sh"
         return 1
     fi
     # A release may lie where this user cannot write.
@@ -163,7 +300,7 @@ start() {
                 ;;
         esac
     fi
-    log=$ZOO_LOG_DIR/zookeeper-${USER:-$(id -un)}-server-$(uname -n).out
+    log=$(output_file)
     if ! { mkdir -p "$ZOO_LOG_DIR" "$(dirname "$(pid_file)")" && : >>"$log" && : >>"$(pid_file)"; }; then
         echo "FAILED TO START"
         return 1
@@ -202,7 +339,7 @@ start() {
 }
 
 stop() {
-    local pid file
+    local pid file seconds turns
     [ -n "${ZOOPIDFILE:-}" ] || has_config || return
     file=$(pid_file)
     printf 'Stopping zookeeper ... '
@@ -219,8 +356,18 @@ stop() {
             echo "FAILED TO STOP: user $(id -un) may not stop process $pid"
             return 1
         fi
-        # It hands over leadership and answers its clients first.
-        while kill -0 "$pid" 2>/dev/null; do sleep 0.2; done
+        # The server may wait for other voters, hand over its role, and finish a snapshot. `zabra stop` has the same limit.
+        seconds=${ZABRA_SET_MEMBER_STOPWAITSECONDS:-$(setting 'member\.stopWaitSeconds')}
+        [[ $seconds =~ ^[0-9]+$ ]] || seconds=0
+        seconds=$((10#$seconds + 120))
+        for ((turns = seconds * 5; turns > 0; turns--)); do
+            ! has_ended "$pid" || break
+            sleep 0.2
+        done
+        if ! has_ended "$pid"; then
+            echo "FAILED TO STOP: process $pid still runs after $seconds seconds. Run this command again, or: kill -9 $pid"
+            return 1
+        fi
     fi
     rm -f "$file"
     echo STOPPED
@@ -229,7 +376,7 @@ stop() {
 # What a server answers to srvr at HOST PORT.
 srvr() {
     # shellcheck disable=SC2016
-    within 10 "$BASH" -c 'exec 3<>"/dev/tcp/$0/$1" && printf srvr >&3 && cat <&3' "$1" "$2" 2>/dev/null
+    within 10 "$BASH" -c 'exec 3<>"/dev/tcp/$0/$1" && printf srvr >&3 && exec cat <&3' "$1" "$2" 2>/dev/null
 }
 
 status() {
@@ -242,7 +389,11 @@ status() {
     fi
     echo "Client port found: $port. Client address: $host. Client SSL: $ssl."
     if [ $ssl = true ]; then
-        # The client flags or ZABRA_TLS name the certificate. The port needs TLS, whatever the flags say.
+        # If the user names no certificate for clients, the server's flags do, as with ZooKeeper.
+        if [[ -z ${ZABRA_TLS:-} && "${JVMFLAGS:-} ${CLIENT_JVMFLAGS:-}" != *.ssl.* ]]; then
+            CLIENT_JVMFLAGS+=" $(echo "${SERVER_JVMFLAGS:-}" | grep -oE -- '-Dzookeeper\.ssl\.(keyStore|trustStore|hostnameVerification)[^[:space:]]*')"
+        fi
+        # The port needs TLS, whatever the flags say.
         answer=$(CLIENT_JVMFLAGS="${CLIENT_JVMFLAGS:-} -Dzookeeper.client.secure=true" \
             "$ZOOBINDIR/zabra" ask srvr --server "$host:$port")
     else
@@ -254,22 +405,41 @@ status() {
     fi
 }
 
+# quoted TEXT: prints the text as one word for a shell.
+quoted() { printf '"%s"' "$(printf '%s\n' "$1" | LC_ALL=C sed 's/["$`\\]/\\&/g')"; }
+
+# Prints a command for the same server: with the JVM's settings, and with every variable that the environment files export.
+print_command() {
+    local zabra_name zabra_value
+    printf env
+    for zabra_name in $(compgen -e); do
+        zabra_value=${!zabra_name:-}
+        case $zabra_name in
+            _ | PWD | OLDPWD | SHELLOPTS | ZOOBINDIR | ZOOCFG | CLIENT_JVMFLAGS) continue ;;
+            JVMFLAGS | SERVER_JVMFLAGS | ZK_SERVER_HEAP | *JAVA_HOME | ZOO_LOG_*) zabra_value=${zabra_value//$'\n'/ } ;;
+            ZABRA_ENV_READ) ;;
+            *) [[ $zabra_inherited != *$'\n'"$zabra_name=$zabra_value"$'\n'* ]] || continue ;;
+        esac
+        printf ' %s=%s' "$zabra_name" "$(quoted "$zabra_value")"
+    done
+    printf ' %s server %s\n' "$(quoted "$ZOOBINDIR/zabra")" "$(quoted "$config")"
+}
+
 case $verb in
     start | start-foreground | stop | restart | status | version | print-cmd)
         if zabra_jmx_enabled; then echo "ZooKeeper JMX enabled by default"; else echo "JMX disabled by user request"; fi >&2
         echo "Using config: $config" >&2
         ;;
 esac
-case $verb in start | start-foreground | restart) as_owner ;; esac
-zabra_merge_flags
+case $verb in start | start-foreground | restart) change_user ;; esac
 case $verb in
-    start) prepare && start ;;
+    start) has_config && prepare && start ;;
     start-foreground)
-        prepare || exit 2
-        exec "$ZOOBINDIR/zabra" server "$config"
+        has_config && prepare || exit 2
+        start_foreground
         ;;
     stop) stop ;;
-    restart) prepare && stop && start ;;
+    restart) has_config && prepare && stop && start ;;
     status) status ;;
     version)
         said=$("$ZOOBINDIR/zabra" version) || exit
@@ -278,7 +448,7 @@ case $verb in
         echo "Apache ZooKeeper, version $(after 'compatible with Apache ZooKeeper ')-zabra-$(after 'zabra ')" \
             "$(after 'revision .* of ')"
         ;;
-    print-cmd) printf '"%s" server "%s"\n' "$ZOOBINDIR/zabra" "$config" ;;
+    print-cmd) prepare && print_command ;;
     *)
         echo "Usage: $0 [--config <conf-dir>] {start|start-foreground|stop|version|restart|status|print-cmd}" >&2
         exit 1

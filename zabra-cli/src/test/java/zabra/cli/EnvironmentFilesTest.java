@@ -196,6 +196,71 @@ final class EnvironmentFilesTest {
     }
 
     @Test
+    void thePrintedCommandShowsTheFlagsAndStartsTheSameJvm() throws Exception {
+        write(
+                "conf/java.env",
+                "JMXPORT=9 JVMFLAGS='-Da=\"$b`\n-Xmx177m'; export JDK_JAVA_OPTIONS=-XX:+UseZGC");
+        assertThat(javaCommand("SECRET=1 bin/zkServer.sh print-cmd"))
+                .contains("-Da=", "-Xmx177m")
+                .doesNotContain("SECRET");
+        assertThat(javaCommand("bin/zkServer.sh print-cmd | sh")).isEqualTo(javaCommand(START));
+    }
+
+    @Test
+    void thePlainServerNamesTheFileThatItDoesNotRead() throws Exception {
+        write("conf/java.env", "JVMFLAGS=-Dmine # -Dzookeeper.enforce.auth.enabled=true");
+        assertThat(run("bin/zabra server conf/zoo.cfg").said())
+                .containsPattern("does not read .*/java.env")
+                .contains("QuorumPeerMain")
+                .doesNotContain("-Dmine");
+        assertThat(run(START).said()).doesNotContain("does not read");
+    }
+
+    @Test
+    void thePlainServerTakesARequiredLoginAndKeepsTheCallersSettings() throws Exception {
+        write("conf/java.env", "ZK_SERVER_HEAP=1 JVMFLAGS=-Dzookeeper.enforce.auth.enabled=true");
+        assertThat(javaCommand("ZK_SERVER_HEAP=99 JVMFLAGS=-Dmine bin/zabra server conf/zoo.cfg"))
+                .containsSubsequence("-Xmx99m", "auth.enabled=true", "-Dmine");
+    }
+
+    @Test
+    void theStartMakesTheLogDirectoryAndTheCheckKnowsThat() throws Exception {
+        write("conf/java.env", "ZOO_LOG_DIR=$PWD/new JVMFLAGS=-Xloggc:$ZOO_LOG_DIR/gc.log");
+        assertThat(run(CHECK).said()).doesNotContain("cannot write");
+        assertThat(home.resolve("new")).doesNotExist();
+        javaCommand(START);
+        assertThat(home.resolve("new")).isDirectory();
+    }
+
+    @Test
+    void aMissingDataDirIsMadeForAFlagUnlessThatIsForbidden() throws Exception {
+        write("conf/java.env", "JVMFLAGS=-Xloggc:" + home + "/data/gc.log");
+        run("export ZOO_DATADIR_AUTOCREATE_DISABLE=1; bin/zkServer.sh start; " + START);
+        assertThat(home.resolve("data")).doesNotExist();
+        javaCommand(START);
+        assertThat(home.resolve("data")).isDirectory();
+    }
+
+    @Test
+    void theScriptsFindFilesWhereZooKeepersDo() throws Exception {
+        write("conf/java.env", "JVMFLAGS=-Da=$ZOOBIN/a");
+        run("mkdir etc; mv conf etc/zookeeper");
+        assertThat(javaCommand(START)).contains("/bin/a ").endsWith("/etc/zookeeper/zoo.cfg");
+    }
+
+    @Test
+    void statusTakesTheServersCertificateIfClientsHaveNone() throws Exception {
+        write("conf/zoo.cfg", "secureClientPort=2281");
+        write("conf/java.env", "SERVER_JVMFLAGS='-Dzookeeper.ssl.keyStore.location=own -Xmx9g'");
+        write("jre/bin/java", "#!/bin/sh\necho \"Mode: $*\"");
+        assertThat(javaCommand("bin/zkServer.sh status"))
+                .contains("location=own")
+                .doesNotContain("-Xmx9g");
+        assertThat(javaCommand("ZABRA_TLS=tls bin/zkServer.sh status"))
+                .doesNotContain("location=own");
+    }
+
+    @Test
     void stopFailsWithoutItsConfiguration() throws Exception {
         Outcome outcome = run("bin/zkServer.sh stop other.cfg");
         assertThat(outcome.said()).contains("There is no ");

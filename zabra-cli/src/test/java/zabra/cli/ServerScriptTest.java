@@ -1,6 +1,7 @@
 package zabra.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import zabra.tools.dev.FreePorts;
 
@@ -30,7 +32,7 @@ final class ServerScriptTest {
     /** The layout of a release, in a folder with a blank. */
     @BeforeEach
     void install() throws IOException {
-        home = directory.resolve("my zabra");
+        home = directory.toRealPath().resolve("my zabra");
         data = directory.resolve("data");
         Files.createDirectories(home.resolve("bin"));
         Files.createDirectories(home.resolve("conf"));
@@ -42,9 +44,12 @@ final class ServerScriptTest {
     }
 
     private void install(String line) throws IOException {
-        Path zabra = home.resolve("bin/zabra");
-        Files.writeString(zabra, "#!/bin/sh\n" + line + "\n");
-        assertThat(zabra.toFile().setExecutable(true)).isTrue();
+        program("zabra", line);
+    }
+
+    private void program(String name, String line) throws IOException {
+        Path file = Files.writeString(home.resolve("bin/" + name), "#!/bin/sh\n" + line + "\n");
+        assertThat(file.toFile().setExecutable(true)).isTrue();
     }
 
     private void configure(String... lines) throws IOException {
@@ -66,7 +71,7 @@ final class ServerScriptTest {
                         .redirectError(ProcessBuilder.Redirect.DISCARD);
         builder.command().addAll(List.of(arguments));
         builder.environment().clear();
-        builder.environment().put("PATH", "/usr/bin:/bin");
+        builder.environment().put("PATH", home + "/bin:/usr/bin:/bin");
         Process process = builder.start();
         String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         return new Outcome(process.waitFor(), said);
@@ -84,7 +89,8 @@ final class ServerScriptTest {
                                         + pid
                                         + ".\n"));
         assertThat(run("stop")).isEqualTo(new Outcome(0, "Stopping zookeeper ... STOPPED\n"));
-        assertThat(ProcessHandle.of(Long.parseLong(pid))).isEmpty();
+        assertThat(ProcessHandle.of(Long.parseLong(pid)).flatMap(ended -> ended.info().command()))
+                .isEmpty();
         Outcome again = run("stop");
         assertThat(again.code()).isZero();
         assertThat(again.said()).startsWith("Stopping zookeeper ... no zookeeper to stop");
@@ -110,23 +116,106 @@ final class ServerScriptTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "nobody, tickTime=500, true",
+        "root, clientPort=981, true",
+        "root, server.1=[::1]:888:3888, true",
+        "root, '', touch log.1",
+        "root, '', touch snapshot.1; chmod 600 snapshot.1",
+        "nobody, '', touch -t 200001010000 log.1; touch log.2; chown nobody log.2"
+    })
+    void rootKeepsAServerThatNeedsItsPortsOrFiles(String user, String line, String files)
+            throws Exception {
+        assumeTrue(shell("setpriv --reuid nobody --clear-groups true") == 0, "needs root on Linux");
+        configure(line);
+        install("id -un");
+        // Containers may open all ports to every user.
+        program("cat", "case $1 in *_port_start) echo 1024 ;; *) exec /bin/cat \"$@\" ;; esac");
+        assertThat(
+                        shell(
+                                "mkdir -p data/version-2; echo 1 >data/myid; chown -R nobody data;"
+                                        + " chmod -R a+rX .; cd data/version-2; umask 022; "
+                                        + files))
+                .isZero();
+        assertThat(run("start-foreground")).isEqualTo(new Outcome(0, user + "\n"));
+    }
+
+    private int shell(String commands) throws Exception {
+        return new ProcessBuilder("sh", "-ec", commands)
+                .directory(directory.toFile())
+                .start()
+                .waitFor();
+    }
+
+    /** Runs commands that print the number of a process, and puts it into the pid file. */
+    private Process pretendServer(String commands) throws IOException {
+        Process shell = new ProcessBuilder("bash", "-c", commands, "zabra.cli.Main server").start();
+        Files.writeString(
+                Files.createDirectory(data).resolve("zookeeper_server.pid"),
+                shell.inputReader().readLine());
+        return shell;
+    }
+
+    @Test
+    void stopSeesTheEndOfAServerThatNoParentCollects() throws Exception {
+        Process parent = pretendServer("sh -c 'echo $$; read -r line' \"$0\" <&0 & exec cat");
+        try {
+            assertThat(run("stop")).isEqualTo(new Outcome(0, "Stopping zookeeper ... STOPPED\n"));
+        } finally {
+            parent.destroyForcibly().waitFor();
+        }
+    }
+
+    @Test
+    void restartGivesUpOnAServerThatDoesNotStop() throws Exception {
+        configure("member.stopWaitSeconds=1");
+        Files.writeString(home.resolve("conf/java.env"), "sleep() { :; }\n");
+        Process server = pretendServer("trap '' TERM; echo $$; read -r line");
+        try {
+            Outcome outcome = run("restart");
+            assertThat(outcome.said())
+                    .contains("still runs after 121 seconds")
+                    .doesNotContain("Starting");
+            assertThat(outcome.code()).isOne();
+            assertThat(data.resolve("zookeeper_server.pid"))
+                    .hasContent(Long.toString(server.pid()));
+        } finally {
+            server.destroyForcibly().waitFor();
+        }
+    }
+
+    /** Stands for a server that opens its port some time after its start. */
+    static final class Listener {
+        private Listener() {}
+
+        public static void main(String[] args) throws IOException {
+            try (ServerSocket server =
+                    new ServerSocket(
+                            Integer.parseInt(args[0]), 5, InetAddress.getLoopbackAddress())) {
+                while (true) {
+                    server.accept().close();
+                }
+            }
+        }
+    }
+
     @Test
     void whoeverComesAfterTheStartFindsTheServer() throws Exception {
         int port = FreePorts.find("127.0.0.1", 1, List.of()).getFirst();
         configure("clientPort=" + port, "clientPortAddress=127.0.0.1");
-        Path server =
-                Files.writeString(
-                        directory.resolve("Server.java"),
-                        "void main() throws Exception { new java.net.ServerSocket("
-                                + port
-                                + ", 1, java.net.InetAddress.getLoopbackAddress());"
-                                + " Thread.currentThread().join(); }");
+        // The server opens its port only when the script has paused twice.
+        program("sleep", "echo >>\"$ZOOBINDIR/pauses\"; exec /bin/sleep \"$1\"");
         install(
-                "exec '"
-                        + ProcessHandle.current().info().command().orElseThrow()
-                        + "' "
-                        + server
-                        + " zabra.cli.Main server");
+                """
+                until grep -cs '' "$ZOOBINDIR/pauses" | grep -qvx '[01]'; do :; done
+                exec '%s/bin/java' -cp '%s' '%s' %d zabra.cli.Main server
+                """
+                        .formatted(
+                                System.getProperty("java.home"),
+                                System.getProperty("java.class.path"),
+                                Listener.class.getName(),
+                                port));
         assertThat(run("start").code()).isZero();
         new Socket(InetAddress.getLoopbackAddress(), port).close();
     }
@@ -144,6 +233,7 @@ final class ServerScriptTest {
         Files.createSymbolicLink(home.resolve("conf/java.env"), directory.resolve("unmounted"));
         install("echo started");
         assertThat(run("start-foreground")).isEqualTo(new Outcome(2, ""));
+        assertThat(run("print-cmd")).isEqualTo(new Outcome(1, ""));
     }
 
     @Test

@@ -74,6 +74,7 @@ final class TrainingServer implements AutoCloseable {
         environment.keySet().removeIf(name -> name.startsWith("ZABRA_SET_"));
         // Do not write into the real server's log.
         environment.remove("ZOO_LOG_DIR");
+        environment.remove("ZOOCFGDIR");
         environment.put("ZABRA_NO_BUILD", "yes");
         environment.merge(
                 "SERVER_JVMFLAGS", String.join(" ", flags), (theirs, ours) -> theirs + " " + ours);
