@@ -208,19 +208,12 @@ final class EnvironmentFilesTest {
 
     @Test
     void thePlainServerNamesTheFileThatItDoesNotRead() throws Exception {
-        write("conf/java.env", "JVMFLAGS=-Dmine # -Dzookeeper.enforce.auth.enabled=true");
+        write("conf/java.env", "JVMFLAGS=-Dmine");
         assertThat(run("bin/zabra server conf/zoo.cfg").said())
                 .containsPattern("does not read .*/java.env")
                 .contains("QuorumPeerMain")
                 .doesNotContain("-Dmine");
         assertThat(run(START).said()).doesNotContain("does not read");
-    }
-
-    @Test
-    void thePlainServerTakesARequiredLoginAndKeepsTheCallersSettings() throws Exception {
-        write("conf/java.env", "ZK_SERVER_HEAP=1 JVMFLAGS=-Dzookeeper.enforce.auth.enabled=true");
-        assertThat(javaCommand("ZK_SERVER_HEAP=99 JVMFLAGS=-Dmine bin/zabra server conf/zoo.cfg"))
-                .containsSubsequence("-Xmx99m", "auth.enabled=true", "-Dmine");
     }
 
     @Test

@@ -15,7 +15,6 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -33,10 +32,9 @@ import zabra.storage.DirectoryLock;
 import zabra.tools.dev.ProcessEnd;
 
 /** Starts a real server in every way that the scripts offer. Its java.env requires a login. */
-@Tag("slow")
 final class EveryStartTest {
     private static final int LOGIN_REQUIRED = -124;
-    private static final Duration PATIENCE = Duration.ofMinutes(1);
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Path LIB =
             Path.of(System.getProperty("interop.lib", "../../zabra-cli/target/dist/lib"));
 
@@ -73,7 +71,7 @@ final class EveryStartTest {
         for (Process shell : shells) {
             shell.destroyForcibly().waitFor();
         }
-        server.ifPresent(process -> ProcessEnd.await(process, PATIENCE));
+        server.ifPresent(process -> ProcessEnd.await(process, TIMEOUT));
     }
 
     private Optional<ProcessHandle> server() throws IOException {
@@ -107,7 +105,7 @@ final class EveryStartTest {
 
     private void run(String commands) throws Exception {
         Process shell = begin(commands);
-        assertThat(shell.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)).as(commands).isTrue();
+        assertThat(shell.waitFor(TIMEOUT.toSeconds(), TimeUnit.SECONDS)).as(commands).isTrue();
         assertThat(shell.exitValue()).as(output()).isZero();
     }
 
@@ -115,7 +113,7 @@ final class EveryStartTest {
         Process shell = begin(commands);
         Await.until(
                 "the server serves",
-                PATIENCE,
+                TIMEOUT,
                 () -> {
                     assertThat(shell.isAlive() || shell.exitValue() == 0).as(output()).isTrue();
                     return FourLetterWord.ask(port, "srvr").contains("Mode: ");
@@ -133,7 +131,7 @@ final class EveryStartTest {
                 "zkServer.sh start-foreground",
                 "zkServer.sh restart",
                 "zkServer.sh print-cmd | sh",
-                "zabra server conf/zoo.cfg",
+                ". zkEnv.sh; zabra server conf/zoo.cfg",
                 """
                 env $(sed -nE "s|/usr/lib/zabra|$PWD|; s|/etc/zookeeper|$PWD|; s|/var/log|$PWD|
                     s/^(Environment|ExecStart)=//p" "$SOURCES/deploy/package/zabra.service")
