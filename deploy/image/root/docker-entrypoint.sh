@@ -5,7 +5,9 @@ root=$(dirname "$(readlink -f "${BASH_SOURCE[0]}")")
 root=${root%/}
 . "$root/app/image/common.sh"
 
-conf=${ZOO_CONF_DIR:-${ZOOCFGDIR:-$root/conf}}
+# The image sets both variables to /conf, and a user may have changed either.
+conf=${ZOO_CONF_DIR:-$root/conf}
+[ "$conf" != "$root/conf" ] || conf=${ZOOCFGDIR:-$conf}
 data=${ZOO_DATA_DIR:-$root/data}
 log=${ZOO_DATA_LOG_DIR:-$root/datalog}
 server_log=${ZOO_LOG_DIR:-$root/logs}
@@ -55,8 +57,11 @@ if [ ! -f "$conf/zoo.cfg" ]; then
 fi
 write_myid "$data" "${ZOO_MY_ID:-1}"
 
-# The log goes to the console, and into files only where log4j was told so: INFO,ROLLINGFILE
-unset ZOO_LOG_DIR
+name_unused ZOO_ {CONF,DATA,DATA_LOG,LOG}_DIR TICK_TIME {INIT,SYNC}_LIMIT MAX_CLIENT_CNXNS AUTOPURGE_{SNAPRETAINCOUNT,PURGEINTERVAL} \
+    {STANDALONE,ADMINSERVER}_ENABLED SERVERS PORT MY_ID 4LW_COMMANDS_WHITELIST CFG_EXTRA LOG4J_PROP LOG_FILE DATADIR_AUTOCREATE_DISABLE
+
+# Another command may be a script that reads ZOO_LOG_DIR.
+[[ ${1:-} != *zkServer.sh ]] || log_to_console "$conf"
 export ZABRA_DEFAULT_LOG_DIR=$server_log
 if [ -n "${ZOO_LOG4J_PROP:-}" ]; then
     log_level "${ZOO_LOG4J_PROP%%,*}"

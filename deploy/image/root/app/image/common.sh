@@ -33,6 +33,21 @@ words() {
     set +f
 }
 
+# name_unused PREFIX PATTERN...: logs the variables with that prefix whose rest matches none of the patterns.
+name_unused() {
+    local name known unused=
+    for name in $(compgen -e "$1"); do
+        # Kubernetes sets such variables for each service.
+        [[ ! $name =~ _SERVICE_(HOST|PORT)|_PORT_[0-9]+_ && ${!name:-} != tcp://* ]] || continue
+        for known in "${@:2}"; do
+            # shellcheck disable=SC2053
+            [[ ${name#"$1"} != $known ]] || continue 2
+        done
+        unused+=" $name"
+    done
+    [ -z "$unused" ] || say "This entry point does not use these variables:$unused"
+}
+
 keys=()
 
 # key NAME VALUE: one more line of zoo.cfg. That file drops a single backslash, so this doubles it.
@@ -71,6 +86,13 @@ log_level() {
     export SERVER_JVMFLAGS="-Dzabra.log.level=$level ${SERVER_JVMFLAGS:-}"
 }
 
+# log_to_console DIRECTORY: removes ZOO_LOG_DIR, with which a server would also log into files. The variable stays if an
+# environment file in that directory reads it.
+log_to_console() {
+    export ZABRA_DEFAULT_LOG_DIR=${ZOO_LOG_DIR:-}
+    grep -qsE '[$][{]?ZOO_LOG_DIR' "$1"/{zookeeper-env.sh,java.env} || unset ZOO_LOG_DIR
+}
+
 # as_before CONFIGURATION DIRECTORY: what started with ZooKeeper starts.
 as_before() {
     export ZOOCFGDIR=$1
@@ -91,6 +113,18 @@ give() {
         mkdir -p "$directory"
         find "$directory" ! -user "$user" -exec chown -h "$user" {} + ||
             say "Not all of $directory could be given to user $user."
+    done
+}
+
+# name_unwritable DIRECTORY...: says what to do if this user cannot write the data in one of them.
+name_unwritable() {
+    local directory
+    for directory in "${@/%//version-2}"; do
+        while [ ! -e "$directory" ]; do directory=$(dirname "$directory"); done
+        [ ! -w "$directory" ] || continue
+        say "User $(id -u) cannot write $directory, which belongs to user $(stat -L -c %u "$directory")." \
+            "Run the container as that user (user: or runAsUser:), or change the owner of the volume."
+        return
     done
 }
 

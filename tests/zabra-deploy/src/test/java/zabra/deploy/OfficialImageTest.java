@@ -2,7 +2,6 @@ package zabra.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
@@ -21,7 +20,7 @@ final class OfficialImageTest {
     private EntryPoints image;
 
     @BeforeEach
-    void install() throws IOException {
+    void install() throws Exception {
         image = new EntryPoints(root);
     }
 
@@ -158,7 +157,7 @@ final class OfficialImageTest {
     void aMountedConfigurationMayBeElsewhere() throws Exception {
         Path mine = Files.createDirectory(root.resolve("mine")).resolve("zoo.cfg");
         Files.writeString(mine, "clientPort=1\n");
-        image.with("ZOOCFGDIR", mine.getParent().toString());
+        image.with("ZOO_CONF_DIR", root + "/conf").with("ZOOCFGDIR", mine.getParent().toString());
         assertThat(start().said()).contains("started: server " + mine + "\n");
         assertThat(mine).hasContent("clientPort=1");
     }
@@ -198,5 +197,13 @@ final class OfficialImageTest {
                                 + root
                                 + "/docker-entrypoint.sh zkServer.sh start-foreground\n");
         assertThat(root.resolve(CONFIG)).doesNotExist();
+    }
+
+    @Test
+    void anEnvironmentFileSeesTheLogDirectory() throws Exception {
+        Path conf = Files.createDirectories(root.resolve("conf"));
+        Files.writeString(conf.resolve("java.env"), "JVMFLAGS=-Xloggc:${ZOO_LOG_DIR}/gc.log\n");
+        image.with("ZOO_LOG_DIR", root + "/logs");
+        assertThat(start().said()).contains("-Xloggc:" + root + "/logs/gc.log\n");
     }
 }

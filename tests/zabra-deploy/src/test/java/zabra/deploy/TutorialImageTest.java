@@ -2,7 +2,6 @@ package zabra.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -21,7 +20,7 @@ final class TutorialImageTest {
     private EntryPoints image;
 
     @BeforeEach
-    void install() throws IOException {
+    void install() throws Exception {
         image = new EntryPoints(root);
     }
 
