@@ -1,41 +1,19 @@
-# The variables of Bitnami's image, each with its default. NAME_FILE names a file that has the value of NAME. Sourced.
+# The settings that the scripts in this directory share. NAME_FILE names a file that has the value of NAME. Sourced.
 # shellcheck shell=bash disable=SC2034
-self=$(readlink -f "${BASH_SOURCE[0]}")
-root=${self%/opt/bitnami/scripts/*}
+root=${BASH_SOURCE[0]%/opt/bitnami/scripts/*}
 . "$root/app/image/common.sh"
+. "$root/opt/bitnami/scripts/zookeeper-env.sh"
 
-conf=$root/opt/bitnami/zookeeper/conf
-volume=$root/bitnami/zookeeper
-data=$volume/data
+conf=$ZOO_CONF_DIR
+data=$ZOO_DATA_DIR
+names=("${zoo_settings[@]%%=*}")
 
-settings=(
-    ZOO_SERVER_ID=1 ZOO_SERVERS= ZOO_PEER_TYPE= ZOO_PORT_NUMBER=2181 ZOO_DATA_LOG_DIR=
-    ZOO_TICK_TIME=2000 ZOO_INIT_LIMIT=10 ZOO_SYNC_LIMIT=5 ZOO_MAX_CNXNS=0 ZOO_MAX_CLIENT_CNXNS=60
-    ZOO_MAX_SESSION_TIMEOUT=40000 ZOO_PRE_ALLOC_SIZE=65536 ZOO_SNAPCOUNT=100000
-    ZOO_AUTOPURGE_INTERVAL=0 ZOO_AUTOPURGE_RETAIN_COUNT=3
-    "ZOO_4LW_COMMANDS_WHITELIST=srvr, mntr" ZOO_RECONFIG_ENABLED=no ZOO_LISTEN_ALLIPS_ENABLED=no
-    ZOO_ENABLE_ADMIN_SERVER=no ZOO_ADMIN_SERVER_ADDRESS=127.0.0.1 ZOO_ADMIN_SERVER_PORT_NUMBER=8080
-    ZOO_ENABLE_PROMETHEUS_METRICS=no ZOO_PROMETHEUS_METRICS_PORT_NUMBER=7000
-    ZOO_LOG_LEVEL=INFO ZOO_HEAP_SIZE= JVMFLAGS= ZOO_FIPS_MODE= ZOO_HC_TIMEOUT=5
-    ZOO_TLS_CLIENT_ENABLE=false ZOO_TLS_PORT_NUMBER=3181 ZOO_TLS_CLIENT_AUTH=need
-    ZOO_TLS_CLIENT_KEYSTORE_FILE= ZOO_TLS_CLIENT_KEYSTORE_TYPE= ZOO_TLS_CLIENT_KEYSTORE_PASSWORD=
-    ZOO_TLS_CLIENT_TRUSTSTORE_FILE= ZOO_TLS_CLIENT_TRUSTSTORE_TYPE= ZOO_TLS_CLIENT_TRUSTSTORE_PASSWORD=
-    ZOO_TLS_QUORUM_ENABLE=false ZOO_TLS_QUORUM_CLIENT_AUTH=need
-    ZOO_TLS_QUORUM_KEYSTORE_FILE= ZOO_TLS_QUORUM_KEYSTORE_TYPE= ZOO_TLS_QUORUM_KEYSTORE_PASSWORD=
-    ZOO_TLS_QUORUM_TRUSTSTORE_FILE= ZOO_TLS_QUORUM_TRUSTSTORE_TYPE= ZOO_TLS_QUORUM_TRUSTSTORE_PASSWORD=
-    ALLOW_ANONYMOUS_LOGIN= BITNAMI_DEBUG=false
-    ZOO_ENABLE_AUTH=no ZOO_SERVER_USERS= ZOO_SERVER_PASSWORDS= ZOO_CLIENT_USER= ZOO_CLIENT_PASSWORD=
-    ZOO_ENABLE_QUORUM_AUTH=no ZOO_QUORUM_LEARNER_USER= ZOO_QUORUM_LEARNER_PASSWORD=
-    ZOO_QUORUM_SERVER_USERS= ZOO_QUORUM_SERVER_PASSWORDS=
-)
-for setting in "${settings[@]}"; do
-    name=${setting%%=*}
+for name in "${names[@]}"; do
     file=${name}_FILE
-    if [ -n "${!file:-}" ]; then
-        value=$(cat "${!file}" 2>/dev/null) || die "$file is ${!file}, which cannot be read."
-        printf -v "$name" %s "$value"
-    elif [ -z "${!name:-}" ]; then
-        printf -v "$name" %s "${setting#*=}"
-    fi
+    [ -n "${!file:-}" ] || continue
+    value=$(cat "${!file}" 2>/dev/null) || die "$file is ${!file}, which cannot be read."
+    # A password from a file stays out of the server's environment.
+    export -n "${name?}"
+    printf -v "$name" %s "$value"
 done
-unset setting name file value
+unset name file value

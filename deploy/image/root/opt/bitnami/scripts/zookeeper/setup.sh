@@ -8,12 +8,16 @@ self=$(readlink -f "${BASH_SOURCE[0]}")
 # --- Who may connect -------------------------------------------------------------------------------
 
 if ! is_yes "$ZOO_ENABLE_AUTH"; then
-    case ${ALLOW_ANONYMOUS_LOGIN,,} in
+    # Bitnami's later images have another name for it.
+    allow=ALLOW_ANONYMOUS_LOGIN
+    [ -n "${!allow}" ] || allow=ALLOW_EMPTY_PASSWORD
+    allowed=${!allow}
+    case ${allowed,,} in
         yes | true | 1) ;;
         '') say "Whoever reaches port $ZOO_PORT_NUMBER may read and change every znode without an ACL. ZOO_ENABLE_AUTH=yes changes that." ;;
         *)
-            die "ALLOW_ANONYMOUS_LOGIN is $ALLOW_ANONYMOUS_LOGIN, and nobody can log in." \
-                "Set ZOO_ENABLE_AUTH=yes with ZOO_SERVER_USERS and ZOO_SERVER_PASSWORDS, or ALLOW_ANONYMOUS_LOGIN=yes."
+            die "$allow is $allowed, and nobody can log in." \
+                "Set ZOO_ENABLE_AUTH=yes with ZOO_SERVER_USERS and ZOO_SERVER_PASSWORDS, or $allow=yes."
             ;;
     esac
 fi
@@ -66,8 +70,9 @@ clients_log_in() {
         log_in Client "$list"
     fi
     key authProvider.1 org.apache.zookeeper.server.auth.SASLAuthenticationProvider
-    say "Clients that do not log in are let in, too, as by Bitnami's image; ACLs decide what they may do." \
-        "ZOO_CFG_sessionRequireClientSASLAuth=true refuses them."
+    is_yes "${ZOO_CFG_sessionRequireClientSASLAuth:-}" ||
+        say "Clients that do not log in are let in, too; ACLs decide what they may do. Bitnami's later images refuse them." \
+            "To refuse them here, set ZOO_CFG_sessionRequireClientSASLAuth=true."
 }
 
 servers_log_in() {
@@ -115,6 +120,23 @@ stores() {
     done
 }
 
+admin_server() {
+    local enabled=$ZOO_ENABLE_ADMIN_SERVER
+    if [ -z "$enabled" ]; then
+        # The user has set up the admin server with ZooKeeper's own keys, and our defaults must not override them.
+        [ -z "${ZOO_CFG_admin_enableServer:-}" ] || return 0
+        # By default it runs, unless the user has given its port to another listener.
+        local ports=" $ZOO_PORT_NUMBER $ZOO_TLS_PORT_NUMBER $ZOO_PROMETHEUS_METRICS_PORT_NUMBER ${ZOO_CFG_metricsProvider_httpPort:-} "
+        [[ $ports == *" $ZOO_ADMIN_SERVER_PORT_NUMBER "* ]] || enabled=yes
+    fi
+    key admin.enableServer "$(truth "$enabled")"
+    is_yes "$enabled" || return 0
+    key admin.serverAddress "$ZOO_ADMIN_SERVER_ADDRESS"
+    key admin.serverPort "$ZOO_ADMIN_SERVER_PORT_NUMBER"
+    [ "${ZOO_CFG_admin_serverAddress:-$ZOO_ADMIN_SERVER_ADDRESS}" != 127.0.0.1 ] ||
+        say "The admin server listens only on 127.0.0.1. ZOO_ADMIN_SERVER_ADDRESS=0.0.0.0 opens it to other machines."
+}
+
 settings_of_zoo_cfg() {
     key dataDir "$data"
     given dataLogDir "$ZOO_DATA_LOG_DIR"
@@ -136,11 +158,7 @@ settings_of_zoo_cfg() {
     key electionPortBindRetry 0
     given peerType "$ZOO_PEER_TYPE"
     [ -z "$ZOO_FIPS_MODE" ] || key fips-mode "$(truth "$ZOO_FIPS_MODE")"
-    key admin.enableServer "$(truth "$ZOO_ENABLE_ADMIN_SERVER")"
-    if is_yes "$ZOO_ENABLE_ADMIN_SERVER"; then
-        key admin.serverAddress "$ZOO_ADMIN_SERVER_ADDRESS"
-        key admin.serverPort "$ZOO_ADMIN_SERVER_PORT_NUMBER"
-    fi
+    admin_server
     if is_yes "$ZOO_ENABLE_PROMETHEUS_METRICS"; then
         key metricsProvider.className org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider
         key metricsProvider.httpPort "$ZOO_PROMETHEUS_METRICS_PORT_NUMBER"
@@ -149,6 +167,7 @@ settings_of_zoo_cfg() {
         key secureClientPort "$ZOO_TLS_PORT_NUMBER"
         key ssl.clientAuth "$ZOO_TLS_CLIENT_AUTH"
         stores ZOO_TLS_CLIENT ssl
+        say "Port $ZOO_PORT_NUMBER stays open for clients without TLS. Bitnami's later images close it. To close it here, mount a zoo.cfg."
     fi
     if is_yes "$ZOO_TLS_QUORUM_ENABLE"; then
         key sslQuorum true
@@ -167,6 +186,24 @@ others() {
     done
 }
 
+# Tells the server and zkCli.sh of the JAAS file, in an environment file that is not the user's own.
+name_jaas_file() {
+    local name file lines
+    lines=$(for name in SERVER_JVMFLAGS CLIENT_JVMFLAGS; do
+        echo "$name=\"\${$name:-} -Djava.security.auth.login.config=$conf/zoo_jaas.conf\""
+    done)
+    for file in "$conf"/{zookeeper-env.sh,java.env,environment}; do
+        [[ ! -e $file || $(<"$file") == "$lines" ]] || continue
+        echo "$lines" >"$file"
+        return
+    done
+    die "The image needs one of zookeeper-env.sh, java.env and environment in $conf for the logins. Remove one of yours."
+}
+
+known=("${names[@]#ZOO_}")
+name_unused ZOO_ "${known[@]}" "${known[@]/%/_FILE}" 'CFG_*' {BASE,BIN,CONF,DATA,LOG,VOLUME}_DIR {CONF,LOG}_FILE DAEMON_{USER,GROUP} \
+    DATADIR_AUTOCREATE_DISABLE
+
 # There may be passwords in these files.
 umask 077
 if [ -f "$conf/zoo.cfg" ] && ! grep -qxF "$MADE" "$conf/zoo.cfg"; then
@@ -179,10 +216,7 @@ else
     if [ -n "$jaas" ]; then
         mkdir -p "$conf"
         printf %s "$jaas" >"$conf/zoo_jaas.conf"
-        # For the server, and for zkCli.sh beside it.
-        for name in SERVER_JVMFLAGS CLIENT_JVMFLAGS; do
-            echo "$name=\"\${$name:-} -Djava.security.auth.login.config=$conf/zoo_jaas.conf\""
-        done >"$conf/zookeeper-env.sh"
+        name_jaas_file
     fi
     others
     write_config "$conf/zoo.cfg" "$MADE"

@@ -2,7 +2,6 @@ package zabra.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
@@ -22,7 +21,7 @@ final class BitnamiImageTest {
     private EntryPoints image;
 
     @BeforeEach
-    void install() throws IOException {
+    void install() throws Exception {
         image = new EntryPoints(root).with("ALLOW_ANONYMOUS_LOGIN", "yes");
     }
 
@@ -58,7 +57,8 @@ final class BitnamiImageTest {
                 .containsEntry("4lw.commands.whitelist", "srvr, mntr")
                 .containsEntry("reconfigEnabled", "false")
                 .containsEntry("quorumListenOnAllIPs", "false")
-                .containsEntry("admin.enableServer", "false")
+                .containsEntry("admin.enableServer", "true")
+                .containsEntry("admin.serverAddress", "127.0.0.1")
                 .doesNotContainKeys("dataLogDir", "peerType", "fips-mode", "sslQuorum");
     }
 
@@ -415,5 +415,64 @@ final class BitnamiImageTest {
         assertThat(start().said()).contains("more than one line");
         image.with("ZOO_TICK_TIME", "2000\r");
         assertStarts();
+    }
+
+    @Test
+    void theUsersEnvironmentFileStaysBesideTheLogins() throws Exception {
+        Path conf = Files.createDirectories(root.resolve(CONFIG).getParent());
+        Files.writeString(conf.resolve("zookeeper-env.sh"), "SERVER_JVMFLAGS=-Dmine=1\n");
+        image.with("ZOO_ENABLE_AUTH", "yes")
+                .with("ZOO_SERVER_ID", "2")
+                .with("ZOO_SERVER_USERS", "alice")
+                .with("ZOO_SERVER_PASSWORDS", "a1");
+        assertStarts();
+        assertThat(start().said())
+                .contains("SERVER_JVMFLAGS=-Dmine=1 -Djava.security.auth.login.config=");
+        assertThat(conf.resolve("environment")).doesNotExist();
+    }
+
+    @Test
+    void theLaterNameAlsoForbidsAnonymousClients() throws Exception {
+        image.with("ALLOW_ANONYMOUS_LOGIN", "").with("ALLOW_EMPTY_PASSWORD", "no");
+        assertThat(start().said()).contains("ALLOW_EMPTY_PASSWORD is no").doesNotContain("started");
+    }
+
+    @Test
+    void theAdminServerLeavesItsPortToTheUsersListener() throws Exception {
+        image.with("ZOO_PROMETHEUS_METRICS_PORT_NUMBER", "8080");
+        assertStarts();
+        assertThat(image.keys(CONFIG)).containsEntry("admin.enableServer", "false");
+    }
+
+    @Test
+    void aCommandSeesTheImagesVariables() throws Exception {
+        assertThat(
+                        image.run(
+                                        SCRIPTS + "entrypoint.sh",
+                                        "printenv",
+                                        "ZOO_CONF_FILE",
+                                        "ZOO_PORT_NUMBER")
+                                .said()
+                                .lines())
+                .containsExactly(root + "/" + CONFIG, "2181");
+    }
+
+    @Test
+    void theLogNamesAVariableOfAnotherImage() throws Exception {
+        image.with("ZOO_MY_ID", "2");
+        assertThat(start().said()).contains("these variables: ZOO_MY_ID\n");
+    }
+
+    @Test
+    void theAttemptsToSetTheAclEnd() throws Exception {
+        image.program("sleep", "#!/bin/sh\n");
+        image.program("zkCli.sh", "#!/bin/sh\nexit 1\n");
+        try (Answering server = new Answering("Mode: standalone")) {
+            image.with("ZOO_PORT_NUMBER", Integer.toString(server.port()))
+                    .with("ZOO_SERVER_USERS", "alice");
+            Outcome ended = image.run(SCRIPTS + "protect.sh");
+            assertThat(ended.code()).isEqualTo(1);
+            assertThat(ended.said()).contains("/ is NOT protected");
+        }
     }
 }
