@@ -2,7 +2,6 @@ package zabra.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -23,7 +22,7 @@ final class ConfluentImageTest {
     private EntryPoints image;
 
     @BeforeEach
-    void install() throws IOException {
+    void install() throws Exception {
         image = new EntryPoints(root);
     }
 
@@ -39,7 +38,7 @@ final class ConfluentImageTest {
                 image.with("KAFKA_OPTS", "-Da=b").with("KAFKA_HEAP_OPTS", "-Xmx1g").run(RUN);
         assertThat(started.code()).as(started.said()).isZero();
         assertThat(started.said())
-                .contains("started: server " + root + "/" + CONFIG + "\n", "-Xmx1g  -Da=b\n");
+                .contains("started: server " + root + "/" + CONFIG + "\n", "-Xmx1g -Da=b\n");
         LoadedConfig loaded = image.load(CONFIG);
         assertThat(loaded.warnings()).isEmpty();
         assertThat(loaded.config().clientPort().port()).isEqualTo(2181);
@@ -77,13 +76,13 @@ final class ConfluentImageTest {
                         "jmxremote.authenticate=false ",
                         "jmxremote.port=9999 ",
                         "jmxremote.rmi.port=9999 ",
-                        "-Djava.rmi.server.hostname=10.0.0.5 ");
+                        "-Djava.rmi.server.hostname=10.0.0.5\n");
         assertThat(
                         image.with("KAFKA_JMX_OPTS", "-Dmine=1")
                                 .with("KAFKA_JMX_HOSTNAME", "zk1")
                                 .run(RUN)
                                 .said())
-                .contains("-Dmine=1 ", "jmxremote.port=9999 ", "-Djava.rmi.server.hostname=zk1 ")
+                .contains("-Dmine=1 ", "jmxremote.port=9999 ", "-Djava.rmi.server.hostname=zk1\n")
                 .doesNotContain("authenticate");
     }
 
@@ -142,5 +141,53 @@ final class ConfluentImageTest {
                         "-Djava.security.auth.login.config=j -client-configuration ls",
                         "zookeeper.client.secure=true",
                         "zookeeper.ssl.keyStore.location=/keystore");
+    }
+
+    @Test
+    void kafkasVariablesKeepTheirOrder() throws Exception {
+        Files.writeString(image.path("mine"), "clientPort=1\n");
+        image.with("EXTRA_ARGS", "-name zookeeper -loggc\n-Dn=7 -Dall=*")
+                .with("KAFKA_OPTS", "-Dn=6")
+                .with("KAFKA_LOG4J_OPTS", "-Dn=5")
+                .with("KAFKA_JMX_OPTS", "-Dn=4")
+                .with("KAFKA_GC_LOG_OPTS", "-Dn=3")
+                .with("KAFKA_JVM_PERFORMANCE_OPTS", "-Dn=2")
+                .with("KAFKA_HEAP_OPTS", "-Dn=1");
+        assertThat(image.run("usr/local/bin/zookeeper-server-start", "mine").said())
+                .contains(
+                        "started: server " + root + "/mine\n",
+                        " -Dn=1 -Dn=2 -Dn=3 -Dn=4 -Dn=5 -Dn=6 -Dn=7 -Dall=*\n");
+    }
+
+    @Test
+    void theLogNamesUnusedVariablesWithoutTheirValues() throws Exception {
+        image.with("ZOOKEEPER_CLIENT_PORT", "2181")
+                .with("ZOOKEEPER_PORT", "tcp://10.0.0.1:2181")
+                .with("ZOOKEEPER_SERVICE_HOST", "10.0.0.1")
+                .with("ZOOKEEPER_PASSWORD", "s3cr3t")
+                .with("KAFKA_DEBUG", "s3cr3t")
+                .with("JVMFLAGS", "s3cr3t");
+        assertThat(image.run(RUN).said())
+                .contains(
+                        "variables: ZOOKEEPER_PASSWORD\n",
+                        "variables: KAFKA_DEBUG\n",
+                        "JVMFLAGS has no effect")
+                .doesNotContain("s3cr3t");
+    }
+
+    @Test
+    void aLoginInTheTemplateIsNeverDropped() throws Exception {
+        Path template = image.path("etc/confluent/docker/zookeeper.properties.template");
+        String login = "sessionRequireClientSASLAuth=true\n";
+        String jinja = "clientPort={{ env['PORT'] }}\n";
+        Files.writeString(template, login);
+        assertThat(image.with("ZOOKEEPER_CLIENT_PORT", "2181").run(RUN).code()).isZero();
+        assertThat(image.keys(CONFIG)).containsEntry("sessionRequireClientSASLAuth", "true");
+        Files.writeString(template, jinja);
+        assertThat(image.run(RUN).said()).contains("template has no effect", "started: ");
+        Files.writeString(template, jinja + login);
+        assertThat(image.run(RUN).said())
+                .contains("may require logins")
+                .doesNotContain("started: ");
     }
 }
