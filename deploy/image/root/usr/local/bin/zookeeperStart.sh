@@ -52,8 +52,6 @@ write_config $CONFIG
 
 open_admin_port
 as_before /data/conf
-# Not zkServer.sh: it would change to the owner of /data, who may not own the files in it.
-# shellcheck source=bin/zkEnv.sh
-. /app/bin/zkEnv.sh
-zabra_merge_flags
-exec zabra server $CONFIG
+# With the image's default the server would also log into files.
+[ "${ZOO_LOG_DIR:-}" != /logs ] || unset ZOO_LOG_DIR
+exec zkServer.sh start-foreground $CONFIG
