@@ -91,8 +91,11 @@ system_licenses() {
     [ -d "$target" ] || echo "image: this machine has no licence text of its C library, so the image lacks it" >&2
 }
 
-# What people, their scripts and their probes call. Of util-linux it is setpriv, for gosu.
-readonly PACKAGES=(base-files bash busybox coreutils findutils grep hostname netcat-openbsd openssl procps sed util-linux)
+# What people, their scripts and their probes call.
+readonly PACKAGES=(base-files bash busybox ca-certificates coreutils curl diffutils findutils grep hostname libc-bin
+    netcat-openbsd openssl procps sed util-linux)
+# Of these packages the image has only some programs.
+declare -rA PROGRAMS_OF=([util-linux]='flock getopt rev setpriv setsid' [libc-bin]='getconf getent')
 # Busybox has much else.
 readonly APPLETS=(awk gunzip gzip ip less more netstat nslookup ping tar telnet traceroute unzip vi wget which xxd zcat)
 # Others depend on these for their installation, which does not happen here, or for what is left out.
@@ -106,8 +109,6 @@ get_packages() {
     command -v apt-get >/dev/null ||
         die "no apt-get here, and this image is made of Debian's packages" "--packages names a directory that has them."
     mkdir -p "$own/lists/partial" "$1/partial"
-    # apt takes a relative path for one below its own directory.
-    set -- "$(cd "$1" && pwd)"
     # apt takes them for installed.
     printf 'Package: %s\nStatus: install ok installed\nVersion: 99:1\nArchitecture: '"$arch"'\nProvides: awk\n\n' \
         "${NOT_NEEDED[@]}" >"$own/status"
@@ -119,10 +120,23 @@ get_packages() {
     rm -rf "$1/partial" "$1/lock"
 }
 
+# complete_packages DIRECTORY: adds the packages that it lacks. An earlier version of this script may have filled it.
+complete_packages() {
+    local name package missing=
+    for name in "${PACKAGES[@]}"; do compgen -G "$1/${name}_*.deb" >/dev/null || missing=yes; done
+    [ -n "$missing" ] || return 0
+    get_packages "$work/packages"
+    mkdir -p "$1"
+    for package in "$work"/packages/*.deb; do
+        name=${package##*/}
+        compgen -G "$1/${name%%_*}_*.deb" >/dev/null || cp "$package" "$1/"
+    done
+}
+
 # small_debian ROOT RUNTIME OTHERS PACKAGES: without manuals and translations, but with what scanners for known holes
 # look for.
 small_debian() {
-    local package name only library root=$1
+    local package name only program library root=$1
     for name in bin sbin lib lib64; do
         mkdir -p "$root/usr/$name"
         ln -s "usr/$name" "$root/$name"
@@ -131,11 +145,14 @@ small_debian() {
     for package in "$4"/*.deb; do
         name=$(dpkg-deb --field "$package" Package)
         only=()
-        [ "$name" != util-linux ] || only=(./usr/bin/setpriv ./usr/share/doc/util-linux/copyright)
+        for program in ${PROGRAMS_OF[$name]:-}; do only+=("./usr/bin/$program"); done
+        [ ${#only[@]} = 0 ] || only+=("./usr/share/doc/$name/copyright")
         dpkg-deb --fsys-tarfile "$package" |
             tar --keep-directory-symlink --no-same-owner -pxf - -C "$root" ${only[@]+"${only[@]}"}
         dpkg-deb --field "$package" >"$root/var/lib/dpkg/status.d/$name"
     done
+    mkdir -p "$root/etc/ssl/certs"
+    cat "$root"/usr/share/ca-certificates/mozilla/*.crt >"$root/etc/ssl/certs/ca-certificates.crt"
     find "$root/usr/share" -mindepth 1 -maxdepth 1 ! -name doc ! -name common-licenses -exec rm -rf {} +
     find "$root/usr/share/doc" ! -type d ! -name copyright -delete
     find "$root" -name gconv -prune -exec rm -rf {} +
@@ -150,9 +167,11 @@ small_debian() {
     {
         echo root:x:0:0:root:/root:/bin/bash
         echo zookeeper:x:1000:1000:ZooKeeper:/:/bin/bash
+        echo appuser:x:1000:1000:Confluent:/home/appuser:/bin/bash
         echo bitnami:x:1001:0:Bitnami:/:/bin/bash
         echo zabra:x:10001:10001:Zabra:/data:/bin/bash
+        echo nobody:x:65534:65534:nobody:/nonexistent:/bin/false
     } >"$root/etc/passwd"
-    printf '%s\n' root:x:0: zookeeper:x:1000: zabra:x:10001: >"$root/etc/group"
+    printf '%s\n' root:x:0: {zookeeper,appuser}:x:1000: zabra:x:10001: nogroup:x:65534: >"$root/etc/group"
     echo 'hosts: files dns' >"$root/etc/nsswitch.conf"
 }
