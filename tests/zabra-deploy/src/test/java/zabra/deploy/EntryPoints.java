@@ -1,5 +1,7 @@
 package zabra.deploy;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -10,6 +12,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.condition.OS;
 import zabra.server.config.ConfigReader;
 import zabra.server.config.LoadedConfig;
 
@@ -34,7 +37,9 @@ final class EntryPoints {
     /** What a script said, on both streams, and how it ended. */
     record Outcome(int code, String said) {}
 
-    EntryPoints(Path root) throws IOException {
+    /** Skips the test on a machine that cannot run the scripts. */
+    EntryPoints(Path root) throws IOException, InterruptedException {
+        assumeTrue(OS.LINUX.isCurrentOs(), "the image's scripts need Linux");
         this.root = root;
         Path image = Deploy.path("image/root");
         try (Stream<Path> files = Files.walk(image)) {
@@ -57,6 +62,9 @@ final class EntryPoints {
                 "hostname",
                 "#!/bin/sh\n[ $1 = -d ] && echo zk-hs.default.svc.cluster.local || echo zk-2\n");
         environment.put("PATH", root.resolve("app/bin") + ":/usr/bin:/bin");
+        program("bash-version", "#!/usr/bin/env bash\necho $BASH_VERSINFO\n");
+        int bash = Integer.parseInt(run("app/bin/bash-version").said().strip());
+        assumeTrue(bash >= 4, "the image's scripts need Bash 4 or newer, and this is Bash " + bash);
     }
 
     /** Puts a program before those of this machine. */
