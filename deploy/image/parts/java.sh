@@ -76,6 +76,8 @@ java_arguments() {
 --sun-misc-unsafe-memory-access=allow
 # The AOT cache. The JVM ignores it if it is missing or does not fit. With -XX:AOTCache, a user's -Xshare would end the JVM.
 -XX:SharedArchiveFile=/app/zabra.aot
+# Without the verification, a damaged cache crashes the JVM at each start.
+-XX:+VerifySharedSpaces
 -Xlog:aot*=off
 -Xlog:cds*=off
 -cp
