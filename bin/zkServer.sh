@@ -102,7 +102,7 @@ address() {
 # within SECONDS COMMAND...: runs the command, and ends it after that time.
 within() {
     if command -v timeout >/dev/null; then
-        timeout "$@"
+        timeout -s KILL "$@"
         return
     fi
     local turns pid
@@ -112,7 +112,7 @@ within() {
         kill -0 $pid 2>/dev/null || break
         sleep 0.1
     done
-    [ $turns -gt 0 ] || kill $pid
+    [ $turns -gt 0 ] || kill -9 $pid
     wait $pid
 }
 
@@ -199,14 +199,15 @@ file_problems() {
 
 # Names the server's ports that only root may open.
 port_problems() {
-    local first port
+    local first port kinds='client|http|https|health.|console.|jmxremote.'
+    [ "$(setting 'admin\.enableServer')" = false ] || kinds+='|server'
     first=$(cat /proc/sys/net/ipv4/ip_unprivileged_port_start 2>/dev/null) || first=1024
     for port in $(
         {
             grep -v '^[[:space:]]*[#!]' "$config"
             echo "${JVMFLAGS:-} ${SERVER_JVMFLAGS:-}" | tr ' ' '\n'
             env | grep ^ZABRA_SET_
-        } | grep -iE '(client|server|http|https|health.|console.|jmxremote.)port[[:space:]]*[=:]' | sed 's/.*[=:]//' | tr -d '\r'
+        } | grep -iE "($kinds)port[[:space:]]*[=:]" | sed 's/.*[=:]//' | tr -d '\r'
         own_line | sed 's/\[[^]]*\]//g' | tr ':;|' '   '
     ); do
         [[ ! $port =~ ^[1-9][0-9]*$ ]] || [ "$port" -ge "$first" ] || echo "cannot open port $port"
@@ -219,7 +220,7 @@ check_problem() {
     local said
     if said=$(within 60 "$@" "$ZOOBINDIR/zabra" server --check --set config.strict=false "$config" 2>&1 </dev/null); then
         printf '%s\n' "$said" | sed -n 's/.*could not start the server here: //p'
-    elif [ $? != 124 ]; then
+    elif [ $? != 137 ]; then
         # A check that has run out of time says nothing about the user.
         printf '%s\n' "$said" | tail -n 1
     fi
@@ -230,12 +231,11 @@ owner_problem() (
     prepare
     problem=$(file_problems; port_problems)
     if [ -z "$problem" ]; then
-        # This user has run the server before, and a server in the foreground can do without a log file.
-        if [ "$verb" = start-foreground ] && "${as_owner[@]}" test -O "$(setting dataDir)/version-2/zabra.lock"; then
-            unset ZOO_LOG_DIR
-        fi
+        # A server in the foreground can do without a log file.
+        [ "$verb" != start-foreground ] || unset ZOO_LOG_DIR
         problem=$(check_problem "${as_owner[@]}")
-        [[ -z $problem || $problem != "$(check_problem env)" ]] || problem=
+        # A mistake that also stops root must not leave files of root behind.
+        [[ -z $problem || -z $(check_problem env) ]] || problem=
     fi
     echo "${problem%%$'\n'*}"
 )
@@ -248,6 +248,8 @@ change_user() {
     owner=$(stat -L -c %U "$data" 2>/dev/null)
     case $owner in '' | root | UNKNOWN) return 0 ;; esac
     as_owner=(setpriv --reuid "$owner" --regid "$(id -g "$owner")" --init-groups)
+    # Process 1 of a container ignores a signal that it does not handle.
+    trap 'exit 143' TERM
     problem=$(owner_problem)
     if [ -n "$problem" ]; then
         echo "Running as root. User $owner owns $data, but cannot run this server: $problem" >&2
@@ -379,8 +381,13 @@ srvr() {
     within 10 "$BASH" -c 'exec 3<>"/dev/tcp/$0/$1" && printf srvr >&3 && exec cat <&3' "$1" "$2" 2>/dev/null
 }
 
+# secure_srvr FLAGS: the same with TLS, whatever the user's flags say.
+secure_srvr() {
+    CLIENT_JVMFLAGS="$1 ${CLIENT_JVMFLAGS:-} -Dzookeeper.client.secure=true" "$ZOOBINDIR/zabra" ask srvr --server "$host:$port"
+}
+
 status() {
-    local port host ssl answer
+    local port host ssl answer stores
     has_config || return
     address
     if [ -z "$port" ]; then
@@ -389,13 +396,13 @@ status() {
     fi
     echo "Client port found: $port. Client address: $host. Client SSL: $ssl."
     if [ $ssl = true ]; then
-        # If the user names no certificate for clients, the server's flags do, as with ZooKeeper.
-        if [[ -z ${ZABRA_TLS:-} && "${JVMFLAGS:-} ${CLIENT_JVMFLAGS:-}" != *.ssl.* ]]; then
-            CLIENT_JVMFLAGS+=" $(echo "${SERVER_JVMFLAGS:-}" | grep -oE -- '-Dzookeeper\.ssl\.(keyStore|trustStore|hostnameVerification)[^[:space:]]*')"
+        # If the settings for clients are not enough, the server's stores may be, as with ZooKeeper.
+        stores=$(echo "${SERVER_JVMFLAGS:-}" | grep -oE -- '-Dzookeeper\.ssl\.(keyStore|trustStore|hostnameVerification)[^[:space:]]*')
+        if [ -n "$stores" ]; then
+            answer=$(secure_srvr "" 2>/dev/null) || answer=$(secure_srvr "$stores")
+        else
+            answer=$(secure_srvr "")
         fi
-        # The port needs TLS, whatever the flags say.
-        answer=$(CLIENT_JVMFLAGS="${CLIENT_JVMFLAGS:-} -Dzookeeper.client.secure=true" \
-            "$ZOOBINDIR/zabra" ask srvr --server "$host:$port")
     else
         answer=$(srvr "$host" "$port")
     fi

@@ -245,7 +245,9 @@ final class EnvironmentFilesTest {
     void statusTakesTheServersCertificateIfClientsHaveNone() throws Exception {
         write("conf/zoo.cfg", "secureClientPort=2281");
         write("conf/java.env", "SERVER_JVMFLAGS='-Dzookeeper.ssl.keyStore.location=own -Xmx9g'");
-        write("jre/bin/java", "#!/bin/sh\necho \"Mode: $*\"");
+        write(
+                "jre/bin/java",
+                "#!/bin/sh\necho \"Mode: $ZABRA_TLS $*\" | grep -e 'Mode: tls' -e keyStore");
         assertThat(javaCommand("bin/zkServer.sh status"))
                 .contains("location=own")
                 .doesNotContain("-Xmx9g");

@@ -120,6 +120,7 @@ final class ServerScriptTest {
     @CsvSource({
         "nobody, tickTime=500, true",
         "root, clientPort=981, true",
+        "nobody, 'admin.serverPort=80\nadmin.enableServer=false', true",
         "root, server.1=[::1]:888:3888, true",
         "root, '', touch log.1",
         "root, '', touch snapshot.1; chmod 600 snapshot.1",

@@ -156,13 +156,7 @@ final class EveryStartTest {
                     """)
     void rootChangesToTheOwnerOnlyIfTheOwnerCanRunTheServer(String user, String setUp)
             throws Exception {
-        assumeTrue(
-                begin(
-                                        "setpriv --reuid nobody --clear-groups test -x"
-                                                + " \"$JAVA_HOME/bin/java\" -a -r \"$PWD\"")
-                                .waitFor()
-                        == 0,
-                "needs root on Linux, and a JDK that every user can run");
+        assumeRoot();
         run("chown nobody data; " + setUp + "; zabra check --offline conf/zoo.cfg");
         assertRefusesAStrangerAfter("zkServer.sh start");
         assertThat(server().orElseThrow().info().user()).as(output()).contains(user);
@@ -174,5 +168,23 @@ final class EveryStartTest {
         assertRefusesAStrangerAfter("zkServer.sh start-foreground & exec cat");
         run("zabra stop --wait data");
         assertThat(server()).isEmpty();
+    }
+
+    @Test
+    void rootChangesToTheOwnerAfterAMistakeThatStopsBoth() throws Exception {
+        assumeRoot();
+        run("chown nobody data; ! JVMFLAGS=-Xlog:gc:/missing/gc.log zkServer.sh start");
+        assertRefusesAStrangerAfter("zkServer.sh start");
+        assertThat(server().orElseThrow().info().user()).as(output()).contains("nobody");
+    }
+
+    private void assumeRoot() throws Exception {
+        assumeTrue(
+                begin(
+                                        "setpriv --reuid nobody --clear-groups test -x"
+                                                + " \"$JAVA_HOME/bin/java\" -a -r \"$PWD\"")
+                                .waitFor()
+                        == 0,
+                "needs root on Linux, and a JDK that every user can run");
     }
 }
