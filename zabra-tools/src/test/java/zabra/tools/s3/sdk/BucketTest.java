@@ -184,6 +184,13 @@ final class BucketTest extends WithFakeS3 {
     }
 
     @Test
+    void aRefusalOfTheSizeNamesTheSizeOfTheObjects() {
+        s3.next.add(Reply.error(413, "EntityTooLarge", "Too large"));
+        assertThatThrownBy(() -> open().put("k", BYTES))
+                .hasMessageContainingAll("Too large", "8 MiB");
+    }
+
+    @Test
     void aWrongKeyOrALockFailsAtOnce() {
         s3.next.add(Reply.error(403, "AccessDenied", "The object is protected by a lock"));
         assertThatThrownBy(() -> open().delete("k")).isInstanceOf(AccessDeniedException.class);
