@@ -54,4 +54,8 @@ open_admin_port
 as_before /data/conf
 # With the image's default the server would also log into files.
 [ "${ZOO_LOG_DIR:-}" != /logs ] || unset ZOO_LOG_DIR
-exec zkServer.sh start-foreground $CONFIG
+# Not zkServer.sh: it would change to the owner of /data, who could not write new members into /data/conf.
+# shellcheck source=bin/zkEnv.sh
+. /app/bin/zkEnv.sh
+zabra_merge_flags
+exec zabra server $CONFIG

@@ -19,7 +19,7 @@ until [[ $(ask "$ZOO_PORT_NUMBER" srvr 5) == *Mode:* ]]; do
 done
 tries=80
 for path in /zookeeper/quota /zookeeper /; do
-    until said=$(timeout 60 "$@" zkCli.sh -server "localhost:$ZOO_PORT_NUMBER" setAcl "$path" "$acl" 2>&1); do
+    until said=$(timeout -k 10 60 "$@" zkCli.sh -server "localhost:$ZOO_PORT_NUMBER" setAcl "$path" "$acl" 2>&1); do
         # It has the ACL since an earlier start, and this client is not one of the users.
         [[ $said != *"Insufficient permission"* ]] || break
         say "The ACL $acl cannot be set on $path yet: ${said##*$'\n'}"

@@ -10,6 +10,7 @@ if [ "$(id -u)" = 0 ]; then
     # A database keeps its owner, so that the original image can use it again.
     user=$(stat -L -c %u "$data/version-2" 2>/dev/null) && [ "$user" != 0 ] || user=$ZOO_DAEMON_USER
     give "$user" "$data" "$ZOO_LOG_DIR" ${ZOO_DATA_LOG_DIR:+"$ZOO_DATA_LOG_DIR"}
+    gosu "$user" test -x "$ZOO_VOLUME_DIR" || chown "$user" "$ZOO_VOLUME_DIR" || true
     # Only root can read what setup.sh has written. A mounted file keeps its owner if the server can read it.
     for file in "$conf"/*; do
         [ ! -f "$file" ] || gosu "$user" test -r "$file" || chown -h "$user" "$file" || true

@@ -128,6 +128,7 @@ admin_server() {
         # By default it runs, unless the user has given its port to another listener.
         local ports=" $ZOO_PORT_NUMBER $ZOO_TLS_PORT_NUMBER $ZOO_PROMETHEUS_METRICS_PORT_NUMBER ${ZOO_CFG_metricsProvider_httpPort:-} "
         [[ $ports == *" $ZOO_ADMIN_SERVER_PORT_NUMBER "* ]] || enabled=yes
+        [[ "$JVMFLAGS ${SERVER_JVMFLAGS:-}" != *admin.enableServer=false* ]] || enabled=no
     fi
     key admin.enableServer "$(truth "$enabled")"
     is_yes "$enabled" || return 0

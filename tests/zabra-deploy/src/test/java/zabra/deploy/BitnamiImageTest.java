@@ -475,4 +475,11 @@ final class BitnamiImageTest {
             assertThat(ended.said()).contains("/ is NOT protected");
         }
     }
+
+    @Test
+    void aFlagTurnsTheAdminServerOff() throws Exception {
+        image.with("JVMFLAGS", "-Dzookeeper.admin.enableServer=false");
+        assertStarts();
+        assertThat(image.keys(CONFIG)).containsEntry("admin.enableServer", "false");
+    }
 }

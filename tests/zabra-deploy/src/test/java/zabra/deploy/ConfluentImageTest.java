@@ -16,6 +16,7 @@ import zabra.server.config.LoadedConfig;
 /** The image is started as Confluent's {@code cp-zookeeper} is. */
 final class ConfluentImageTest {
     private static final String RUN = "etc/confluent/docker/run";
+    private static final String TEMPLATE = "etc/confluent/docker/zookeeper.properties.template";
     private static final String CONFIG = "etc/kafka/zookeeper.properties";
 
     @TempDir Path root;
@@ -177,7 +178,7 @@ final class ConfluentImageTest {
 
     @Test
     void aLoginInTheTemplateIsNeverDropped() throws Exception {
-        Path template = image.path("etc/confluent/docker/zookeeper.properties.template");
+        Path template = image.path(TEMPLATE);
         String login = "sessionRequireClientSASLAuth=true\n";
         String jinja = "clientPort={{ env['PORT'] }}\n";
         Files.writeString(template, login);
@@ -189,5 +190,32 @@ final class ConfluentImageTest {
         assertThat(image.run(RUN).said())
                 .contains("may require logins")
                 .doesNotContain("started: ");
+    }
+
+    @Test
+    void aTemplateThatTurnsALoginOffDoesNotPreventTheStart() throws Exception {
+        Files.writeString(
+                image.path(TEMPLATE), "a={{ b }}\nquorum.auth.learnerRequireSasl=false\n");
+        assertThat(image.with("ZOOKEEPER_CLIENT_PORT", "2181").run(RUN).code()).isZero();
+    }
+
+    @Test
+    void aTemplateCannotLeaveDataBehind() throws Exception {
+        Files.writeString(image.path(TEMPLATE), "dataDir=" + root + "/other\n");
+        assertThat(image.with("ZOOKEEPER_CLIENT_PORT", "2181").run(RUN).code()).isZero();
+        Path files = Files.createDirectories(image.path("var/lib/zookeeper/data/version-2"));
+        Files.createFile(files.resolve("snapshot.0"));
+        assertThat(image.run(RUN).said()).contains("there is data in").doesNotContain("started: ");
+    }
+
+    @Test
+    void aMountedFileWithALoginIsNotOverwritten() throws Exception {
+        // A mounted file cannot be replaced.
+        image.program("mv", "#!/bin/sh\n[ \"$1\" != -f ] && exec /bin/mv \"$@\"\n");
+        Files.writeString(image.path(CONFIG), "sessionRequireClientSASLAuth=true\n");
+        assertThat(image.with("ZOOKEEPER_CLIENT_PORT", "2181").run(RUN).said())
+                .contains("may require logins")
+                .doesNotContain("started: ");
+        assertThat(image.keys(CONFIG)).containsKey("sessionRequireClientSASLAuth");
     }
 }
