@@ -20,7 +20,7 @@ import zabra.network.tls.TlsContext;
  * ranges of addresses in {@code NO_PROXY}.
  *
  * @param tls empty to trust Java's authorities
- * @param timeout how long an upload may make no progress, and how long a request for keys may take
+ * @param timeout how long the server may be silent, and how long a request for keys may take
  */
 record Transport(
         Endpoint endpoint,
@@ -28,7 +28,6 @@ record Transport(
         Optional<Proxies.Choice> proxy,
         Duration timeout) {
     private static final int CONNECT_MILLIS = 5_000;
-    private static final int READ_MILLIS = 30_000;
 
     static Transport to(Endpoint server, Variables variables) throws IOException {
         return direct(server, variables).through(Proxies.choose(server, variables));
@@ -42,7 +41,7 @@ record Transport(
             StoreOptions authorities = StoreOptions.of("AWS_CA_BUNDLE", Path.of(bundle.get()));
             tls = Optional.of(TlsContext.anonymous(Optional.of(authorities)).getSocketFactory());
         }
-        return new Transport(server, tls, Optional.empty(), Duration.ofMinutes(1));
+        return new Transport(server, tls, Optional.empty(), Duration.ofSeconds(30));
     }
 
     Transport through(Optional<Proxies.Choice> choice) {
@@ -50,10 +49,11 @@ record Transport(
     }
 
     SdkHttpClient client() {
-        return new UploadTimeout(UrlConnectionHttpClient.create(this::open), timeout);
+        return new UploadTimeout(
+                silence -> UrlConnectionHttpClient.create(uri -> open(uri, silence)), timeout);
     }
 
-    private HttpURLConnection open(URI uri) {
+    private HttpURLConnection open(URI uri, Duration silence) {
         try {
             URL url = URI.create(Endpoint.real(uri.toString())).toURL();
             HttpURLConnection connection =
@@ -64,7 +64,7 @@ record Transport(
                 tls.ifPresent(secure::setSSLSocketFactory);
             }
             connection.setConnectTimeout(CONNECT_MILLIS);
-            connection.setReadTimeout(READ_MILLIS);
+            connection.setReadTimeout((int) silence.toMillis());
             return connection;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -10,6 +10,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import software.amazon.awssdk.http.ExecutableHttpRequest;
 import software.amazon.awssdk.http.HttpExecuteRequest;
 import software.amazon.awssdk.http.HttpExecuteResponse;
@@ -18,13 +19,25 @@ import software.amazon.awssdk.http.SdkHttpClient;
 /**
  * Ends an upload when the server takes no more bytes. A socket has a timeout only for reading, and
  * the SDK's timeout would also end a slow upload that makes progress. Thread-safe.
+ *
+ * @param clients gives a client with that timeout for reading. Such a client holds no resources
  */
-record UploadTimeout(SdkHttpClient client, Duration silence) implements SdkHttpClient {
+record UploadTimeout(Function<Duration, SdkHttpClient> clients, Duration timeout)
+        implements SdkHttpClient {
+    /** Sockets buffer megabytes, and nobody sees these leave. So each MiB adds one timeout. */
+    private static final int BUFFERED_MIB_MAX = 8;
+
     @Override
     public ExecutableHttpRequest prepareRequest(HttpExecuteRequest request) {
         if (request.contentStreamProvider().isEmpty()) {
-            return client.prepareRequest(request);
+            return clients.apply(timeout).prepareRequest(request);
         }
+        long bytes =
+                request.httpRequest()
+                        .firstMatchingHeader("Content-Length")
+                        .map(Long::parseLong)
+                        .orElse(0L);
+        Duration silence = timeout.multipliedBy(1 + Math.min(BUFFERED_MIB_MAX, bytes >> 20));
         Semaphore progress = new Semaphore(0);
         HttpExecuteRequest watched =
                 HttpExecuteRequest.builder()
@@ -34,18 +47,16 @@ record UploadTimeout(SdkHttpClient client, Duration silence) implements SdkHttpC
                                         request.contentStreamProvider().get().newStream(),
                                         progress))
                         .build();
-        return new Upload(client.prepareRequest(watched), progress, silence);
+        return new Upload(clients.apply(silence).prepareRequest(watched), progress, silence);
     }
 
     @Override
     public String clientName() {
-        return client.clientName();
+        return clients.apply(timeout).clientName();
     }
 
     @Override
-    public void close() {
-        client.close();
-    }
+    public void close() {}
 
     /** The client reads the next bytes when the socket has taken the last ones. */
     private static final class Body extends FilterInputStream {

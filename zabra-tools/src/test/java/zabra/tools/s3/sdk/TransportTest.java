@@ -57,7 +57,7 @@ final class TransportTest {
     @Test
     void anUploadThatNobodyReadsEnds(@TempDir Path home) throws IOException {
         try (ServerSocket store = listen()) {
-            Bucket bucket = bucket(store, home, Duration.ofMillis(500));
+            Bucket bucket = bucket(store, home, Duration.ofMillis(50));
             assertThatThrownBy(() -> bucket.put("k", new byte[16 << 20]))
                     .hasMessageContaining("no answer");
         }
@@ -124,7 +124,8 @@ final class TransportTest {
         Duration timeout = Duration.ofSeconds(3);
         try (ServerSocket store = listen()) {
             store.setReceiveBufferSize(64 << 10);
-            Bucket bucket = bucket(store, home, timeout);
+            // An upload of this size gets nine times the transport's timeout.
+            Bucket bucket = bucket(store, home, timeout.dividedBy(9));
             FutureTask<Boolean> upload =
                     new FutureTask<>(() -> {
                         bucket.put("k", new byte[mebibytes << 20]);
