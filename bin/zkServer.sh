@@ -45,12 +45,26 @@ has_config() {
     return 1
 }
 
+# ZooKeeper starts in both cases, so they are only warnings.
+warn_of_lost_flags() {
+    local name beside=${config%/*}
+    for name in environment zookeeper-env.sh java.env; do
+        if [[ -r $ZOOCFGDIR/$name ]] && ! "$BASH" -O extglob -n "$ZOOCFGDIR/$name" 2>/dev/null; then
+            echo "Warning: $ZOOCFGDIR/$name has a syntax error, so the server may lack flags, also a required login." >&2
+        fi
+        if [[ -f $beside/$name && ! $beside/$name -ef $ZOOCFGDIR/$name && $beside/$name != /etc/environment ]]; then
+            echo "Warning: the server lacks the flags in $beside/$name. To apply them, put --config $beside before $verb." >&2
+        fi
+    done
+}
+
 # Completes a server's flags and class path. Every verb that starts a server, or prints its command, calls this.
 prepare() {
     if [ -n "$zabra_unreadable" ]; then
         echo "User $(id -un) cannot read $zabra_unreadable, which may require logins. Make the file readable, or remove it." >&2
         return 1
     fi
+    warn_of_lost_flags
     zabra_merge_flags
     # A server finds logback.xml, and the files that it includes, in the directory of the configuration.
     CLASSPATH=$ZOOCFGDIR${CLASSPATH:+:$CLASSPATH}
@@ -194,7 +208,7 @@ file_problems() {
     [ "$verb" != start-foreground ] || return 0
     unwritable "$(pid_file)"
     # If the whole directory is closed, start() chooses another one, or the check reports it.
-    [ -n "$(unwritable "$ZOO_LOG_DIR")" ] || unwritable "$(output_file)"
+    [ -n "$(unwritable "$ZOO_LOG_DIR")" ] || unwritable "$(USER=${USER:-$owner} output_file)"
 }
 
 # Names the server's ports that only root may open.
@@ -222,13 +236,13 @@ check_problem() {
         printf '%s\n' "$said" | sed -n 's/.*could not start the server here: //p'
     elif [ $? != 137 ]; then
         # A check that has run out of time says nothing about the user.
-        printf '%s\n' "$said" | tail -n 1
+        printf '%s\n' "$said" | grep -v $'^\t' | tail -n 1
     fi
 }
 
 # Prints why root can run this server and the owner cannot. Prints nothing if the owner can.
 owner_problem() (
-    prepare
+    prepare 2>/dev/null
     problem=$(file_problems; port_problems)
     if [ -z "$problem" ]; then
         # A server in the foreground can do without a log file.

@@ -290,4 +290,25 @@ final class EnvironmentFilesTest {
         write("conf/java.env", "JMXPORT=9 SERVER_JVMFLAGS=-Dcom.sun.management.jmxremote.ssl=true");
         assertThat(javaCommand(START)).containsSubsequence("ssl=false", "ssl=true");
     }
+
+    @Test
+    void bothWarningsOfAnUnreadFileLeadToItsFlags() throws Exception {
+        run("cp -R conf other; echo JVMFLAGS=-Dmine >other/java.env");
+        assertThat(run(START + " other/zoo.cfg").said())
+                .contains("--config other")
+                .doesNotContain("-Dmine");
+        assertThat(
+                        run("bin/zabra server other/zoo.cfg 2>&1 | sed -n 's|.* run: |bin/|p' | sh")
+                                .said())
+                .contains("-Dmine")
+                .doesNotContain("Warning");
+    }
+
+    @Test
+    void aSyntaxErrorFailsTheCheckButNotTheStart() throws Exception {
+        write("conf/java.env", "if true; then\r\nJVMFLAGS=-Dmine\r\nfi\r");
+        assertThat(run(START).said()).contains("may lack flags", "QuorumPeerMain");
+        write("jre/bin/java", "#!/bin/sh\necho \"$ZABRA_CHECK_PROBLEMS\"");
+        assertThat(run("bin/zabra check conf/zoo.cfg").said()).contains("may lack flags");
+    }
 }
