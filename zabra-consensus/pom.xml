@@ -14,7 +14,7 @@
 
     <properties>
         <maven.test.skip>${computing.tests.skip}</maven.test.skip>
-        <test.jvm.flags>${test.jvm.computing}</test.jvm.flags>
+        <test.jvm.flags>${test.jvm.searches}</test.jvm.flags>
     </properties>
 
     <dependencies>

@@ -31,7 +31,7 @@
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
-                    <argLine>${test.jvm.computing} -Xmx1g --sun-misc-unsafe-memory-access=allow ${compiler.exports}</argLine>
+                    <argLine>${test.jvm.searches} -Xmx1g --sun-misc-unsafe-memory-access=allow ${compiler.exports}</argLine>
                 </configuration>
             </plugin>
         </plugins>

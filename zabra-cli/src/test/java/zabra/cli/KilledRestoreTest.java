@@ -11,6 +11,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,7 @@ import zabra.server.config.DataDirs;
 import zabra.tools.data.DirectorySwap;
 
 /** The directories are as a kill leaves them after each rename, and the command runs again. */
+@Tag("slow")
 final class KilledRestoreTest {
     @TempDir Path home;
     private Path data;

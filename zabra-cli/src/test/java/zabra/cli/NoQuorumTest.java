@@ -8,11 +8,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import zabra.tools.dev.FreePorts;
 
 /** What an operator reads of a server whose ensemble is not there. */
+@Tag("slow")
 final class NoQuorumTest {
     private static final int PATIENCE_SECONDS = 60;
 

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import zabra.client.CreateMode;
@@ -35,6 +36,7 @@ import zabra.tools.subtree.Plan;
 import zabra.tools.subtree.Undo;
 
 /** Log, diff, undo, export, import and restore, on a single server. */
+@Tag("slow")
 final class RecoveryCommandsTest {
     private static final String AUTH = " --auth digest:ann:secret";
     private static final byte[] BINARY = {0, -1, '\n', -128};

@@ -9,12 +9,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import zabra.tools.dev.FreePorts;
 
 /** A server that is told to stop (SIGTERM) before or when its start is over. */
+@Tag("slow")
 final class StopWhileStartingTest {
     private static final int PATIENCE_SECONDS = 60;
 

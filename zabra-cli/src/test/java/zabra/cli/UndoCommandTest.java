@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import zabra.client.ZabraClient;
 
 /** How undo and log read their arguments, their files and the terminal. */
+@Tag("slow")
 final class UndoCommandTest extends UndoFixture {
     /** Starts a shell command in which {@code $UNDO} is this test's undo. */
     private Process start(String command) throws IOException {

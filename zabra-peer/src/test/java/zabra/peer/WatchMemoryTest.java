@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import zabra.peer.limits.Limit;
 import zabra.peer.limits.MemoryKind;
@@ -17,6 +18,7 @@ import zabra.protocol.SetWatches;
 import zabra.protocol.WatcherEvent;
 
 /** Watches and their events stay within the memory budget. */
+@Tag("slow")
 final class WatchMemoryTest {
     private static final String LONG = "/" + "n".repeat(100_000);
     private final PeerHarness harness = new PeerHarness(MemoryLimits.ofHeap(32L << 20));

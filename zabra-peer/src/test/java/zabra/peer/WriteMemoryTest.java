@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,6 +26,7 @@ import zabra.protocol.Id;
 import zabra.protocol.OpCode;
 
 /** Requests, transactions and the tree stay within the memory budget. */
+@Tag("slow")
 final class WriteMemoryTest {
     private final PeerHarness harness = new PeerHarness(MemoryLimits.ofHeap(32L << 20));
     private final PeerHarness.Client writer = harness.connect();

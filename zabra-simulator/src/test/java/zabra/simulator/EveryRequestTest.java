@@ -7,10 +7,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import zabra.protocol.OpCode;
 
 /** Simulated clients get a successful reply to every kind of request. */
+@Tag("slow")
 final class EveryRequestTest {
     private static final Map<OpCode, String> NEVER_SENT =
             Map.of(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -23,6 +24,7 @@ import zabra.simulator.machine.Machine;
 /** Sessions that move from one server to another. The times are simulated. */
 @ParameterizedClass
 @ValueSource(longs = {1, 2, 3, 4, 5})
+@Tag("slow")
 final class SessionScenariosTest {
     private static final int SESSION_MILLIS = 30_000;
 

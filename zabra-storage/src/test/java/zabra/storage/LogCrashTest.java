@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whatever a crash keeps, loses or tears: what was synced comes back, in order, without a hole. */
+@Tag("slow")
 class LogCrashTest {
     @ParameterizedTest
     @ValueSource(longs = {0, 4096, 1 << 20})

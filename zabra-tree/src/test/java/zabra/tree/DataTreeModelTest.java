@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import zabra.protocol.Acl;
@@ -19,6 +20,7 @@ import zabra.protocol.txn.LoggedTxn;
 import zabra.protocol.txn.Txn;
 
 /** Random transactions, replays and images against {@link ModelTree}. */
+@Tag("slow")
 class DataTreeModelTest {
     private static final TreeOptions OPTIONS = new TreeOptions(true, false, true);
     private static final int STEPS = 100_000;

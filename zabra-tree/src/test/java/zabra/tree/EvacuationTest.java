@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import zabra.protocol.Acl;
 import zabra.protocol.OpCode;
@@ -15,6 +16,7 @@ import zabra.protocol.txn.LoggedTxn;
 import zabra.protocol.txn.Txn;
 
 /** Memory that deletes and changes leave behind comes back, whatever the tree does meanwhile. */
+@Tag("slow")
 class EvacuationTest {
     private static final ChunkLayout LAYOUT = new ChunkLayout(4 << 10, 8);
     private static final int COUNT = 20_000;

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The chart refuses values with which the servers would miss their data or their ensemble. */
+@Tag("slow")
 final class AdoptionTest {
     private static final String VALUES =
             "{layout: bitnami, scaling: false, user: 1001, networkPolicy: {enabled: true}}";

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -13,6 +14,7 @@ import zabra.deploy.EntryPoints.Outcome;
 import zabra.server.config.LoadedConfig;
 
 /** The image is started as Bitnami's is. */
+@Tag("slow")
 final class BitnamiImageTest {
     private static final String SCRIPTS = "opt/bitnami/scripts/zookeeper/";
     private static final String CONFIG = "opt/bitnami/zookeeper/conf/zoo.cfg";

@@ -8,12 +8,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import zabra.deploy.EntryPoints.Outcome;
 import zabra.server.config.LoadedConfig;
 
 /** The image is started as Confluent's {@code cp-zookeeper} is. */
+@Tag("slow")
 final class ConfluentImageTest {
     private static final String RUN = "etc/confluent/docker/run";
     private static final String TEMPLATE = "etc/confluent/docker/zookeeper.properties.template";

@@ -19,6 +19,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import zabra.network.client.ClientPortOptions;
@@ -29,6 +30,7 @@ import zabra.server.config.ConfigReader;
 import zabra.server.config.HttpConfig;
 
 /** Rules and dashboard ask for what a server tells, and are of the form that their readers want. */
+@Tag("slow")
 final class MonitoringTest {
     private static final String ALL =
             "metrics: {podMonitor: {enabled: true}, rules: {enabled: true}, dashboard: {enabled:"

@@ -3,10 +3,12 @@ package zabra.consensus.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.EnumSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The net is tight: each planted bug is found, and soon. */
+@Tag("slow")
 class PlantsTest {
     /** How many seeds a bug may need. */
     private static final int SEEDS = 200;

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Each spelling that a release applied has the same effect today. The tables were recorded from the
  * releases: change a row only if a field of {@link ServerConfig} gets another name.
  */
+@Tag("slow")
 class ReleasedKeysTest {
     /** They lower a protection, and ZooKeeper ignores them. upgrading.md names them. */
     private static final Set<String> WITHDRAWN = Set.of("zookeeper.skipACL", "zookeeper.forceSync");

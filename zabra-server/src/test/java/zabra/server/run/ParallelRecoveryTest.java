@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,6 +31,7 @@ import zabra.tree.DataTree;
 import zabra.tree.TreeListener;
 import zabra.tree.TreeOptions;
 
+@Tag("slow")
 final class ParallelRecoveryTest {
     /** More than one batch, of the snapshots and behind them. */
     private static final int ZNODES = 3_000;

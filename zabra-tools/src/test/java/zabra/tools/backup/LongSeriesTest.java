@@ -9,10 +9,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The memory of a backup does not depend on the number of its objects. */
+@Tag("slow")
 final class LongSeriesTest {
     private static final int PIECES = 200_000;
     private static final String SERIES = Series.nameOf("one", Instant.EPOCH);
