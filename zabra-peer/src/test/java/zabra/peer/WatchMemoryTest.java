@@ -19,6 +19,7 @@ import zabra.protocol.WatcherEvent;
 
 /** Watches and their events stay within the memory budget. */
 @Tag("slow")
+@Tag("mutation")
 final class WatchMemoryTest {
     private static final String LONG = "/" + "n".repeat(100_000);
     private final PeerHarness harness = new PeerHarness(MemoryLimits.ofHeap(32L << 20));

@@ -27,6 +27,7 @@ import zabra.protocol.OpCode;
 
 /** Requests, transactions and the tree stay within the memory budget. */
 @Tag("slow")
+@Tag("mutation")
 final class WriteMemoryTest {
     private final PeerHarness harness = new PeerHarness(MemoryLimits.ofHeap(32L << 20));
     private final PeerHarness.Client writer = harness.connect();

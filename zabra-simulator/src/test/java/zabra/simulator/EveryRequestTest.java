@@ -13,6 +13,7 @@ import zabra.protocol.OpCode;
 
 /** Simulated clients get a successful reply to every kind of request. */
 @Tag("slow")
+@Tag("mutation")
 final class EveryRequestTest {
     private static final Map<OpCode, String> NEVER_SENT =
             Map.of(

@@ -25,6 +25,7 @@ import zabra.simulator.machine.Machine;
 @ParameterizedClass
 @ValueSource(longs = {1, 2, 3, 4, 5})
 @Tag("slow")
+@Tag("mutation")
 final class SessionScenariosTest {
     private static final int SESSION_MILLIS = 30_000;
 

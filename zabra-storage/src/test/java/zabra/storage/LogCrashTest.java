@@ -11,6 +11,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whatever a crash keeps, loses or tears: what was synced comes back, in order, without a hole. */
 @Tag("slow")
+@Tag("mutation")
 class LogCrashTest {
     @ParameterizedTest
     @ValueSource(longs = {0, 4096, 1 << 20})

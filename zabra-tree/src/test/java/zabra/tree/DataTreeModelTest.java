@@ -21,6 +21,7 @@ import zabra.protocol.txn.Txn;
 
 /** Random transactions, replays and images against {@link ModelTree}. */
 @Tag("slow")
+@Tag("mutation")
 class DataTreeModelTest {
     private static final TreeOptions OPTIONS = new TreeOptions(true, false, true);
     private static final int STEPS = 100_000;

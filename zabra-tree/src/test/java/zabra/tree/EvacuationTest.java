@@ -17,6 +17,7 @@ import zabra.protocol.txn.Txn;
 
 /** Memory that deletes and changes leave behind comes back, whatever the tree does meanwhile. */
 @Tag("slow")
+@Tag("mutation")
 class EvacuationTest {
     private static final ChunkLayout LAYOUT = new ChunkLayout(4 << 10, 8);
     private static final int COUNT = 20_000;

@@ -127,7 +127,7 @@ public final class MutationTests {
                     "--targetTests=" + pass.tests(),
                     // They count what PIT and the guard allocate, or they use real threads.
                     "--excludedTestClasses=*AllocationTest,*.TreeLock*Test",
-                    "--excludedGroups=slow,soak",
+                    "--excludedGroups=slow&!mutation,soak",
                     "--mutationEngine=" + SharedJvm.NAME,
                     "--reportDir=" + directory,
                     "--sourceDirs=" + directory,

@@ -9,6 +9,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The net is tight: each planted bug is found, and soon. */
 @Tag("slow")
+@Tag("mutation")
 class PlantsTest {
     /** How many seeds a bug may need. */
     private static final int SEEDS = 200;
