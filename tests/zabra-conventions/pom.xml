@@ -14,6 +14,8 @@
     <description>The conventions of the project, as tests: formatting, module and package rules, banned calls</description>
 
     <properties>
+        <!-- These tests check the sources, not the product, so only the profiles below build them. -->
+        <maven.test.skip>true</maven.test.skip>
         <!-- google-java-format and NullAway use the inside of the compiler. -->
         <compiler.exports>--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED --add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED --add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</compiler.exports>
     </properties>
@@ -31,7 +33,7 @@
                 <groupId>org.apache.maven.plugins</groupId>
                 <artifactId>maven-surefire-plugin</artifactId>
                 <configuration>
-                    <argLine>${test.jvm.searches} -Xmx1g --sun-misc-unsafe-memory-access=allow ${compiler.exports}</argLine>
+                    <argLine>${test.jvm.computing} -Xmx1g --sun-misc-unsafe-memory-access=allow ${compiler.exports}</argLine>
                 </configuration>
             </plugin>
         </plugins>
@@ -40,6 +42,23 @@
     <profiles>
         <profile>
             <id>conventions</id>
+            <properties>
+                <maven.test.skip>false</maven.test.skip>
+            </properties>
+        </profile>
+        <profile>
+            <id>lint</id>
+            <properties>
+                <maven.test.skip>false</maven.test.skip>
+            </properties>
+        </profile>
+        <profile>
+            <id>named-tests</id>
+            <activation>
+                <property>
+                    <name>test</name>
+                </property>
+            </activation>
             <properties>
                 <maven.test.skip>false</maven.test.skip>
             </properties>
